@@ -36,6 +36,7 @@ mod mail_check;
 mod payments;
 mod payments_check;
 mod recover;
+mod replacement;
 pub mod sandbox_provider;
 mod staff;
 pub mod start;
@@ -168,7 +169,10 @@ pub fn run_to_exit(command: impl Future<Output = Result<ExitCode, CliError>>) ->
 }
 
 async fn run(cli: Cli) -> Result<ExitCode, CliError> {
-    identity::set(&cli.identity)?;
+    // The variables may name files that are about to be created or renewed.
+    if !matches!(cli.command, Command::Cert(_)) {
+        identity::set(&cli.identity)?;
+    }
     // Certificates, completions and manual pages are for other users, too. All other files may contain secrets.
     let is_public = matches!(
         cli.command,
@@ -259,7 +263,8 @@ pub(crate) async fn interrupted() {
     }
 }
 
-const DEFAULT_LOG_FILTER: &str = "info,openraft=warn";
+/// openraft logs every failed message. The node reports each condition once, and exits with the reason if consensus fails.
+const DEFAULT_LOG_FILTER: &str = "info,openraft=off";
 
 /// Writes logs to standard error, filtered by `RUST_LOG`, and as JSON with `USHER_LOG=json`. The last lines
 /// are also kept in memory for `usher debug bundle`, and spans of traced requests are passed to the

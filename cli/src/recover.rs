@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use server::settings::Layers;
 use uuid::Uuid;
 
 use super::{CliError, print_line};
@@ -47,7 +48,9 @@ pub struct Args {
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
-    let config = Config::load(&args.config)?;
+    let config = Layers::from_process(Some(args.config.clone()), Vec::new())
+        .resolve()?
+        .config;
     let new_file = args
         .write
         .unwrap_or_else(|| args.config.with_extension("recovered.toml"));
@@ -82,6 +85,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             new.config.cluster_id
         ),
         "next:".to_owned(),
+        format!("  usher cert create-cluster --renew --config {new_file}   # with [tls]: certificates name the cluster; run it where ca.key is"),
         format!(
             "  usher backup reconcile --config {new_file}   # lists payments for lost orders; --apply returns the money"
         ),

@@ -4,9 +4,11 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use raft_node::platform::{Platform, private_files};
+use server::RunError;
 
 use super::CliError;
 use super::systemd::ServiceManager;
+use crate::replacement;
 use server::config::{Config, Role};
 use server::providers::Providers;
 use server::settings::Layers;
@@ -17,6 +19,7 @@ use workload::local_cluster::exit_with_parent;
 ///
 /// To start a new cluster, write one configuration file for each node (the same cluster_id, secret, shards
 /// and peers; a different node_id, data_dir and addresses), start all nodes, then run `usher init` once.
+/// With `bootstrap = true` the nodes do that by themselves.
 ///
 /// To add a node to a running cluster, write its file (the same cluster_id, secret and shards; a node_id that
 /// was never used; `peers` with this node and one or more running nodes) and start it with --join. The node
@@ -42,6 +45,10 @@ pub struct Args {
     /// effect on a node that has joined already.
     #[arg(long)]
     pub join: bool,
+    /// If the data directory is empty or damaged, take the place of the member that has this node's address, under a new id.
+    /// Damaged data is moved aside. Has no effect on a node with intact data.
+    #[arg(long)]
+    pub replace: bool,
     /// Exit when standard input is closed, so that a child process does not outlive its parent.
     #[arg(long)]
     pub exit_with_parent: bool,
@@ -61,11 +68,14 @@ pub async fn run_on(
     args: Args,
     adapt: impl FnOnce(Platform) -> Platform,
 ) -> Result<ExitCode, CliError> {
-    let mut settings = args.set;
+    let mut settings = args.set.clone();
+    if args.replace {
+        settings.push("replace=true".to_owned());
+    }
     if args.join {
         settings.push("join=true".to_owned());
     }
-    let config = Layers::from_process(args.config, settings)
+    let config = Layers::from_process(args.config.clone(), settings)
         .resolve()?
         .config;
     for warning in server::texts::install_texts(&config)? {
@@ -84,6 +94,22 @@ pub async fn run_on(
             &telemetry::SPAN_BUFFER,
         ));
     }
+    let data_dir = config.data_dir.clone();
+    match serve(&args, config, adapt).await {
+        Err(CliError::Run(RunError::NewId(id))) => replacement::assign_id(&data_dir, id).await?,
+        Err(CliError::Run(error)) if args.replace && replacement::is_damage(&error) => {
+            replacement::move_aside(&data_dir, &error)?
+        }
+        ended => return ended,
+    }
+    Err(replacement::restart())
+}
+
+async fn serve(
+    args: &Args,
+    config: Config,
+    adapt: impl FnOnce(Platform) -> Platform,
+) -> Result<ExitCode, CliError> {
     let providers = Providers::new(&config)?;
     let server = match config.role {
         Role::Front => None,

@@ -10,6 +10,8 @@
 //!              │            └─► a peer answers that it does not vote ──► admitted: it may join
 //!              └── an operator initializes the cluster (usher init) ─► admitted: it is a first member
 //! ```
+//! With [`crate::NodeConfig::claims_id`], both answers of a peer leave the decision to the application (ADR 0108).
+//!
 //! The admission is written to disk before the node acts on it, so that a crash right after it does not make
 //! a new node look like one whose data was lost.
 
@@ -44,9 +46,21 @@ const VOTER_ROUNDS_MIN: u32 = 4;
 /// Prefix of an expected member's id in the admission file. Persisted.
 const ABSENT: &str = "absent ";
 
+/// How a node comes into its cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Entrance {
+    /// It has data, or may start without.
+    Admitted,
+    /// It is empty and the cluster exists, so it needs an id that was never used.
+    NeedsId,
+}
+
 /// This node's admission, and the members it still has to admit.
 pub(crate) struct Admission {
-    admitted: watch::Sender<bool>,
+    /// `None` while an empty node asks its peers.
+    entrance: watch::Sender<Option<Entrance>>,
+    /// A leader or a candidate has called.
+    was_called: AtomicBool,
     /// First members that were unreachable when this node initialized the cluster.
     absent: Mutex<BTreeSet<u64>>,
     /// See [`crate::NodeConfig::has_all_groups`].
@@ -62,7 +76,8 @@ impl Admission {
         let absent = mark.unwrap_or_default().lines();
         let absent = absent.filter_map(|line| line.strip_prefix(ABSENT)?.parse().ok());
         Self {
-            admitted: watch::channel(!empty).0,
+            entrance: watch::channel((!empty).then_some(Entrance::Admitted)).0,
+            was_called: AtomicBool::new(false),
             absent: Mutex::new(absent.collect()),
             has_all_groups: AtomicBool::new(false),
             writing: futures::lock::Mutex::new(()),
@@ -74,7 +89,27 @@ impl Admission {
     }
 
     pub(crate) fn is_admitted(&self) -> bool {
-        *self.admitted.borrow()
+        *self.entrance.borrow() == Some(Entrance::Admitted)
+    }
+
+    pub(crate) fn note_cluster(&self) {
+        self.was_called.store(true, Ordering::Relaxed);
+    }
+
+    /// Whether nothing shows that the cluster was initialized.
+    pub(crate) fn is_new(&self, groups: &[Arc<Group>]) -> bool {
+        !self.was_called.load(Ordering::Relaxed)
+            && groups
+                .iter()
+                .all(|group| group.raft.voter_ids().next().is_none())
+    }
+
+    /// Admits this node as a first member, unless it may be giving up its id.
+    pub(crate) async fn admit_founder(&self, disk: &dyn Disk) -> Result<(), String> {
+        if *self.entrance.borrow() == Some(Entrance::NeedsId) {
+            return Err("this node joins under an unused id".to_owned());
+        }
+        self.admit(disk).await
     }
 
     /// First members that have not been admitted yet.
@@ -99,8 +134,7 @@ impl Admission {
         let written = write_admission_marker(disk, marker_text(&absent)).await;
         written.map_err(|error| error.to_string())?;
         *self.absent.lock().expect("nothing panics with this lock") = absent;
-        self.admitted
-            .publish_if(|admitted| !std::mem::replace(admitted, true));
+        self.entrance.publish_if_new(Some(Entrance::Admitted));
         Ok(())
     }
 
@@ -167,6 +201,15 @@ pub(crate) async fn run(client: Client, failed: watch::Sender<Option<Failure>>) 
             true => voter_rounds + 1,
             false => 0,
         };
+        let new = roles.values().any(|role| *role == KnownRole::NotVoter);
+        if client.context.config.claims_id
+            && (voter_rounds >= VOTER_ROUNDS_MIN || (new && !expected))
+        {
+            let _writing = admission.writing.lock().await;
+            if !admission.is_admitted() {
+                return admission.entrance.publish(Some(Entrance::NeedsId));
+            }
+        }
         // Checked again: an initialization during the requests makes this node a voter and admits it.
         if let Some((peer, _)) = voter
             && voter_rounds >= VOTER_ROUNDS_MIN
@@ -175,12 +218,11 @@ pub(crate) async fn run(client: Client, failed: watch::Sender<Option<Failure>>) 
             let reason = format!(
                 "the data directory is empty, but node {me} votes in this cluster, as node {peer} reports: \
                  its data was lost. It must not vote again under this id, because its earlier votes are lost \
-                 as well. On another node run `usher cluster remove {me} --wait`; then give this one a new \
-                 node_id and run `usher start --join`"
+                 as well. Run `usher start --replace`: the node then takes its own place under a new id"
             );
             return Failure::new(None, reason).report(&failed);
         }
-        let new = roles.values().any(|role| *role == KnownRole::NotVoter);
+
         if (new && !expected) || client.peers().is_empty() {
             match admission.admit(&*client.context.platform.disk).await {
                 Ok(()) => break,
@@ -189,12 +231,49 @@ pub(crate) async fn run(client: Client, failed: watch::Sender<Option<Failure>>) 
         } else if !logged {
             logged = true;
             tracing::info!(
-                "the data directory is empty: waiting for `usher init`, or for an answer of a peer"
+                "the data directory is empty: waiting for an answer of a peer, for `usher init`, or with `bootstrap` for all peers"
             );
         }
         tokio::time::sleep(ASK_INTERVAL).await;
     }
     initialize::admit_absent_members(&client).await;
+}
+
+impl Client {
+    /// Waits until it is known how this node comes into its cluster.
+    pub async fn entrance(&self) -> Entrance {
+        let mut entrance = self.context.admission.entrance.receiver();
+        entrance
+            .eventually(Option::is_some)
+            .await
+            .expect("it was awaited")
+    }
+
+    /// Admits this node. The caller knows that its id has never been a member of a group with another data directory.
+    pub async fn admit(&self) -> Result<(), String> {
+        self.context
+            .admission
+            .admit(&*self.context.platform.disk)
+            .await
+    }
+
+    /// Whether every configured peer answers, and neither they nor this node know of an initialized cluster.
+    pub async fn is_cluster_new(&self) -> bool {
+        let reports = join_all(self.peers().into_iter().map(|node| self.report_of(node))).await;
+        reports
+            .into_iter()
+            .all(|report| report.is_some_and(|report| report.is_new))
+            && self.context.admission.is_new(&self.context.groups.all())
+    }
+
+    /// Whether a node with data answers at this node's own address; `None` if nothing answers there.
+    pub async fn is_address_in_use(&self) -> Option<bool> {
+        Some(!self.report_of(self.context.config.node_id).await?.is_empty)
+    }
+
+    async fn report_of(&self, node: u64) -> Option<HealthReport> {
+        HealthReport::decode(call(self, node, Kind::Health).await?.ok()?).ok()
+    }
 }
 
 /// This node's role according to each configured peer that answers.

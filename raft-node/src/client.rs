@@ -268,6 +268,24 @@ impl Client {
         Some(self.context.group(group)?.leader.clone())
     }
 
+    /// Tells this node a member's present address. One that differs from the address with which the member has joined is dialled in
+    /// turn with the configured one.
+    pub fn set_address(&self, node: u64, address: &str) {
+        let config = &self.context.config;
+        let group = config.groups.first().and_then(|id| self.context.group(*id));
+        let Some(group) = group.filter(|_| node != config.node_id) else {
+            return;
+        };
+        let stored = group.raft.metrics().borrow().membership_config.clone();
+        let joined_at = stored.membership().get_node(&node);
+        if joined_at.is_some_and(|peer| peer.addr != address) {
+            self.context
+                .links
+                .get_or_dial(node, address)
+                .add_address(address);
+        }
+    }
+
     /// The other configured members.
     pub(crate) fn peers(&self) -> Vec<u64> {
         let config = &self.context.config;

@@ -27,6 +27,9 @@ pub struct NodeConfig {
     /// Whether this node has a replica of every group. Only then does it tell a node with an empty disk that it has no vote.
     /// Default true.
     pub has_all_groups: bool,
+    /// Whether the application obtains an unused id when this node is empty and its cluster exists (see
+    /// [`crate::Client::entrance`]). Otherwise the node ends if its id votes. Default false.
+    pub claims_id: bool,
     /// Interval of a leader's heartbeats, in ms. Default 250: two of them may be lost without an election,
     /// and idle groups cost little.
     pub heartbeat_ms: u64,
@@ -123,6 +126,7 @@ impl NodeConfig {
             peers,
             groups,
             has_all_groups: true,
+            claims_id: false,
             heartbeat_ms: 250,
             election_min_ms: 1_000,
             election_max_ms: 2_000,

@@ -31,6 +31,20 @@ pub enum StartError {
 }
 
 impl StartError {
+    /// Whether the stored data is this node's own and is damaged, so that the node has to be replaced.
+    #[must_use]
+    pub fn is_damage(&self) -> bool {
+        let is_misplaced = matches!(
+            self,
+            Self::Storage(
+                StorageError::ForeignDirectory { .. }
+                    | StorageError::NewerCluster { .. }
+                    | StorageError::UnsupportedVersion { .. }
+            )
+        );
+        self.refuses_data() && !is_misplaced
+    }
+
     /// Whether the stored data cannot be trusted or read by this release, so that a restart does not help.
     #[must_use]
     pub fn refuses_data(&self) -> bool {

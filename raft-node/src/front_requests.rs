@@ -54,6 +54,11 @@ pub(crate) fn dispatch(
             }
             None
         }
+        // The probe of an idle link.
+        Some(Kind::Health) => {
+            responder.accept(bytes::Bytes::new());
+            None
+        }
         Some(Kind::Query) => Some(Box::pin(async move {
             let deadline = Duration::from_millis(u64::from(frame.deadline_ms));
             match tokio::time::timeout(deadline, service.query(frame.payload)).await {

@@ -1,4 +1,4 @@
-//! Exchanges health reports with all peers, about once a second: free disk space, clock, and whether the node
+//! Exchanges health reports with all peers, four times a second: free disk space, clock, links, and whether the node
 //! is stopping.
 
 use std::collections::BTreeSet;
@@ -18,7 +18,7 @@ use crate::transport::link::Link;
 use crate::transport::peer::HealthReport;
 use crate::transport::wire::{self, Kind, KnownRole};
 
-const EXCHANGE_INTERVAL: Duration = Duration::from_secs(1);
+const EXCHANGE_INTERVAL: Duration = Duration::from_millis(250);
 /// The interval while the clocks of most voters are unknown, as after a start.
 const RETRY_INTERVAL: Duration = Duration::from_millis(100);
 /// How long a new leader waits for a report. It cannot go on without them, however slow the links are.
@@ -47,6 +47,9 @@ pub(crate) async fn run(client: Client) {
             false => RETRY_INTERVAL,
         };
         health.compare_clocks(voters);
+        let first = client.context.groups.get(group);
+        let voters = first.map(|first| first.raft.voter_ids().collect());
+        health.compare_links(&links, voters.unwrap_or_default());
         unfit_leader.transfer_leaderships(&client).await;
         tokio::time::sleep(interval).await;
     }
@@ -97,7 +100,7 @@ pub(crate) async fn announce_stop(client: &Client) {
     let calls = links_to_members(client).into_iter().map(|(_, link)| {
         let report = report.clone();
         async move {
-            // A peer that misses it receives the same in the next exchange, within a second.
+            // A peer that misses it receives the same in the next exchange.
             let _ = link
                 .call(group, Kind::Health, report, ANNOUNCE_TIMEOUT)
                 .await;
@@ -109,8 +112,10 @@ pub(crate) async fn announce_stop(client: &Client) {
 async fn ask(health: &Health, group: u32, node: u64, link: &Link, timeout: Duration) {
     let asked = health.now();
     let request = link.call(group, Kind::Health, Bytes::new(), timeout);
-    if let Ok(Ok(report)) = request.await.map(HealthReport::decode) {
-        health.record(node, asked, &report);
+    if let Ok(Ok(report)) = request.await.map(HealthReport::decode)
+        && [0, node].contains(&report.node)
+    {
+        health.record(node, asked, report);
     }
 }
 

@@ -42,6 +42,7 @@ mod log_limit;
 pub mod machine;
 mod membership;
 pub mod node;
+pub mod node_id;
 mod open_groups;
 mod pace;
 mod peer_dialer;
@@ -66,6 +67,7 @@ pub mod types;
 pub mod watch;
 mod watchdog;
 
+pub use admission::Entrance;
 pub use applier::Applied;
 pub use client::Client;
 pub use config::NodeConfig;

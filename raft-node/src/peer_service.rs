@@ -247,16 +247,19 @@ fn dispatch(
             if HealthReport::decode(frame.payload).is_ok_and(|report| report.leaving) {
                 context.health.record_stop(frame.from);
             }
-            let role = context
-                .admission
-                .known_role(frame.from, &context.groups.all());
-            responder.accept(wire::encode(&context.health.report(role)));
+            let groups = context.groups.all();
+            let role = context.admission.known_role(frame.from, &groups);
+            responder.accept(wire::encode(&HealthReport {
+                is_empty: !context.admission.is_admitted(),
+                is_new: context.admission.is_new(&groups),
+                ..context.health.report(role)
+            }));
             None
         }
         Kind::Admit => {
             let (admission, disk) = (context.admission.clone(), context.disk.clone());
             Some(Box::pin(async move {
-                match admission.admit(&*disk).await {
+                match admission.admit_founder(&*disk).await {
                     Ok(()) => responder.accept(Bytes::new()),
                     Err(error) => responder.refuse(&Refused::new(Reason::Stopped).with_text(error)),
                 }
@@ -295,9 +298,17 @@ fn check_receiver(context: &ServiceContext, frame: &Frame) -> Result<(), Refused
     if cluster != context.config.cluster_id {
         return Err(Refused::new(Reason::Foreign).with_text(wire::ANOTHER_CLUSTER));
     }
+    let kind = Kind::from_number(frame.kind);
+    if kind.is_some_and(Kind::is_consensus) {
+        context.admission.note_cluster();
+    }
     // An address may be given to another node, an id never: a request for a node that has left must not be
-    // answered by the one that has its address now.
-    if frame.to != 0 && frame.to != context.config.node_id {
+    // answered by the one that has its address now. But fronts and new nodes find the cluster by the ids in their settings.
+    let own = context.config.node_id;
+    let seeks_cluster = frame.from == FRONT || matches!(kind, Some(Kind::Health | Kind::Admin));
+    let is_meant =
+        [0, own].contains(&frame.to) || (seeks_cluster && frame.to == crate::node_id::first(own));
+    if !is_meant {
         let text = format!("node {} is not here", frame.to);
         return Err(Refused::new(Reason::Foreign).with_text(text));
     }
@@ -310,11 +321,7 @@ fn check(context: &ServiceContext, frame: &Frame) -> Result<(Arc<Group>, Kind), 
     let group = group.ok_or_else(wire::unknown_group)?;
     let kind = Kind::from_number(frame.kind)
         .ok_or_else(|| Refused::new(Reason::Foreign).with_text(wire::UNKNOWN_KIND))?;
-    let is_consensus = matches!(
-        kind,
-        Kind::Append | Kind::Vote | Kind::PreVote | Kind::TransferLeader
-    );
-    if is_consensus && !context.admission.is_admitted() {
+    if kind.is_consensus() && !context.admission.is_admitted() {
         let text = "the data directory is empty, and its data may have been lost";
         return Err(Refused::new(Reason::Stopped).with_text(text));
     }
@@ -441,6 +448,11 @@ mod tests {
         assert!(sender.is(77, 2));
         assert!(!sender.is(77, 3), "also later");
         assert!(sender.is(77, 2));
+        assert!(caller.is_node(77, 2_002), "its replacement");
+        assert!(
+            !caller.is_node(77, 1_003),
+            "the replacement of another node"
+        );
         assert!(
             AuthenticatedSender::new(None).is(77, 3),
             "without certificates"

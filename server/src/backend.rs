@@ -166,7 +166,8 @@ impl Shards for NodeBackend {
                 deadline = left.ok_or(BackendError::Reconciling)?;
                 tokio::time::sleep(RECONCILIATION_PAUSE).await;
             }
-            let propose = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
+            let once = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
+            let propose = |left| crate::repeated_proposal::propose(&command, left, once);
             services::decision::wait_for(self, shard, deadline, propose).await
         })
     }

@@ -66,6 +66,12 @@ pub struct Config {
     pub zone: String,
     #[serde(default)]
     pub join: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub bootstrap: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub replace: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub host_name: Option<String>,
     #[serde(default)]
     pub secret: Option<String>,
     /// See [`Config::origin_cluster_id`].
@@ -485,7 +491,7 @@ pub(super) fn read_optional(
 }
 
 /// Reads a TOML file. Errors name the line and do not show it, because it may contain a secret.
-pub(super) fn read_toml<T: DeserializeOwned>(path: &Path) -> Result<T, ConfigError> {
+pub fn read_toml<T: DeserializeOwned>(path: &Path) -> Result<T, ConfigError> {
     let text = std::fs::read_to_string(path).map_err(|source| ConfigError::Read {
         path: path.into(),
         source,
@@ -504,7 +510,8 @@ pub(super) fn read_toml<T: DeserializeOwned>(path: &Path) -> Result<T, ConfigErr
 impl Config {
     /// Reads and validates a file, without environment variables and flags.
     pub fn load(path: &Path) -> Result<Self, ConfigError> {
-        let config: Self = read_toml(path)?;
+        let mut config: Self = read_toml(path)?;
+        config.identify()?;
         config.validate()?;
         Ok(config)
     }
@@ -538,7 +545,7 @@ impl Config {
             (cluster::route::Router::new(self.shards).is_some(), "shards", "must be from 1 to 4095"),
             (peers.len() == self.peers.len(), "peers", "lists a node twice"),
             (is_front || peers.contains_key(&self.node_id), "peers", "does not list this node"),
-            (!self.joins() || peers.len() > 1, "peers", "must also list a node of the cluster to join"),
+            (!(self.joins() || self.replace && !is_front) || peers.len() > 1, "peers", "must also list a node of the cluster to join"),
             (self.zone.len() <= cluster::members::ZONE_BYTES_MAX, "zone", "must have at most 64 bytes"),
             (self.admin_names.iter().all(is_host), "admin_names", "must be host names, without scheme and port"),
             (self.allowed_origins.iter().all(|origin| is_origin(origin)), "allowed_origins", "must be origins without a path, as in https://tickets.example"),

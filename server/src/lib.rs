@@ -14,6 +14,7 @@ pub mod archive_view;
 #[cfg(not(madsim))]
 mod authorities;
 pub mod backend;
+mod background_task;
 pub mod backup_violations;
 #[cfg(not(madsim))]
 mod beacon_client;
@@ -40,6 +41,7 @@ pub mod membership;
 pub mod metric_rates;
 mod metrics;
 mod node_config;
+mod node_identity;
 pub mod origin_cluster;
 #[cfg(not(madsim))]
 mod os_setup;
@@ -51,6 +53,7 @@ pub mod readiness;
 #[cfg(not(madsim))]
 pub mod recent_log;
 mod refund_gate;
+mod repeated_proposal;
 pub mod root_secret;
 mod routes;
 mod run;
@@ -59,6 +62,7 @@ mod sent_answers;
 #[cfg(not(madsim))]
 mod serve;
 mod service_url;
+mod service_watch;
 #[cfg(not(madsim))]
 pub mod settings;
 pub mod shared_state;

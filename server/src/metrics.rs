@@ -9,6 +9,7 @@ mod blobs;
 mod caps;
 mod feeds;
 mod ledgers;
+mod reachability;
 mod scrub;
 
 use std::collections::BTreeMap;
@@ -30,6 +31,7 @@ pub(crate) use self::blobs::blob_metrics;
 pub use self::caps::CapMetrics;
 use self::feeds::feed_metrics;
 use self::ledgers::{LedgerStatus, ledger_metrics};
+use self::reachability::reachability_metrics;
 pub use self::scrub::scrub_metrics;
 use super::backup_violations::BackupViolations;
 use super::machines::Replicas;
@@ -118,6 +120,8 @@ impl NodeMetrics {
         log(self.node.wal(), registry);
         links(self.node.traffic(), registry);
         health(&HealthStatus::of(self.node.health(), &groups), registry);
+        let reaches = |service| self.node.health().reaches(service);
+        reachability_metrics(&self.node.health().connectivity(), reaches, registry);
         let clocks = groups.iter().map(|group| group.group);
         let clocks = clocks.filter_map(|group| Some((group, self.node.clock_ahead_ms(group)?)));
         group_clocks(&clocks.collect(), registry);
@@ -415,6 +419,9 @@ mod tests {
                 ..HealthStatus::default()
             };
             health(&status, registry);
+            let mut connectivity = raft_node::health::Connectivity::default();
+            connectivity.members.entry(2).or_default();
+            reachability_metrics(&connectivity, |_| true, registry);
             let status = LedgerStatus::of(&Ledger::new(ShardId(1)), Timestamp(0));
             ledger_metrics(&[(ShardId(1), status)].into(), registry);
             reconciliation(true, registry);

@@ -1,13 +1,15 @@
 //! Whether this node can serve buyers, and otherwise every reason why not: the answer of `GET /readyz`.
 //!
 //! Each reason has a stable code for programs and a sentence for operators that says what to do. A node that
-//! is not ready still serves the requests that reach it, as far as it can.
+//! is not ready still serves the requests that reach it, as far as it can. A problem that the other nodes have too, such as an
+//! election or full disks, is no reason while this node can still serve (ADR 0107).
 
 use std::sync::Arc;
 
 use catalogue::backend::Missing;
 use cluster::SYSTEM_GROUP;
 use cluster::members::{NodeRole, NodeState};
+use raft_node::health::{Health, LinkProblem, Service, Unfit};
 use raft_node::platform::tls::Tls;
 use raft_node::storage::SpaceLevel;
 use raft_node::{GroupStatus, Node, watch};
@@ -18,6 +20,9 @@ use crate::read_model::ReadModel;
 
 /// Buyers must not be shown older replicas than this.
 pub(crate) const STALENESS_MS_MAX: u64 = 10_000;
+
+/// A replica without a leader counts as ready up to this age, which covers an election.
+const ELECTION_MS_MAX: u64 = 6_000;
 
 pub struct Readiness {
     node_id: u64,
@@ -83,6 +88,9 @@ impl Readiness {
             miss("member", reason.to_owned());
         }
         let groups = node.status();
+        if let Some(detail) = partition(node.health(), &groups) {
+            miss("peers", detail);
+        }
         let is_open = |shard: u16| groups.iter().any(|it| it.group == u32::from(shard));
         if self.role == NodeRole::Core
             && let Some(shard) = router.shards().find(|shard| !is_open(shard.0))
@@ -109,7 +117,7 @@ impl Readiness {
                     );
                     miss("halted", detail);
                 }
-            } else if group.leader.is_none() {
+            } else if group.leader.is_none() && age_ms > ELECTION_MS_MAX {
                 miss("leader", format!("group {id} has no leader"));
             } else if age_ms > STALENESS_MS_MAX {
                 // Groups that are read are refreshed more often.
@@ -132,7 +140,14 @@ impl Readiness {
             let detail = "this node's clock is far from those of most voters: correct it";
             miss("clock", detail.to_owned());
         }
-        if health.disk_space().level() > SpaceLevel::Ample {
+        if !health.reaches(Service::Payments) && health.has_better_peer(Unfit::NoPayments) {
+            miss(
+                "payments",
+                "this node cannot reach the payment provider, and other nodes can".to_owned(),
+            );
+        }
+        let level = health.disk_space().level();
+        if level > SpaceLevel::Ample && health.has_better_peer(Unfit::DiskFull(level)) {
             let free = health.disk_space().capacity();
             let free = free.map_or(String::new(), |space| {
                 format!(" ({} MB left)", space.free >> 20)
@@ -170,6 +185,23 @@ impl Readiness {
         let is_known = !is_starting || node.staleness_ms(group.group) < u64::MAX;
         self.role == NodeRole::Shard || (follows && is_known)
     }
+}
+
+/// Why other nodes can sell and this one cannot, according to its links. Buyers can read it, so it has no addresses.
+fn partition(health: &Health, groups: &[GroupStatus]) -> Option<String> {
+    let connectivity = health.connectivity();
+    if connectivity.is_cut_off {
+        return Some("this node is cut off from the majority (usher cluster status)".to_owned());
+    }
+    groups.iter().find_map(|group| {
+        let leader = connectivity.members.get(&group.leader?)?;
+        matches!(leader.problem, Some(LinkProblem::Outbound(_))).then(|| {
+            format!(
+                "this node cannot reach node {}, which leads group {}",
+                leader.node, group.group
+            )
+        })
+    })
 }
 
 /// Why load balancers should not send buyers to this node, according to the registry of members.

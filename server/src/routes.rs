@@ -1,18 +1,28 @@
 //! The routes of a listener: the busiest ones of a sale are called directly, and all others through a router.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use api::{AppState, DirectRoutes};
 use api_types::problem::{Code, Problem};
 use axum::Router;
 use axum::extract::Request;
+use axum::http::{HeaderName, StatusCode};
 use axum::response::Response;
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
+use tokio::time::Instant;
 use tower::ServiceExt;
 use web::shop::ShopConfig;
 
 use crate::machines::Replicas;
+
+/// A proxy sends it if it can repeat the request at another node.
+const IF_READY: HeaderName = HeaderName::from_static("usher-if-ready");
+/// Marks the refusal of such a request, of which nothing was carried out.
+const NOT_READY: HeaderName = HeaderName::from_static("usher-not-ready");
+/// For this time a check of the readiness is used again.
+const READINESS_KEPT_MS: u64 = 100;
 
 /// Cheap to clone.
 #[derive(Clone)]
@@ -26,6 +36,10 @@ struct Public {
     api: AppState,
     /// `None` on a front.
     replicas: Option<Arc<Replicas>>,
+    started: Instant,
+    /// Since `started`.
+    next_check_ms: AtomicU64,
+    is_ready: AtomicBool,
 }
 
 impl From<Router> for Routes {
@@ -50,12 +64,19 @@ impl Routes {
                 direct: DirectRoutes::new(api),
                 api: api.clone(),
                 replicas,
+                started: Instant::now(),
+                next_check_ms: AtomicU64::new(0),
+                is_ready: AtomicBool::new(false),
             })),
         }
     }
 
     pub(crate) fn answer(&self, mut request: Request) -> BoxFuture<'static, Response> {
         if let Some(public) = &self.public {
+            // Removed, so that a front does not forward it.
+            if request.headers_mut().remove(IF_READY).is_some() && !public.is_ready() {
+                return ready(public.not_ready(&request)).boxed();
+            }
             if let Some(refusal) = public.refusal(&request) {
                 return ready(refusal).boxed();
             }
@@ -74,6 +95,29 @@ impl Routes {
 }
 
 impl Public {
+    fn is_ready(&self) -> bool {
+        let now_ms = self.started.elapsed().as_millis() as u64;
+        if now_ms >= self.next_check_ms.load(Ordering::Relaxed) {
+            self.is_ready
+                .store(self.api.backend.ready().is_ok(), Ordering::Relaxed);
+            self.next_check_ms
+                .store(now_ms + READINESS_KEPT_MS, Ordering::Relaxed);
+        }
+        self.is_ready.load(Ordering::Relaxed)
+    }
+
+    /// With a status of its own, because nginx chooses by status, and must not repeat what was refused for overload.
+    fn not_ready(&self, request: &Request) -> Response {
+        let code = Code::new(StatusCode::BAD_GATEWAY, "NOT_READY", "Not ready");
+        let problem = Problem::new(
+            code,
+            "this node is not ready: send the request to another one",
+        );
+        let mut response = problem.render(&self.api.request_id(request.headers()));
+        response.headers_mut().insert(NOT_READY, 1.into());
+        response
+    }
+
     /// Refuses requests while the system group's state is rebuilt after a panic. Otherwise every event and every
     /// key would seem to be unknown.
     fn refusal(&self, request: &Request) -> Option<Response> {

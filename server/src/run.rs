@@ -19,6 +19,7 @@ use raft_node::{LeaderTask, Node};
 use super::admin::{self, Admin};
 use super::archive_index::Indexer;
 use super::backend::NodeBackend;
+use super::background_task::BackgroundTask;
 use super::backup_violations::BackupViolations;
 use super::blobs::BlobTasks;
 use super::config::{Config, ConfigError, Role};
@@ -30,7 +31,7 @@ use super::leader_tasks::{
     RetentionTask, WaitlistTask, WebhookTask,
 };
 use super::machines::{MachineFactory, Replicas};
-use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper};
+use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper, Unregistered};
 use super::metrics::NodeMetrics;
 use super::node_config::{Instruments, node_config, scrub_options};
 #[cfg(not(madsim))]
@@ -41,6 +42,7 @@ use super::public_api;
 use super::read_model::ReadModel;
 use super::readiness::Readiness;
 use super::routes::Routes;
+use super::service_watch;
 #[cfg(not(madsim))]
 use super::tls::NodeTls;
 use super::version::VersionRecorder;
@@ -70,6 +72,12 @@ pub enum RunError {
     /// The node stopped in good order because it cannot go on.
     #[error("the node failed: {0}")]
     Failed(String),
+    /// Like [`Self::Failed`], because a replica that was opened after the start is damaged.
+    #[error("the node failed: {0}")]
+    Damaged(String),
+    /// The node stopped in good order, and has to start again after [`raft_node::storage::assign_id`].
+    #[error("this node goes on as node {0}")]
+    NewId(u64),
     /// A component makes no progress and only a new process helps. The node was not stopped in good order:
     /// the process must exit at once.
     #[error("the node is stuck: {0}")]
@@ -91,8 +99,7 @@ pub struct Server {
     reconciler: Arc<ReconcilerStatus>,
     violations: Arc<BackupViolations>,
     scrubber: Arc<Scrubber>,
-    #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
-    pub(super) registration: RegistrationTask,
+    registration: RegistrationTask,
     #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
     pub(super) keeper: ReplicaKeeper,
     pub(super) forwarded: Arc<ForwardedRequests>,
@@ -100,6 +107,8 @@ pub struct Server {
     _version_recorder: VersionRecorder,
     _blob_tasks: BlobTasks,
     _archive_indexer: Indexer,
+    /// Aborted when they are dropped.
+    tasks: Vec<BackgroundTask>,
 }
 
 /// The parts that need real sockets or files. The simulator runs without them.
@@ -242,6 +251,12 @@ async fn start(
 
     let blob_tasks = BlobTasks::start(&node, &replicas, &context).await;
     let reconciler = Arc::new(ReconcilerStatus::default());
+    let progress = context.metrics.payments.progress.clone();
+    let mut tasks = vec![service_watch::payments(
+        node.clone(),
+        providers.payments.clone(),
+        progress,
+    )];
     let payments = PaymentTask {
         gateway: providers.payments,
         replicas: replicas.clone(),
@@ -292,6 +307,8 @@ async fn start(
         }),
     ];
     if let Some(transport) = providers.mail.filter(|_| is_core) {
+        let (transport, watch) = service_watch::mail(node.clone(), transport);
+        tasks.push(watch);
         let task = MailTask {
             transport,
             gate: Arc::default(),
@@ -351,7 +368,8 @@ async fn start(
         .metrics
         .add(move |registry| super::metrics::scrub_metrics(&scrubbed.status(), registry));
 
-    Ok(Server {
+    let mut server = Server {
+        tasks,
         scrubber,
         keeper,
         forwarded,
@@ -370,7 +388,13 @@ async fn start(
         tls: None,
         reconciler,
         violations,
-    })
+    };
+    if server.config.forms_cluster() {
+        server
+            .tasks
+            .push(BackgroundTask::spawn(admin::bootstrap(server.admin())));
+    }
+    Ok(server)
 }
 
 impl Server {
@@ -397,7 +421,11 @@ impl Server {
 
     /// The routes for operators.
     pub fn admin_router(&self) -> Router {
-        admin::router(Admin {
+        admin::router(self.admin())
+    }
+
+    fn admin(&self) -> Admin {
+        Admin {
             config: self.config.clone(),
             node: self.node.clone(),
             replicas: self.replicas.clone(),
@@ -405,7 +433,15 @@ impl Server {
             violations: self.violations.clone(),
             scrubber: self.scrubber.clone(),
             api: self.state.clone(),
-        })
+        }
+    }
+
+    /// Resolves if the cluster rejects this node or gives it another id; never otherwise.
+    pub async fn unregistered(&self) -> RunError {
+        match self.registration.rejected().await {
+            Unregistered::Rejected(reason) => RunError::Failed(reason),
+            Unregistered::NewId(id) => RunError::NewId(id),
+        }
     }
 
     pub fn node(&self) -> &Arc<Node> {

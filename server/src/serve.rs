@@ -60,17 +60,21 @@ impl Server {
             report(ServerState::Serving);
             let failure = tokio::select! {
                 biased;
-                reason = self.registration.rejected() => Some(reason),
-                reason = self.keeper.failed() => Some(reason),
+                error = self.unregistered() => Some(error),
+                reason = self.keeper.failed() => Some(RunError::Failed(reason)),
                 failure = self.node.failed() => match failure.stuck {
                     // A stop in good order would wait for what makes no progress.
                     true => return Err(RunError::Stuck(failure.reason)),
-                    false => Some(failure.reason),
+                    false if failure.refuses_data => Some(RunError::Damaged(failure.reason)),
+                    false => Some(RunError::Failed(failure.reason)),
                 },
-                mismatch = self.origin_mismatch() => Some(mismatch.to_string()),
+                mismatch = self.origin_mismatch() => Some(RunError::Failed(mismatch.to_string())),
                 () = stop => None,
             };
-            report(ServerState::Stopping);
+            // Otherwise the service manager would wait for the end of a process that starts again.
+            if !matches!(failure, Some(RunError::NewId(_) | RunError::Damaged(_))) {
+                report(ServerState::Stopping);
+            }
             self.backend.drain();
             let noticed = Listeners::notice_by_proxies(&self.config);
             // Before the listeners close: requests that arrive meanwhile are forwarded to the new leaders.
@@ -83,10 +87,7 @@ impl Server {
             if let Some(read_model) = &self.read_model {
                 read_model.stop().await;
             }
-            match failure {
-                Some(reason) => Err(RunError::Failed(reason)),
-                None => Ok(()),
-            }
+            failure.map_or(Ok(()), Err)
         })
     }
 

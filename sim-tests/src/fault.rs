@@ -39,6 +39,10 @@ pub enum Fault {
     CutInbound { node: Target, for_ms: u64 },
     /// A node receives and does not send.
     CutOutbound { node: Target, for_ms: u64 },
+    /// A node receives no requests, and can still send its own.
+    PortClosed { node: Target, for_ms: u64 },
+    /// A node reaches neither the payment provider nor the mail server.
+    NoWayOut { node: Target, for_ms: u64 },
     /// Two halves of the cluster are connected through one node only.
     Bridge { node: Target, for_ms: u64 },
     /// Every node is connected to two neighbours only.

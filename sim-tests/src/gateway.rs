@@ -616,6 +616,7 @@ fn describe(reference: &str, state: ProviderState) -> ProviderPayment {
 pub struct SimGateway {
     pub provider: Arc<Provider>,
     pub node: usize,
+    pub is_reachable: Box<dyn Fn() -> bool + Send + Sync>,
 }
 
 impl SimGateway {
@@ -625,6 +626,10 @@ impl SimGateway {
         call: &'a PaymentCall,
     ) -> BoxFuture<'a, GatewayAnswer> {
         Box::pin(async move {
+            if !(self.is_reachable)() {
+                tokio::time::sleep(TIMEOUT).await;
+                return GatewayAnswer::Unknown;
+            }
             let (reply, answer) = oneshot::channel();
             let call = call.clone();
             // The provider outlives every node.
@@ -709,11 +714,12 @@ impl PaymentGateway for SimGateway {
                 .await;
             let reference = payment_of(call);
             // A payment with a running call is neither found nor absent.
-            if self
-                .provider
-                .running_calls()
-                .payments
-                .contains_key(&reference)
+            if !(self.is_reachable)()
+                || self
+                    .provider
+                    .running_calls()
+                    .payments
+                    .contains_key(&reference)
             {
                 return LookUp::Unknown;
             }
@@ -735,6 +741,13 @@ impl PaymentGateway for SimGateway {
         _: Option<&'a str>,
     ) -> BoxFuture<'a, Result<PaymentPage, String>> {
         Box::pin(async { Err("the simulator compares payments itself".to_owned()) })
+    }
+
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        match (self.is_reachable)() {
+            true => Box::pin(std::future::ready(Ok(()))),
+            false => Box::pin(std::future::pending()),
+        }
     }
 
     fn checkout(&self) -> Checkout {

@@ -101,7 +101,34 @@ impl Mailbox {
     }
 }
 
-impl MailTransport for Mailbox {
+/// A node's connection to the mail server.
+pub struct SimMail {
+    pub mailbox: Arc<Mailbox>,
+    pub is_reachable: Box<dyn Fn() -> bool + Send + Sync>,
+}
+
+impl MailTransport for SimMail {
+    fn send<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
+        Box::pin(async move {
+            match self.probe().await {
+                Ok(()) => self.mailbox.send(id, message).await,
+                Err(reason) => MailAnswer::Later {
+                    obstacle: Obstacle::Connection,
+                    reason,
+                },
+            }
+        })
+    }
+
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        let connected = (self.is_reachable)().then_some(());
+        Box::pin(std::future::ready(
+            connected.ok_or_else(|| "simulated: no route".to_owned()),
+        ))
+    }
+}
+
+impl Mailbox {
     fn send<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
         Box::pin(async move {
             let later = |obstacle, reason: &str| MailAnswer::Later {

@@ -37,7 +37,7 @@ use crate::workload::{self, EventOnSale, Person, consumer};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
 use crate::world::scale_out::ScaleOut;
 use crate::world::{
-    RunningNode, World, accounts, archivist, backups, fronts, operator, rolling_upgrade,
+    RunningNode, World, accounts, archivist, backups, drills, fronts, operator, rolling_upgrade,
 };
 use crate::{feed_watch, timeline, unfinished_refunds};
 
@@ -198,6 +198,9 @@ pub async fn run(plan: Plan) -> Verdict {
 
     let ended = ended(&world, &history);
     let (crash_counts, crashes, _) = injector.results();
+    if violations.is_empty() {
+        violations.extend(drills::run(&world, &history).await);
+    }
     let (trace, events) = history.trace();
     let found = violations.iter().map(|violation| violation.found.as_str());
     let found: Vec<_> = found.collect();
@@ -328,6 +331,21 @@ fn judge(evidence: Option<Evidence>, violations: &mut Vec<Violation>) -> Option<
 }
 
 async fn initialize(world: &Arc<World>, history: &Arc<History>) {
+    if world.scenario.bootstraps() {
+        let is_formed = |node| {
+            world
+                .running_node(node)
+                .is_some_and(|it| it.replicas.catalogue.read(|it, _, _| it.router().is_some()))
+        };
+        while !world.members().into_iter().all(is_formed) {
+            assert!(
+                elapsed() < MOVED_WITHIN,
+                "the nodes have not formed a cluster"
+            );
+            tokio::time::sleep(Duration::from_millis(500)).await;
+        }
+        return world.count("the nodes form their cluster");
+    }
     // `usher init` repeats its request until the cluster exists.
     let operator = loop {
         tokio::time::sleep(Duration::from_millis(500)).await;

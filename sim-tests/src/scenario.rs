@@ -565,6 +565,11 @@ impl Scenario {
             && self.command_bytes_max >= Self::default().command_bytes_max
     }
 
+    /// Whether the nodes form their cluster without an operator.
+    pub fn bootstraps(&self) -> bool {
+        self.upgrades_ms.is_empty() && self.entropy.is_multiple_of(3)
+    }
+
     /// The cluster version with which the cluster begins.
     pub fn first_version(&self) -> u16 {
         match self.upgrades_ms.is_empty() {

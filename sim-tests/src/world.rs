@@ -11,6 +11,7 @@ pub mod backups;
 mod captures;
 pub mod connectivity;
 pub mod crash_injector;
+pub mod drills;
 pub mod faults;
 pub mod fronts;
 pub mod machine;

@@ -134,6 +134,19 @@ pub enum CatalogueCommand {
         /// The newest cluster version that the node's release supports.
         supports: u16,
     },
+    /// Registers an empty node like [`Self::AddNode`], but succeeds only once for an id, which proves that the id has no log
+    /// anywhere. A member with the same address is removed, and the node gets its place in every group (ADR 0108).
+    ClaimNode {
+        node: u64,
+        record: NodeRecord,
+        shards: u16,
+        supports: u16,
+    },
+    /// Records the address to which a member has moved.
+    SetNodeAddress {
+        node: u64,
+        peer: String,
+    },
     /// Takes all votes and leaderships from a node. It keeps its replicas.
     DrainNode {
         node: u64,
@@ -242,6 +255,7 @@ impl CatalogueCommand {
         match self {
             Self::RaiseVersion { to } => *to,
             Self::Archive(_) => version::ARCHIVE,
+            Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,
             Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
                 version::ROLES
             }
@@ -500,11 +514,15 @@ pub enum CatalogueRejection {
     OriginClusterIsFixed,
     #[error("a node needs an id above 0, an address host:port and a short zone")]
     NodeInvalid,
-    #[error("another node has this id; draw one that was never used")]
+    #[error(
+        "another node has this id; draw one that was never used, or run `usher cluster set-address` if that node has moved"
+    )]
     NodeIdTaken,
     #[error("a node with this id was removed, and ids are never reused; draw a new one")]
     NodeWasRemoved,
-    #[error("node {node} has this address; use another one, or remove that node first")]
+    #[error(
+        "node {node} has this address; use another one, or take its place with `usher start --replace`"
+    )]
     AddressTaken { node: u64 },
     #[error(
         "the node is registered with another role, which never changes; add a node with a new id"
@@ -521,7 +539,7 @@ pub enum CatalogueRejection {
     NotPlaced,
     #[error(
         "each group has {replication} voters, and too few nodes would remain; \
-         add a node first, or rebalance with fewer replicas"
+         add a node first, or rebalance with fewer replicas. To replace a node on its own host, run `usher start --replace` there"
     )]
     TooFewNodes { replication: u64 },
     #[error("the node is being removed, which is final; add another one with a new id")]

@@ -254,12 +254,14 @@ impl Catalogue {
                 record,
                 shards,
                 supports,
-            } => match *supports >= self.version() {
-                true => self.add_node(*node, record, *shards),
-                false => Err(CatalogueRejection::NodeTooOld {
-                    version: self.version(),
-                }),
-            },
+            } => self.add_node(*node, record, *shards, *supports),
+            CatalogueCommand::ClaimNode {
+                node,
+                record,
+                shards,
+                supports,
+            } => self.claim_node(*node, record, *shards, *supports),
+            CatalogueCommand::SetNodeAddress { node, peer } => self.set_node_address(*node, peer),
             CatalogueCommand::DrainNode { node } => self.drain_node(*node),
             CatalogueCommand::UndrainNode { node } => self.undrain_node(*node),
             CatalogueCommand::RemoveNode { node } => self.remove_node(*node),

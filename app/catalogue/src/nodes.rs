@@ -10,12 +10,19 @@ use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 use super::{Catalogue, version};
 
 impl Catalogue {
-    pub(super) fn add_node(
-        &mut self,
+    /// Whether such a node can belong to this cluster.
+    fn check_node(
+        &self,
         node: u64,
         record: &NodeRecord,
         shards: u16,
-    ) -> CatalogueOutcome {
+        supports: u16,
+    ) -> Result<(), CatalogueRejection> {
+        if supports < self.version() {
+            return Err(CatalogueRejection::NodeTooOld {
+                version: self.version(),
+            });
+        }
         let router = self.router().ok_or(CatalogueRejection::NoShards)?;
         if !is_valid(node, record) {
             return Err(CatalogueRejection::NodeInvalid);
@@ -32,6 +39,17 @@ impl Catalogue {
         if self.registry.removed.contains(&node) {
             return Err(CatalogueRejection::NodeWasRemoved);
         }
+        Ok(())
+    }
+
+    pub(super) fn add_node(
+        &mut self,
+        node: u64,
+        record: &NodeRecord,
+        shards: u16,
+        supports: u16,
+    ) -> CatalogueOutcome {
+        self.check_node(node, record, shards, supports)?;
         if let Some(known) = self.registry.nodes.get_mut(&node) {
             if known.peer != record.peer {
                 return Err(CatalogueRejection::NodeIdTaken);
@@ -58,6 +76,85 @@ impl Catalogue {
             state: NodeState::Member,
             ..record.clone()
         };
+        self.registry.nodes.insert(node, record);
+        Ok(CatalogueReceipt::NodeUpdated { node })
+    }
+
+    pub(super) fn claim_node(
+        &mut self,
+        node: u64,
+        record: &NodeRecord,
+        shards: u16,
+        supports: u16,
+    ) -> CatalogueOutcome {
+        self.check_node(node, record, shards, supports)?;
+        let registry = &mut self.registry;
+        // Before the first placement, a founder may vote without being registered.
+        if registry.placement.version == 0 {
+            return Err(CatalogueRejection::NotPlaced);
+        }
+        if let Some(known) = registry.node(node) {
+            return Err(match known.peer == record.peer {
+                true => CatalogueRejection::AddressTaken { node },
+                false => CatalogueRejection::NodeIdTaken,
+            });
+        }
+        if registry.nodes.len() >= NODES_MAX {
+            return Err(CatalogueRejection::NodesMax);
+        }
+        let mut record = NodeRecord {
+            state: NodeState::Member,
+            ..record.clone()
+        };
+        let mut staying = registry
+            .nodes
+            .iter_mut()
+            .filter(|(_, it)| it.state != NodeState::Leaving);
+        let Some((&lost, known)) = staying.find(|(_, it)| it.peer == record.peer) else {
+            registry.nodes.insert(node, record);
+            return Ok(CatalogueReceipt::NodeUpdated { node });
+        };
+        if known.role != record.role {
+            return Err(CatalogueRejection::RoleDiffers);
+        }
+        if record.zone.is_empty() {
+            record.zone.clone_from(&known.zone);
+        }
+        record.state = std::mem::replace(&mut known.state, NodeState::Leaving);
+        registry.nodes.insert(node, record);
+        let mut groups = registry.placement.groups.clone();
+        for group in groups.values_mut() {
+            if group.voters.remove(&lost) {
+                group.voters.insert(node);
+            }
+            if group.leader == Some(lost) {
+                group.leader = Some(node);
+            }
+        }
+        registry.replace_placement(registry.placement.replication, groups);
+        Ok(CatalogueReceipt::NodeUpdated { node })
+    }
+
+    pub(super) fn set_node_address(&mut self, node: u64, peer: &str) -> CatalogueOutcome {
+        let known = self
+            .registry
+            .node(node)
+            .ok_or(CatalogueRejection::NodeUnknown)?;
+        let record = NodeRecord {
+            peer: peer.to_owned(),
+            ..known.clone()
+        };
+        if !is_valid(node, &record) {
+            return Err(CatalogueRejection::NodeInvalid);
+        }
+        let mut others = self
+            .registry
+            .nodes
+            .iter()
+            .filter(|(other, _)| **other != node);
+        if let Some((&node, _)) = others.find(|(_, other)| other.peer == peer) {
+            return Err(CatalogueRejection::AddressTaken { node });
+        }
         self.registry.nodes.insert(node, record);
         Ok(CatalogueReceipt::NodeUpdated { node })
     }

@@ -11,7 +11,7 @@
 //! | 2 | 0.2 | raising the version; keys of the HTTP API; the audit log |
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
-//! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards |
+//! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -95,6 +95,9 @@ pub const WEBHOOKS: u16 = 5;
 pub const ARCHIVE: u16 = ledger::version::ARCHIVE;
 /// The version that introduced shard nodes and added shards, and from which on an event is installed only in its own shards.
 pub const ROLES: u16 = 5;
+
+/// The version from which on a node can be replaced on its own address, or move to another one.
+pub const NODES_REPLACED: u16 = 5;
 /// The version from which on tokens of sessions are signed with HMAC, which earlier releases would refuse.
 pub const SESSION_MACS: u16 = 5;
 /// The version from which on a buyer's first order chooses their home shard, and every feature works across shards.

@@ -258,3 +258,53 @@ fn the_encoding_of_nodes_is_stable_and_older_snapshots_are_restored() {
         "{kinds:?}"
     );
 }
+
+#[test]
+fn an_id_is_claimed_once_and_takes_the_place_of_the_member_at_its_address() {
+    let claim = |node, peer: &str| CatalogueCommand::ClaimNode {
+        node,
+        record: NodeRecord {
+            peer: peer.to_owned(),
+            ..NodeRecord::default()
+        },
+        shards: 2,
+        supports: u16::MAX,
+    };
+    let move_to = |node, peer: &str| CatalogueCommand::SetNodeAddress {
+        node,
+        peer: peer.to_owned(),
+    };
+    let mut catalogue = cluster().at_version(catalogue::version::NODES_REPLACED);
+    for (command, outcome) in [
+        (
+            claim(1, "a:1"),
+            Err(CatalogueRejection::AddressTaken { node: 1 }),
+        ),
+        (claim(1, "x:1"), Err(CatalogueRejection::NodeIdTaken)),
+        (claim(1_001, "a:1"), Ok(NodeUpdated { node: 1_001 })),
+        (
+            claim(1_001, "a:1"),
+            Err(CatalogueRejection::AddressTaken { node: 1_001 }),
+        ),
+        (claim(2_001, "a:1"), Ok(NodeUpdated { node: 2_001 })),
+        (FinishNodeRemoval { node: 1 }, Ok(NodeUpdated { node: 1 })),
+        (claim(1, "a:1"), Err(CatalogueRejection::NodeWasRemoved)),
+        (
+            move_to(2, "c:1"),
+            Err(CatalogueRejection::AddressTaken { node: 3 }),
+        ),
+        (move_to(2, "x"), Err(CatalogueRejection::NodeInvalid)),
+        (move_to(2, "x:1"), Ok(NodeUpdated { node: 2 })),
+        (claim(4, "b:1"), Ok(NodeUpdated { node: 4 })),
+    ] {
+        assert_eq!(catalogue.apply(&command), outcome, "{command:?}");
+    }
+    assert_eq!(catalogue.registry().members(), [2, 3, 4, 2_001].into());
+    for group in catalogue.registry().placement().groups.values() {
+        assert_eq!(
+            (&group.voters, group.leader),
+            (&[2, 3, 2_001].into(), Some(2_001))
+        );
+    }
+    assert_eq!(restore(&save(&catalogue)), Ok(catalogue));
+}

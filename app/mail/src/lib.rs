@@ -90,4 +90,10 @@ impl Obstacle {
 pub trait MailTransport: Send + Sync + 'static {
     /// Sends a mail. `id` is the part of its `Message-ID` before the `@`, and the same for every repetition.
     fn send<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer>;
+
+    /// Whether this node can connect to the mail server. It does not log in.
+    ///
+    /// # Errors
+    /// Why it cannot.
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>>;
 }

@@ -350,6 +350,14 @@ pub trait PaymentGateway: Send + Sync + 'static {
         check_answer(self)
     }
 
+    /// Whether this node can connect to the provider. It makes no call.
+    ///
+    /// # Errors
+    /// Why it cannot.
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        Box::pin(std::future::ready(Ok(())))
+    }
+
     /// What the checkout page shows.
     fn checkout(&self) -> Checkout;
 

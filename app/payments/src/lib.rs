@@ -8,6 +8,7 @@
 //! A new provider is one file that implements [`PaymentGateway`], and its line in `providers.rs`.
 
 mod call_key;
+mod call_progress;
 mod check;
 mod dispute;
 #[cfg(all(test, not(madsim)))]
@@ -32,6 +33,7 @@ mod worker;
 
 pub(crate) use call_key::call_key;
 pub use call_key::{AttemptName, attempt_of_key, failures_of_key, payment_key, step_name};
+pub use call_progress::CallProgress;
 pub use check::{Finding, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use gateway::{

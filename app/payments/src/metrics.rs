@@ -38,6 +38,7 @@ pub struct PaymentMetrics {
     calls: Family<CallLabels, Counter>,
     durations: Family<StepLabel, Histogram, DurationHistogram>,
     alarms: Counter,
+    pub progress: crate::CallProgress,
 }
 
 impl Default for PaymentMetrics {
@@ -46,6 +47,7 @@ impl Default for PaymentMetrics {
             calls: Family::default(),
             durations: Family::new_with_constructor(DurationHistogram),
             alarms: Counter::default(),
+            progress: crate::CallProgress::default(),
         }
     }
 }

@@ -331,6 +331,10 @@ impl PaymentGateway for SandboxGateway {
         self.find(call).boxed()
     }
 
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        self.transport.probe()
+    }
+
     fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
         read_sandbox_webhook(&self.webhook_secrets, request)
     }

@@ -8,9 +8,18 @@ use service_client::{Client, Error, Request};
 pub(crate) trait Transport: Send + Sync {
     /// Status and JSON body (`Null` if it has none); `None` if the outcome is unknown. The request may arrive twice.
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>>;
+
+    /// See [`crate::PaymentGateway::probe`].
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        Box::pin(std::future::ready(Ok(())))
+    }
 }
 
 impl Transport for Client {
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        Client::probe(self).boxed()
+    }
+
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         async move {
             // The provider may have closed an idle connection. Every call has an idempotency key or takes effect once for each

@@ -314,7 +314,7 @@ impl Worker<'_> {
     async fn ask_provider(
         self,
         due: &PaymentDue,
-        mut call: PaymentCall,
+        call: PaymentCall,
         has_expired: bool,
     ) -> GatewayAnswer {
         if let Some(answer) = office::answer(due) {
@@ -327,6 +327,20 @@ impl Worker<'_> {
                 reason: "no_payment_method".to_owned(),
             };
         }
+        self.metrics.progress.begin();
+        let answer = self.call_provider(due, call, has_expired).await;
+        if !matches!(answer, GatewayAnswer::Unknown) {
+            self.metrics.progress.record_answer();
+        }
+        answer
+    }
+
+    async fn call_provider(
+        self,
+        due: &PaymentDue,
+        mut call: PaymentCall,
+        has_expired: bool,
+    ) -> GatewayAnswer {
         if due.unknown && due.step == PaymentStep::Capture {
             planted!(CapturedAsNewPayment => return self.charge_again(call).await);
         }

@@ -1,5 +1,6 @@
 //! `usher cert`: creates the certificate authority of a cluster, and certificates for nodes and operators.
 
+mod cluster;
 mod issue;
 #[cfg(test)]
 mod tests;
@@ -16,9 +17,13 @@ use uuid::Uuid;
 use super::CliError;
 use issue::{Issued, Usage, Validity};
 
+const AUTHORITY: &str = "ca";
+const AUTHORITY_DAYS: u32 = 3_650;
+
 /// Creates the certificates of a cluster.
 ///
-/// A cluster needs one certificate authority, and one certificate for each node and each operator:
+/// A cluster needs one certificate authority, and one certificate for each node and each operator.
+/// `usher cert create-cluster --config FILE` creates all of them. Or one by one:
 ///
 ///   usher cert create-ca
 ///   usher cert create-node --cluster-id ID --node 1 --host 10.0.0.1 --host n1.example.org
@@ -34,13 +39,24 @@ use issue::{Issued, Usage, Validity};
     reason = "they are the names of the commands"
 )]
 pub enum Args {
+    /// Creates what is missing of the authority, a certificate for every node in `peers`, and the certificates `operator` and `reader`.
+    CreateCluster {
+        #[command(flatten)]
+        directory: Directory,
+        /// A node's configuration file, of which only `cluster_id` and `peers` are read.
+        #[arg(long, value_name = "FILE")]
+        config: PathBuf,
+        /// Validity in days, except that of the authority.
+        #[arg(long, default_value_t = 365, value_parser = clap::value_parser!(u32).range(1..=3_650))]
+        days: u32,
+    },
     /// Creates the certificate authority: `ca.pem`, for all nodes and operators, and `ca.key`, which must
     /// stay secret.
     CreateCa {
         #[command(flatten)]
         directory: Directory,
         /// Validity in days.
-        #[arg(long, default_value_t = 3_650, value_parser = clap::value_parser!(u32).range(1..=36_500))]
+        #[arg(long, default_value_t = AUTHORITY_DAYS, value_parser = clap::value_parser!(u32).range(1..=36_500))]
         days: u32,
     },
     /// Creates the certificate of a node: `node-ID.pem` and `node-ID.key`.
@@ -99,9 +115,12 @@ pub enum Args {
 
 #[derive(Debug, clap::Args)]
 pub struct Directory {
-    /// Directory of the certificate authority and of all certificates. Existing files are never replaced.
+    /// Directory of the certificate authority and of all certificates.
     #[arg(long, default_value = "certs", value_name = "DIR")]
     dir: PathBuf,
+    /// Replace existing certificates. The authority is never replaced.
+    #[arg(long)]
+    renew: bool,
 }
 
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
@@ -136,11 +155,12 @@ fn parse_name(text: &str) -> Result<String, String> {
 
 pub fn run(args: Args) -> Result<ExitCode, CliError> {
     match args {
-        Args::CreateCa { directory, days } => {
-            let validity = validity(&directory.dir, days)?;
-            let issued = issue::issue_authority(validity).map_err(failed)?;
-            directory.write("ca", &issued)?;
-        }
+        Args::CreateCluster {
+            directory,
+            config,
+            days,
+        } => cluster::create(&directory, &config, days)?,
+        Args::CreateCa { directory, days } => directory.create_authority(days)?,
         Args::CreateNode {
             directory,
             cluster_id,
@@ -189,6 +209,11 @@ fn with_hosts(name: String, hosts: Vec<String>) -> Result<Vec<String>, CliError>
 }
 
 impl Directory {
+    fn create_authority(&self, days: u32) -> Result<(), CliError> {
+        let issued = issue::issue_authority(validity(&self.dir, days)?).map_err(failed)?;
+        self.write(AUTHORITY, &issued)
+    }
+
     /// Issues a certificate and writes it to `STEM.pem` and `STEM.key`.
     fn issue(
         &self,
@@ -207,7 +232,7 @@ impl Directory {
         self.write(stem, &issued)
     }
 
-    /// Writes both files, or none if one of them exists.
+    /// Writes both files, or none if one of them exists and may not be replaced.
     fn write(&self, stem: &str, issued: &Issued) -> Result<(), CliError> {
         std::fs::create_dir_all(&self.dir).map_err(|source| CliError::File {
             path: self.dir.clone(),
@@ -216,19 +241,26 @@ impl Directory {
         let cert = self.dir.join(format!("{stem}.pem"));
         let key = self.dir.join(format!("{stem}.key"));
         for path in [&cert, &key] {
-            if path.exists() {
-                let text = format!(
-                    "{} exists and is not replaced. Move it away first",
-                    path.display()
-                );
+            if path.exists() && (stem == AUTHORITY || !self.renew) {
+                let remedy = if stem == AUTHORITY {
+                    "Create a new authority with another --dir"
+                } else {
+                    "Add --renew to replace it"
+                };
+                let text = format!("{} exists and is not replaced. {remedy}", path.display());
                 return Err(CliError::Invalid(text));
             }
         }
         for (path, text, mode) in [(&key, &issued.key, 0o600), (&cert, &issued.cert, 0o644)] {
-            crate::write_new(path, text.as_bytes(), mode).map_err(|source| CliError::File {
-                path: path.clone(),
-                source,
-            })?;
+            // Renamed, because a node may read the file at any time.
+            let new = path.with_extension(format!("{}.new", workload::random::random_uuid()));
+            let written = crate::write_new(&new, text.as_bytes(), mode);
+            written
+                .and_then(|()| std::fs::rename(&new, path))
+                .map_err(|source| CliError::File {
+                    path: path.clone(),
+                    source,
+                })?;
         }
         crate::print_line(&format!("{} and {}", cert.display(), key.display()));
         Ok(())

@@ -85,6 +85,16 @@ pub struct Replace {
 }
 
 #[derive(Debug, clap::Args)]
+pub struct SetAddress {
+    /// Id of the node.
+    pub id: u64,
+    /// Address at which the other nodes reach it from now on, as HOST:PORT.
+    pub peer: String,
+    #[command(flatten)]
+    options: Options,
+}
+
+#[derive(Debug, clap::Args)]
 pub struct Rebalance {
     /// New number of voters of each group: odd, and at most the number of core nodes. 3 voters tolerate one
     /// failure, 5 tolerate two. Default: unchanged.
@@ -199,6 +209,17 @@ pub async fn replace(args: Replace) -> Result<ExitCode, CliError> {
         node,
         abandon_files,
     })
+    .await
+}
+
+pub async fn set_address(args: SetAddress) -> Result<ExitCode, CliError> {
+    let path = format!("/admin/members/{}/address", args.id);
+    post(
+        &path,
+        &json!({ "peer": args.peer }).to_string(),
+        false,
+        args.options,
+    )
     .await
 }
 

@@ -44,6 +44,8 @@ pub enum Args {
     Remove(change::Remove),
     /// Removes a node and gives its votes to another one, which has joined already.
     Replace(change::Replace),
+    /// Records the new peer address of a node that keeps its data. The other nodes follow without a restart.
+    SetAddress(change::SetAddress),
     /// Spreads voters and leaders evenly over nodes and zones. Leaders are spread by the current write load
     /// of their shards. Shard nodes get the votes in shards.
     Rebalance(change::Rebalance),
@@ -77,6 +79,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::Undrain(args) => change::undrain(args).await,
         Args::Remove(args) => change::remove(args).await,
         Args::Replace(args) => change::replace(args).await,
+        Args::SetAddress(args) => change::set_address(args).await,
         Args::Rebalance(args) => change::rebalance(args).await,
         Args::AddShards(args) => change::add_shards(args).await,
         Args::MoveLeader(args) => change::move_leader(args).await,

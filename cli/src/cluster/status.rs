@@ -1,12 +1,16 @@
 //! `usher cluster status`: the replicas of each node, with their roles and log positions.
 
 use std::process::ExitCode;
+use std::time::Duration;
 
 use super::members;
 use crate::{CliError, print_line};
-use ops::admin_client::AdminClient;
+use futures::future::join_all;
+use ops::admin_client::{AdminClient, AdminError};
 use server::admin::{GroupView, StatusView};
 use server::config::Role;
+
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -18,33 +22,57 @@ pub struct Args {
     json: bool,
 }
 
-/// Exit code 1 if one of the nodes knows no leader of one of its groups, or has halted one.
-pub async fn run(args: Args) -> Result<ExitCode, CliError> {
-    let Args { admin, json } = args;
-    let mut nodes: Vec<StatusView> = Vec::new();
-    for address in &admin {
-        nodes.push(AdminClient::new(address)?.get_json("/admin/status").await?);
-    }
-    if json {
-        print_line(&serde_json::to_string(&nodes).expect("a status is plain data"));
-    } else {
-        nodes.iter().for_each(print_status);
-        if nodes.iter().all(|node| node.role != Role::Core) {
-            print_line("name a core node too, to see all groups and members");
-        }
-        for address in &admin {
-            if let Ok(members) = members::fetch(&AdminClient::new(address)?).await {
-                members::print_members(&members);
-                break;
-            }
+/// Exit code 3 if a node does not answer. Otherwise 1 if one of the nodes is cut off, knows no leader of one of its groups, or has
+/// halted one.
+pub async fn run(Args { admin, json }: Args) -> Result<ExitCode, CliError> {
+    let (mut nodes, mut failures) = (Vec::new(), Vec::new());
+    for answer in join_all(admin.iter().map(|address| ask(address))).await {
+        match answer {
+            Ok(node) => nodes.push(node),
+            Err(error) => failures.push(error),
         }
     }
-    let mut groups = nodes.iter().flat_map(|node| &node.groups);
+    let statuses: Vec<&StatusView> = nodes.iter().map(|(_, status)| status).collect();
+    if json && !nodes.is_empty() {
+        print_line(&serde_json::to_string(&statuses).expect("a status is plain data"));
+    } else if !nodes.is_empty() {
+        statuses.iter().copied().for_each(print_status);
+        let cores = nodes.iter().filter(|(_, status)| status.role == Role::Core);
+        match cores.min_by_key(|(_, status)| (!works(status), status.health.warnings.len())) {
+            None => print_line("name a core node too, to see all groups and members"),
+            Some((client, _)) => match members::fetch(client).await {
+                Ok(members) => members::print_members(&members),
+                Err(error) => print_line(&format!("the members are unknown: {error}")),
+            },
+        }
+    }
+    if !json && admin.len() > 1 {
+        for error in &failures {
+            print_line(&format!(
+                "WARNING: no status from {error}. Check that the node runs, and read its log"
+            ));
+        }
+    }
+    match failures.into_iter().next() {
+        Some(error) => Err(error.into()),
+        None if statuses.into_iter().all(works) => Ok(ExitCode::SUCCESS),
+        None => Ok(ExitCode::FAILURE),
+    }
+}
+
+async fn ask(address: &str) -> Result<(AdminClient, StatusView), AdminError> {
+    let client = AdminClient::new(address)?;
+    let status = tokio::time::timeout(ANSWER_TIMEOUT, client.get_json("/admin/status")).await;
+    let status = status.map_err(|_| AdminError::Unreachable {
+        node: address.to_owned(),
+        reason: format!("no answer within {} s", ANSWER_TIMEOUT.as_secs()),
+    })??;
+    Ok((client, status))
+}
+
+fn works(node: &StatusView) -> bool {
     let works = |group: &GroupView| group.leader.is_some() && group.halted_at.is_none();
-    Ok(match groups.all(works) {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
-    })
+    !node.health.is_cut_off && node.groups.iter().all(works)
 }
 
 fn print_status(node: &StatusView) {

@@ -7,9 +7,12 @@ use tokio::time::Instant;
 
 use super::members;
 use crate::{CliError, print_line};
-use ops::admin_client::AdminClient;
+use ops::admin_client::{AdminClient, AdminError};
+use server::admin::MembersView;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
+const LISTENS_WITHIN: Duration = Duration::from_secs(10);
+const JOINS_WITHIN: Duration = Duration::from_secs(60);
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -25,7 +28,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&args.admin)?;
     let mut last = String::new();
     loop {
-        let members = members::fetch(&client).await?;
+        let members = fetch_when_started(&client).await?;
         // Without the columns that change all the time.
         let progress = format!(
             "{:?} {:?} {:?}",
@@ -39,6 +42,20 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         }
         if members.settled && !args.forever {
             return Ok(ExitCode::SUCCESS);
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// Waits for a node that is starting, or whose cluster is being formed.
+async fn fetch_when_started(client: &AdminClient) -> Result<MembersView, AdminError> {
+    let started = Instant::now();
+    loop {
+        match client.get_json("/admin/members").await {
+            Err(AdminError::Unreachable { .. }) if started.elapsed() < LISTENS_WITHIN => {}
+            Err(AdminError::Refused { reason, .. })
+                if reason.ends_with("(NOT_INITIALIZED)") && started.elapsed() < JOINS_WITHIN => {}
+            answer => return answer,
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }

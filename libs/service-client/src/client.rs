@@ -158,6 +158,24 @@ impl Client {
             .inspect_err(|_| self.disconnect())
     }
 
+    /// Opens a new connection and closes it, without a request.
+    ///
+    /// # Errors
+    /// Why the server cannot be reached.
+    pub async fn probe(&self) -> Result<(), String> {
+        let server = Uri::builder()
+            .scheme(self.scheme.clone())
+            .authority(self.authority.clone());
+        let server = server
+            .path_and_query("/")
+            .build()
+            .map_err(|error| error.to_string())?;
+        let connected = tower::ServiceExt::oneshot(self.connector.clone(), server).await;
+        connected
+            .map(drop)
+            .map_err(|error| format!("{}: {}", self.authority.host(), root_cause(&*error)))
+    }
+
     /// Makes further calls use new connections. Calls in progress finish on theirs.
     pub fn disconnect(&self) {
         *self.pool() = new_pool(&self.connector);

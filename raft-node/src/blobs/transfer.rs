@@ -48,13 +48,7 @@ impl Blobs {
         let (shared, stored) = (&self.0, self.0.group.metrics().membership_config);
         let membership = stored.membership();
         let others = membership.nodes().filter(|(node, _)| **node != shared.node);
-        let peers = others.map(|(node, peer)| {
-            let known = shared.links.get(*node);
-            (
-                *node,
-                known.unwrap_or_else(|| shared.links.get_or_dial(*node, &peer.addr)),
-            )
-        });
+        let peers = others.map(|(node, peer)| (*node, shared.links.get_or_dial(*node, &peer.addr)));
         Members {
             voters: membership.voter_ids().count(),
             peers: peers.collect(),

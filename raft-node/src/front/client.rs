@@ -30,6 +30,7 @@ use crate::transport::wire::{ANOTHER_CLUSTER, Kind};
 const STREAM_WINDOW_BYTES: u32 = 128 << 10;
 /// The same for all streams of a connection. The largest that HTTP/2 allows, so that slow readers do not delay the others.
 const CONNECTION_WINDOW_BYTES: u32 = i32::MAX as u32;
+const SILENCE_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Why a query or a stream has no answer.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -75,12 +76,15 @@ impl FrontClient {
     /// Replaces the directory, dials its new nodes, and hangs up on those that have left.
     pub fn set_directory(&self, directory: Directory) {
         let nodes: Vec<u64> = directory.addresses.keys().copied().collect();
+        for (node, address) in &directory.addresses {
+            self.0
+                .links
+                .get_or_dial(*node, address)
+                .add_address(address);
+        }
         self.0.groups.set_directory(directory);
         self.0.links.retain(|node| nodes.contains(&node));
         self.channels().retain(|node, _| nodes.contains(node));
-        for node in nodes {
-            self.0.groups.link(node);
-        }
     }
 
     /// Makes `node` the first that is asked about a group.
@@ -93,6 +97,13 @@ impl FrontClient {
     pub fn is_connected(&self, node: u64) -> bool {
         let link = self.0.groups.link(node);
         link.is_some_and(|link| link.is_connected())
+    }
+
+    /// Resolves when `node` does not answer any more. Its streams would wait much longer.
+    pub async fn silenced(&self, node: u64) {
+        while self.is_connected(node) {
+            tokio::time::sleep(SILENCE_CHECK_INTERVAL).await;
+        }
     }
 
     #[must_use]
@@ -183,7 +194,7 @@ impl FrontClient {
         if let Some(channel) = self.channels().get(&node) {
             return Ok(channel.clone());
         }
-        let endpoint = link::endpoint(link.address()).map_err(FrontError::Failed)?;
+        let endpoint = link::endpoint(&link.address()).map_err(FrontError::Failed)?;
         let endpoint = endpoint
             .initial_stream_window_size(Some(STREAM_WINDOW_BYTES))
             .initial_connection_window_size(Some(CONNECTION_WINDOW_BYTES));

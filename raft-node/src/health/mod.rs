@@ -1,4 +1,4 @@
-//! This node's health and the last report of each peer: free disk space, clock offset, stuck groups.
+//! This node's health and the last report of each peer: free disk space, clock offset, links, stuck groups.
 //!
 //! Health decides which nodes should not lead, which time a leader stamps, and what operators are alerted to.
 //!
@@ -7,22 +7,26 @@
 
 mod agreed_time;
 mod clocks;
+mod connectivity;
+mod fitness;
 mod stuck;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
-use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU32, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::time::Duration;
 
 pub(crate) use self::agreed_time::Readings;
 use self::agreed_time::{Reading, Standing};
 pub use self::clocks::PeerClock;
+pub use self::connectivity::{Connectivity, LinkProblem, MemberLink};
+pub use self::fitness::{Service, Unfit};
 pub use self::stuck::{Cause, Stuck};
 pub(crate) use self::stuck::{Detector, Progress};
 use crate::config::NodeConfig;
 use crate::platform::Clock;
 use crate::storage::{DiskSpace, SpaceLevel};
+use crate::transport::link::{Link, LinkState};
 use crate::transport::peer::HealthReport;
 use crate::transport::wire::KnownRole;
 
@@ -32,44 +36,15 @@ const REPORT_AGE_MAX: Duration = Duration::from_secs(5);
 const NO_OFFSET: i64 = i64::MIN;
 const POISONED: &str = "nothing panics with this lock";
 
-/// Why a node should not lead.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unfit {
-    /// Less disk space is free than [`NodeConfig::keep_free_bytes`].
-    DiskFull,
-    /// Its clock is far from those of most voters.
-    ClockWrong,
-    Stopping,
-}
-
-impl Unfit {
-    fn of(level: SpaceLevel, clock_is_far: bool) -> Option<Self> {
-        match level > SpaceLevel::Ample {
-            true => Some(Self::DiskFull),
-            false => clock_is_far.then_some(Self::ClockWrong),
-        }
-    }
-}
-
-impl fmt::Display for Unfit {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::DiskFull => "its disk is full",
-            Self::ClockWrong => "its clock is wrong",
-            Self::Stopping => "it is being stopped",
-        })
-    }
-}
-
 /// The last report of a peer.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 struct PeerHealth {
     received: Duration,
     /// The offset of its wall clock from this node's monotonic clock.
     clock: PeerClock,
     level: SpaceLevel,
     standing: Standing,
-    stopping: bool,
+    report: HealthReport,
     /// The offset of its clock was logged.
     offset_logged: bool,
 }
@@ -77,13 +52,6 @@ struct PeerHealth {
 impl PeerHealth {
     fn is_recent(&self, now: Duration) -> bool {
         now.saturating_sub(self.received) <= REPORT_AGE_MAX
-    }
-
-    fn unfit(&self) -> Option<Unfit> {
-        match self.stopping {
-            true => Some(Unfit::Stopping),
-            false => Unfit::of(self.level, self.standing == Standing::Wrong),
-        }
     }
 
     /// Its clock at a monotonic time of this node.
@@ -132,6 +100,11 @@ pub struct Health {
     agreed_offset_ms: AtomicI64,
     stopping: AtomicBool,
     stuck: Mutex<Vec<Stuck>>,
+    /// The links to the members, as of the last exchange.
+    links: Mutex<BTreeMap<u64, Weak<Link>>>,
+    connectivity: Mutex<Arc<Connectivity>>,
+    /// Bits of [`Service`].
+    unreachable_services: AtomicU32,
 }
 
 impl Health {
@@ -150,6 +123,9 @@ impl Health {
             agreed_offset_ms: AtomicI64::new(NO_OFFSET),
             stopping: AtomicBool::new(false),
             stuck: Mutex::default(),
+            links: Mutex::default(),
+            connectivity: Mutex::default(),
+            unreachable_services: AtomicU32::new(0),
         })
     }
 
@@ -230,29 +206,6 @@ impl Health {
         std::mem::replace(&mut *self.stuck.lock().expect(POISONED), stuck)
     }
 
-    /// Why this node should not lead; `None` when it may.
-    pub fn unfit(&self) -> Option<Unfit> {
-        Unfit::of(self.disk_space.level(), self.clock_is_far())
-    }
-
-    /// Why a peer should not lead, according to its own report; `None` also when it did not report recently.
-    pub(crate) fn unfit_peer(&self, node: u64) -> Option<Unfit> {
-        let now = self.now();
-        let peers = self.peers();
-        let peer = peers.get(&node).filter(|peer| peer.is_recent(now))?;
-        peer.unfit()
-    }
-
-    /// Peers that reported recently and may lead.
-    pub(crate) fn fit_peers(&self) -> Vec<u64> {
-        let now = self.now();
-        let peers = self.peers();
-        let fit = peers
-            .iter()
-            .filter(|(_, peer)| peer.is_recent(now) && peer.unfit().is_none());
-        fit.map(|(node, _)| *node).collect()
-    }
-
     /// Whether this node lacks disk space for new demand, or a peer has last reported that.
     pub(crate) fn is_any_disk_full(&self) -> bool {
         self.disk_space.level() > SpaceLevel::Ample
@@ -282,10 +235,12 @@ impl Health {
         HealthReport {
             part: role as u32,
             now_ms: clocks.own_ms,
-            room: self.disk_space.level() as u32,
+            node: self.config.node_id,
             clock_is_far: standing == Standing::Wrong,
             clock_is_confirmed: standing == Standing::Confirmed && clocks.voters > 1,
-            leaving: self.stopping.load(Ordering::Relaxed),
+            reaches: self.members_with(|link| link == LinkState::Up),
+            misses: self.members_with(|link| matches!(link, LinkState::Down(_))),
+            ..self.condition()
         }
     }
 
@@ -295,7 +250,7 @@ impl Health {
     }
 
     /// Records a peer's answer to a request sent at `asked`.
-    pub(crate) fn record(&self, node: u64, asked: Duration, report: &HealthReport) {
+    pub(crate) fn record(&self, node: u64, asked: Duration, report: HealthReport) {
         let now = self.now();
         let measured = PeerClock::measured(now.saturating_sub(asked), millis(now), report.now_ms);
         let mut peers = self.peers();
@@ -303,17 +258,13 @@ impl Health {
         let peer = PeerHealth {
             received: now,
             clock: known.map_or(measured, |peer| peer.clock.or_newer(measured)),
-            level: match report.room {
-                0 => SpaceLevel::Ample,
-                1 => SpaceLevel::Short,
-                _ => SpaceLevel::Scarce,
-            },
+            level: fitness::space_level(&report),
             standing: match (report.clock_is_far, report.clock_is_confirmed) {
                 (true, _) => Standing::Wrong,
                 (false, true) => Standing::Confirmed,
                 (false, false) => Standing::Undecided,
             },
-            stopping: report.leaving,
+            report,
             offset_logged: known.is_some_and(|peer| peer.offset_logged),
         };
         peers.insert(node, peer);
@@ -324,7 +275,7 @@ impl Health {
     /// stays.
     pub(crate) fn record_stop(&self, node: u64) {
         if let Some(peer) = self.peers().get_mut(&node) {
-            peer.stopping = true;
+            peer.report.leaving = true;
         }
     }
 

@@ -110,9 +110,7 @@ impl Client {
             let known = known.unwrap_or_default();
             let found = known.leader.and_then(|leader| {
                 let replica = known.replicas.get(&leader)?;
-                // As everywhere, a configured address is preferred to that in the membership.
-                let configured = self.context.config.peers.get(&leader);
-                Some((leader, configured.unwrap_or(&replica.address).clone()))
+                Some((leader, replica.address.clone()))
             });
             if found.is_some() {
                 return Ok(found);

@@ -90,7 +90,10 @@ async fn transfer_leadership(group: &Group, health: &Health, to: u64) -> Result<
         let text = format!("node {to} is not a voter of group {}", group.id);
         return Err(Refused::new(Reason::Rejected).with_text(text));
     }
-    if let Some(reason) = health.unfit_peer(to) {
+    if let Some(reason) = health
+        .problems_of(to)
+        .and_then(|target| target.beyond(&health.problems()))
+    {
         let text = format!("node {to} should not lead: {reason}");
         return Err(Refused::new(Reason::Rejected).with_text(text));
     }

@@ -60,7 +60,7 @@ pub enum StorageError {
     /// Data that was durable cannot be read any more.
     #[error(
         "{path} is damaged at offset {offset}{}: {reason}. Acknowledged entries may be lost, so it is not opened. \
-         Restore the file from a copy, or remove this node from the cluster, wipe its directory and let it join again under a new node id", of_group(*group)
+         Restore the file from a copy, or run `usher start --replace`, which gets the data from the other nodes", of_group(*group)
     )]
     Damaged {
         path: String,
@@ -72,13 +72,13 @@ pub enum StorageError {
 
     /// The sequence of log segments has a gap.
     #[error(
-        "{path} is missing between its neighbours. Restore it from a copy, or remove this node from the cluster, wipe its directory and let it join again under a new node id"
+        "{path} is missing between its neighbours. Restore it from a copy, or run `usher start --replace`, which gets the data from the other nodes"
     )]
     MissingSegment { path: String },
 
     /// The directory has been in use, and its log does not exist.
     #[error(
-        "{found} exists but the log (wal/) does not. Restore it from a copy, or remove this node from the cluster, wipe its directory and let it join again under a new node id"
+        "{found} exists but the log (wal/) does not. Restore it from a copy, or run `usher start --replace`, which gets the data from the other nodes"
     )]
     MissingLog {
         /// The file or directory that proves the earlier use.
@@ -87,8 +87,7 @@ pub enum StorageError {
 
     /// A checkpoint lists entries that no segment contains.
     #[error(
-        "entry {index} of group {group} is in no log segment. Restore the missing segment from a copy, or remove this node from the \
-         cluster, wipe its directory and let it join again under a new node id"
+        "entry {index} of group {group} is in no log segment. Restore the missing segment from a copy, or run `usher start --replace`, which gets the data from the other nodes"
     )]
     MissingEntries {
         group: u32,
@@ -98,8 +97,7 @@ pub enum StorageError {
 
     /// The log was purged up to a snapshot that does not exist.
     #[error(
-        "group {group} needs a snapshot up to entry {needed} (its log begins after it), and {}. Restore the snapshot from a copy, or remove \
-         this node from the cluster, wipe its directory and let it join again under a new node id", newest(*found)
+        "group {group} needs a snapshot up to entry {needed} (its log begins after it), and {}. Restore the snapshot from a copy, or run `usher start --replace`, which gets the data from the other nodes", newest(*found)
     )]
     MissingSnapshot {
         group: u32,

@@ -3,6 +3,7 @@
 //! ```text
 //!  <data directory>/identity        the owner: cluster and node        (see identity)
 //!                  /admitted        exists when the node was admitted to its cluster with an empty directory
+//!                  /node-id         the id of a replacement            (see new_id)
 //!                  /scrub           progress of the scrubber           (see crate::scrub)
 //!                  /wal/*.seg       votes and entries of all groups    (see wal)
 //!                  /snapshots/*     one file per group                 (see snapshots)
@@ -32,6 +33,7 @@ mod group_log;
 mod halt_record;
 mod identity;
 pub mod log_store;
+mod new_id;
 pub(crate) mod read_back;
 mod snapshot_format;
 pub mod snapshots;
@@ -48,6 +50,7 @@ pub(crate) use self::halt_record::HaltRecord;
 use self::identity::Identity;
 pub(crate) use self::identity::{IdentityFile, PATH as IDENTITY_PATH};
 pub use self::log_store::LogStore;
+pub use self::new_id::{NODE_ID_FILE, assign_id};
 pub(crate) use self::snapshot_format::{SnapshotReader, read_snapshot};
 use self::snapshots::{Newest, Verify};
 pub use self::snapshots::{SnapshotData, SnapshotStore};

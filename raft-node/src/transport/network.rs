@@ -68,14 +68,12 @@ impl RaftNetworkFactory<TypeConfig> for Factory {
     type Network = Network;
 
     async fn new_client(&mut self, target: u64, node: &Peer) -> Network {
-        // A configured address is preferred to that in the membership, because operators may move nodes.
-        let address = self.config.peers.get(&target).unwrap_or(&node.addr);
         Network {
             config: self.config.clone(),
             epoch: self.epoch,
             group: self.group,
             target,
-            link: self.links.get_or_dial(target, address),
+            link: self.links.get_or_dial(target, &node.addr),
             appended: self.appended.clone(),
             voters: self.voters.clone(),
             pacing_epoch: self.links.started(),
@@ -295,7 +293,8 @@ impl RaftNetworkV2<TypeConfig> for Network {
         if lost {
             return Err(Unreachable::from_string("dropped by a link fault").into());
         }
-        let (config, to) = (&*self.config, (self.target, self.link.address()));
+        let address = self.link.address();
+        let (config, to) = (&*self.config, (self.target, &*address));
         let transfer = self.transfers.begin();
         let file = (&self.snapshots, &snapshot.meta);
         let sending = snapshot::send(config, self.epoch, self.group, to, &vote, file);

@@ -51,6 +51,13 @@ pub(crate) const ANSWER: u32 = 1 << 31;
 pub(crate) const REFUSED: u32 = 1 << 30;
 
 impl Kind {
+    pub(crate) fn is_consensus(self) -> bool {
+        matches!(
+            self,
+            Self::Append | Self::Vote | Self::PreVote | Self::TransferLeader
+        )
+    }
+
     pub(crate) fn from_number(number: u32) -> Option<Self> {
         Some(match number {
             1 => Self::Append,

@@ -59,7 +59,7 @@ pub(super) async fn init(
 ///
 /// If a node does not answer, the cluster starts at the oldest version. `usher init` or `usher cluster
 /// upgrade` can raise it later.
-async fn raise_to_common_version(admin: &Admin) -> u16 {
+pub(super) async fn raise_to_common_version(admin: &Admin) -> u16 {
     let client = admin.node.client();
     let mut found = survey(&client, &admin.replicas).await;
     for _ in 1..SURVEYS_MAX {

@@ -3,6 +3,7 @@
 pub mod access;
 mod audit_log;
 pub mod backup;
+mod bootstrap;
 mod browser;
 mod clock;
 mod commit;
@@ -42,6 +43,7 @@ use raft_node::scrub::Scrubber;
 pub use self::access::Permission;
 use self::access::{Route, list, read, router as checked_router, write};
 pub use self::audit_log::{AuditLogView, AuditRecordView};
+pub(crate) use self::bootstrap::bootstrap;
 use self::browser::{HostNames, refuse_other_origins};
 pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
@@ -111,6 +113,9 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     }),
     write(Method::POST, "/admin/members/{node}/undrain", || {
         post(members::undrain)
+    }),
+    write(Method::POST, "/admin/members/{node}/address", || {
+        post(members::set_address)
     }),
     write(Method::POST, "/admin/rebalance", || {
         post(members::rebalance)

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
-use raft_node::health::PeerClock;
+use raft_node::health::{LinkProblem, PeerClock, Service};
 use raft_node::storage::SpaceLevel;
 use raft_node::{Halt, Health};
 use serde::{Deserialize, Serialize};
@@ -48,6 +48,9 @@ pub struct HealthView {
     pub clock_is_far: bool,
     /// What has pending work and makes no progress.
     pub stuck: Vec<String>,
+    /// Whether this node lacks links in both directions with a majority.
+    #[serde(default)]
+    pub is_cut_off: bool,
     /// All problems, in words.
     pub warnings: Vec<String>,
 }
@@ -158,6 +161,27 @@ fn health(health: &Health, clock_warn_ms: u64) -> HealthView {
     let free = disk_space.capacity().map(|space| space.free);
     let level = format!("{:?}", disk_space.level()).to_lowercase();
     let mut warnings = stuck.clone();
+    let connectivity = health.connectivity();
+    if connectivity.is_cut_off {
+        warnings.push("this node is cut off from the majority and cannot sell: check its network and firewall, or start the other nodes".to_owned());
+    }
+    for member in connectivity.members.values() {
+        match member.problem {
+  None => {}
+  Some(LinkProblem::Down(_)) if !connectivity.is_cut_off => warnings.push(format!("{member}: check its host and network, and start it. If its data is lost, run `usher start --replace` there")),
+  Some(_) => warnings.push(member.to_string()),
+ }
+    }
+    for (service, command) in [
+        (Service::Payments, "payments check"),
+        (Service::Mail, "mail check"),
+    ] {
+        if !health.reaches(service) {
+            warnings.push(format!(
+                "this node cannot reach {service}: run `usher {command}` on its host"
+            ));
+        }
+    }
     if disk_space.level() > SpaceLevel::Ample {
         let left = free.map_or(String::new(), |free| format!(", {} MB left", free >> 20));
         warnings.push(format!("free disk space is {level}{left}"));
@@ -183,6 +207,7 @@ fn health(health: &Health, clock_warn_ms: u64) -> HealthView {
         writes_waiting: disk_space.waiting_writes() as u64,
         clocks: clocks.collect(),
         clock_is_far: health.clock_is_far(),
+        is_cut_off: connectivity.is_cut_off,
         stuck,
         warnings,
     }

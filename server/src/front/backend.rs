@@ -63,8 +63,11 @@ impl Shards for FrontBackend {
     ) -> Proposed<'_, Outcome> {
         let bytes = proto::encode_command(&command);
         Box::pin(async move {
-            let committed = self.client.propose(shard.0.into(), bytes, deadline).await;
-            decode_committed(shard, committed, proto::decode_outcome)
+            let once = |left| {
+                let committed = self.client.propose(shard.0.into(), bytes.clone(), left);
+                async move { decode_committed(shard, committed.await, proto::decode_outcome) }
+            };
+            crate::repeated_proposal::propose(&command, deadline, once).await
         })
     }
 

@@ -78,11 +78,15 @@ impl Forwarder {
                 }
                 false => Some(confirmation),
             };
-            let opening = self.client.open_stream(node, outbound);
+            let opening = self
+                .client
+                .open_stream(node, outbound)
+                .map_err(|error| error.to_string());
+            let opening = self.unless_silent(node, opening);
             let inbound = match tokio::time::timeout(OPEN_TIMEOUT, opening).await {
                 Ok(Ok(inbound)) => inbound,
                 Ok(Err(error)) => {
-                    reason = Some(error.to_string());
+                    reason = Some(error);
                     continue;
                 }
                 Err(_) => {
@@ -92,13 +96,13 @@ impl Forwarder {
             };
             if let Some(confirmation) = confirmation {
                 confirmation.send(body);
-                return response(inbound).await.map_err(|error| {
+                return self.unless_silent(node, response(inbound)).await.map_err(|error| {
                     tracing::debug!(node, error, "lost a forwarded request");
                     let detail = "the connection to a core node was lost; repeat the request with the same Idempotency-Key";
                     Problem::new(Code::OUTCOME_UNKNOWN, detail).retry_after_s(1)
                 });
             }
-            match response(inbound).await {
+            match self.unless_silent(node, response(inbound)).await {
                 Ok(response) => return Ok(response),
                 Err(error) => reason = Some(error),
             }
@@ -107,6 +111,18 @@ impl Forwarder {
         // The reason names nodes and addresses, which are no business of clients.
         tracing::debug!(reason, "no core node took a request");
         Err(Problem::new(Code::NOT_READY, "this front reaches no core node").retry_after_s(1))
+    }
+
+    async fn unless_silent<T>(
+        &self,
+        node: u64,
+        work: impl Future<Output = Result<T, String>>,
+    ) -> Result<T, String> {
+        tokio::select! {
+            biased;
+            done = work => done,
+            () = self.client.silenced(node) => Err(format!("node {node} does not answer")),
+        }
     }
 
     /// Budgets and challenges count per node, so a client stays with one core node.

@@ -17,9 +17,9 @@ use services::Context;
 use services::letters::LetterMails;
 use services::mails::{HolderMails, OrderMails};
 use services::office::ReminderMails;
-use tokio::task::JoinHandle;
 
 use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard};
+use crate::background_task::BackgroundTask;
 
 /// Pause between two looks at the leaders of the shards.
 const LEADERS_PAUSE: Duration = Duration::from_millis(250);
@@ -62,15 +62,6 @@ impl LeaderTask for MailTask {
     }
 }
 
-/// Sends the emails of one shard until it is dropped.
-struct Worker(JoinHandle<()>);
-
-impl Drop for Worker {
-    fn drop(&mut self) {
-        self.0.abort();
-    }
-}
-
 impl MailTask {
     async fn serve(&self, source: impl MailSource) {
         let (transport, gate) = (self.transport.clone(), self.gate.clone());
@@ -99,9 +90,9 @@ impl MailTask {
         }
     }
 
-    fn spawn(&self, shard: ShardId) -> Worker {
+    fn spawn(&self, shard: ShardId) -> BackgroundTask {
         let task = self.clone();
-        Worker(tokio::spawn(async move {
+        BackgroundTask::spawn(async move {
             // A replica that is behind would show emails as due that the previous worker has sent.
             while let Err(error) = task.context.backend.catch_up(shard, PROPOSAL_TIMEOUT).await {
                 tracing::debug!(%shard, %error, "its emails are sent later");
@@ -109,6 +100,6 @@ impl MailTask {
             }
             task.serve(OrderMails::new(task.context.clone(), shard))
                 .await;
-        }))
+        })
     }
 }

@@ -2,6 +2,7 @@
 //! first safe step, and repeats. The leader of the system group runs it; its successor continues from the
 //! observed state.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -67,6 +68,8 @@ impl LeaderTask for PlacementReconciler {
 struct Term {
     /// The reasons logged last, so that they are logged only when they change.
     logged: String,
+    /// The failures that were logged since the last successful step.
+    failures: BTreeSet<String>,
     cooldown: LeaderCooldown,
 }
 
@@ -86,7 +89,11 @@ async fn reconcile(
         status,
         step_observer,
     }: &PlacementReconciler,
-    Term { logged, cooldown }: &mut Term,
+    Term {
+        logged,
+        failures,
+        cooldown,
+    }: &mut Term,
 ) -> Pause {
     let Some(observed) = observe_cluster(&lead.client, replicas).await else {
         return Pause::UntilRegistryChange(IDLE_INTERVAL);
@@ -112,6 +119,7 @@ async fn reconcile(
         match apply_step(&lead.client, replicas, &observed, step).await {
             Ok(()) => {
                 tracing::info!(%step, "placement step applied");
+                failures.clear();
                 status.record_success(step.to_string());
                 cooldown.record_transfer(step);
                 return Pause::Fixed(match step.affects_clients() {
@@ -120,7 +128,9 @@ async fn reconcile(
                 });
             }
             Err(reason) => {
-                tracing::info!(%step, reason, "placement step failed");
+                if failures.insert(format!("{step}: {reason}")) {
+                    tracing::info!(%step, reason, "placement step failed");
+                }
                 status.record_failure(step.to_string(), &reason);
             }
         }

@@ -20,7 +20,7 @@ pub(crate) use directory::directory;
 pub use file_copies::{defer_removals, last_replica_removal};
 pub use leader_cooldown::LeaderCooldown;
 pub use observation::{ClusterObservation, observe_cluster};
-pub use registration::{RegistrationTask, shards_to_register};
+pub use registration::{RegistrationTask, Unregistered, shards_to_register};
 pub(crate) use replica_keeper::Kept;
 pub use replica_keeper::ReplicaKeeper;
 

@@ -3,17 +3,19 @@
 //! A node that joins a cluster registers itself through any member that answers, and retries until it is
 //! accepted or rejected for good; the placement reconciler then gives it replicas. A founding member
 //! registers only its zone, if it has one: the reconciler registers everything else about it.
+//!
+//! With `bootstrap` or `replace`, an empty node claims an id that was never used instead (ADR 0108).
 
 use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::{CatalogueCommand, CatalogueRejection};
+use catalogue::{CatalogueCommand, CatalogueOutcome, CatalogueRejection};
 use cluster::SYSTEM_GROUP;
 use cluster::members::{NodeRecord, NodeRole};
-use raft_node::{BootstrapError, Client, Node, watch};
-use tokio::task::JoinHandle;
+use raft_node::{BootstrapError, Client, Entrance, Node, node_id, watch};
 
+use crate::background_task::BackgroundTask;
 use crate::config::Config;
 use crate::machines::Replicas;
 
@@ -28,10 +30,19 @@ pub fn shards_to_register(role: NodeRole, shards: u16) -> u16 {
     }
 }
 
+/// Why a process cannot go on as this node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Unregistered {
+    /// The cluster will never accept it, for this reason.
+    Rejected(String),
+    /// The cluster has given it this id. It has to stop, store the id, and start again.
+    NewId(u64),
+}
+
 /// Registers the node in the background until it is dropped.
 pub struct RegistrationTask {
-    task: JoinHandle<()>,
-    rejection: watch::Receiver<Option<String>>,
+    _task: BackgroundTask,
+    rejection: watch::Receiver<Option<Unregistered>>,
 }
 
 impl RegistrationTask {
@@ -50,30 +61,25 @@ impl RegistrationTask {
             shards: shards_to_register(role, config.shards),
             supports,
             joins: config.joins(),
+            claims_id: config.claims_id(),
         };
         let (sender, rejection) = watch::channel(None);
         let (client, replicas) = (node.client(), replicas.clone());
-        let task = tokio::spawn(async move {
+        let task = BackgroundTask::spawn(async move {
             if let Err(reason) = registration.run(client, &replicas).await {
-                tracing::error!(reason, "this node should exit");
                 sender.publish(Some(reason));
             }
         });
-        Self { task, rejection }
-    }
-
-    /// Resolves with the reason if the cluster rejects this node for good; never otherwise.
-    pub async fn rejected(&self) -> String {
-        match self.rejection.clone().until(Option::is_some).await {
-            Some(Some(reason)) => reason,
-            _ => std::future::pending().await,
+        Self {
+            _task: task,
+            rejection,
         }
     }
-}
 
-impl Drop for RegistrationTask {
-    fn drop(&mut self) {
-        self.task.abort();
+    /// Resolves if the process cannot go on as this node; never otherwise.
+    pub async fn rejected(&self) -> Unregistered {
+        let reason = self.rejection.clone().eventually(Option::is_some).await;
+        reason.expect("it was awaited")
     }
 }
 
@@ -85,11 +91,87 @@ struct Registration {
     supports: u16,
     /// Whether the node joins an existing cluster, instead of being a founding member.
     joins: bool,
+    claims_id: bool,
 }
 
 impl Registration {
+    async fn run(&self, client: Client, replicas: &Replicas) -> Result<(), Unregistered> {
+        if !self.claims_id || client.entrance().await == Entrance::Admitted {
+            return self
+                .register(client, replicas)
+                .await
+                .map_err(Unregistered::Rejected);
+        }
+        let claimed = self.claim(&client).await;
+        let claimed = claimed.map_err(|reason| {
+            Unregistered::Rejected(format!("node {} may not join: {reason}", self.node))
+        })?;
+        tracing::info!(node = claimed, "registered with the cluster");
+        match claimed == self.node {
+            true => client.admit().await.map_err(Unregistered::Rejected),
+            false => Err(Unregistered::NewId(claimed)),
+        }
+    }
+
+    /// Tries this node's id and those of its replacements, until one is granted. An id whose answer was lost is skipped.
+    async fn claim(&self, client: &Client) -> Result<u64, String> {
+        let (mut node, mut logged) = (self.node, String::new());
+        loop {
+            let reason = match client.is_address_in_use().await {
+                Some(true) => {
+                    return Err(format!(
+                        "another node with data runs at its address {}",
+                        self.record.peer
+                    ));
+                }
+                None => format!("this node does not reach itself at {}", self.record.peer),
+                Some(false) => match self.propose_claim(client, node).await {
+                    Ok(Ok(_)) => return Ok(node),
+                    Ok(Err(CatalogueRejection::NodeIdTaken)) if node == self.node => {
+                        return Err(CatalogueRejection::NodeIdTaken.to_string());
+                    }
+                    Ok(Err(
+                        CatalogueRejection::NodeIdTaken
+                        | CatalogueRejection::NodeWasRemoved
+                        | CatalogueRejection::AddressTaken { .. },
+                    )) => {
+                        node = node_id::next(node).ok_or("give it an unused node_id below 1000")?;
+                        continue;
+                    }
+                    Ok(Err(CatalogueRejection::NoShards | CatalogueRejection::NotPlaced)) => {
+                        "the cluster is being formed".to_owned()
+                    }
+                    Ok(Err(rejection @ CatalogueRejection::ShardsAreFixed { .. })) => {
+                        return Err(format!("{rejection}, or its upgrade is not finished"));
+                    }
+                    Ok(Err(rejection)) => return Err(rejection.to_string()),
+                    Err(reason) => reason,
+                },
+            };
+            if logged != reason {
+                tracing::info!(node, reason, "not registered yet");
+                logged = reason;
+            }
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+    }
+
+    async fn propose_claim(&self, client: &Client, node: u64) -> Result<CatalogueOutcome, String> {
+        let command = catalogue::codec::encode_command(&CatalogueCommand::ClaimNode {
+            node,
+            record: self.record.clone(),
+            shards: self.shards,
+            supports: self.supports,
+        });
+        let committed = client
+            .propose_via_any_member(SYSTEM_GROUP, command, PROPOSAL_TIMEOUT)
+            .await;
+        let committed = committed.map_err(|error| error.to_string())?;
+        catalogue::codec::decode_outcome(&committed.outcome).map_err(|error| error.to_string())
+    }
+
     /// Returns when nothing is left to register, or the reason why the cluster will never accept this node.
-    async fn run(&self, client: Client, replicas: &Replicas) -> Result<(), String> {
+    async fn register(&self, client: Client, replicas: &Replicas) -> Result<(), String> {
         if !self.joins && self.record.zone.is_empty() {
             return Ok(());
         }

@@ -93,6 +93,9 @@ impl Kept {
             return Ok(None);
         };
         self.check_role(&registry)?;
+        for (node, record) in registry.nodes() {
+            self.node.client().set_address(node, &record.peer);
+        }
         let mut wanted = match registry.node(self.id) {
             Some(_) => registry.open_groups(self.id),
             None => BTreeSet::from([SYSTEM_GROUP]),

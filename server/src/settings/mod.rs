@@ -119,13 +119,14 @@ impl Layers {
             set(&mut table, key, text, &place)?;
             sources.insert(key.path(), Source::Flag(place));
         }
-        let config: Config = serde_path_to_error::deserialize(table).map_err(|error| {
+        let mut config: Config = serde_path_to_error::deserialize(table).map_err(|error| {
             let path = self.file.clone();
             ConfigError::Parse {
                 path: path.unwrap_or_else(|| "the environment".into()),
                 reason: explain(&error),
             }
         })?;
+        config.identify()?;
         config.validate()?;
         Ok(Settings { config, sources })
     }

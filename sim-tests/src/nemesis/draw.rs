@@ -51,9 +51,11 @@ pub fn fault(kind: Kind, scenario: &Scenario, random: &Stream) -> Fault {
         Kind::CutOff => Fault::CutOff { node: node(), for_ms: between(500, 8_000) },
         Kind::OneWay => {
             let (node, for_ms) = (node(), between(500, 8_000));
-            match random.percent(50) {
-                true => Fault::CutInbound { node, for_ms },
-                false => Fault::CutOutbound { node, for_ms },
+            match random.below(6) {
+                0 | 1 => Fault::CutInbound { node, for_ms },
+                2 | 3 => Fault::CutOutbound { node, for_ms },
+                4 => Fault::PortClosed { node, for_ms },
+                _ => Fault::NoWayOut { node, for_ms },
             }
         }
         Kind::Bridge if scenario.nodes > 3 && random.percent(50) => Fault::Ring { for_ms: between(1_000, 10_000) },

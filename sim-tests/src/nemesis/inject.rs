@@ -30,6 +30,8 @@ pub async fn inject(world: &Arc<World>, history: &History, fault: Fault) -> Opti
         Fault::CutOff { node, for_ms } => network::cut_off(world, node, Cut::Both, for_ms).await,
         Fault::CutInbound { node, for_ms } => network::cut_off(world, node, Cut::Inbound, for_ms).await,
         Fault::CutOutbound { node, for_ms } => network::cut_off(world, node, Cut::Outbound, for_ms).await,
+        Fault::PortClosed { node, for_ms } => network::close_port(world, node, for_ms).await,
+        Fault::NoWayOut { node, for_ms } => network::block_services(world, node, for_ms).await,
         Fault::Bridge { node, for_ms } => network::bridge(world, node, for_ms).await,
         Fault::Ring { for_ms } => network::ring(world, for_ms).await,
         Fault::Swizzle { out, back, every_ms } => network::swizzle(world, &out, &back, every_ms).await,

@@ -2,6 +2,7 @@
 //! and ends it; `None` if no node suits it.
 
 use futures::future::join;
+use raft_node::health::Service;
 
 use super::pause;
 use super::target::known;
@@ -53,6 +54,30 @@ pub async fn cut_off(world: &World, node: Target, directions: Cut, for_ms: u64) 
     };
     world.count(row);
     cut(world, world.links_of(node, inbound, outbound), for_ms).await
+}
+
+pub async fn close_port(world: &World, node: Target, for_ms: u64) -> Option<()> {
+    let id = known(world, node)? as u64 + 1;
+    world.count("8 a node's port is closed");
+    rates(
+        world,
+        for_ms,
+        |rates| rates.closed_ports.push(id),
+        |rates| forget(&mut rates.closed_ports, &id),
+    )
+    .await
+}
+
+pub async fn block_services(world: &World, node: Target, for_ms: u64) -> Option<()> {
+    let node = known(world, node)?;
+    world.count("8 a node reaches no external service");
+    let blocked = [(node, Service::Payments), (node, Service::Mail)];
+    let end = |rates: &mut Rates| {
+        blocked
+            .iter()
+            .for_each(|it| forget(&mut rates.no_way_out, it))
+    };
+    rates(world, for_ms, |rates| rates.no_way_out.extend(blocked), end).await
 }
 
 pub async fn bridge(world: &World, node: Target, for_ms: u64) -> Option<()> {

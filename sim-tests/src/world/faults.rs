@@ -3,6 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use raft_node::health::Service;
 use raft_node::link_faults::{FrameInfo, LinkFaults, Verdict};
 
 use crate::fault::FaultCounts;
@@ -27,10 +28,16 @@ pub struct Rates {
     pub lose_all_of: Vec<u32>,
     /// Percentage of forwarded commands that are repeated, and their maximum delay in ms.
     pub repeated_forwarded: (u64, u64),
+    /// Ids of nodes that receive no requests, and can still send their own.
+    pub closed_ports: Vec<u64>,
+    /// Nodes, and the services that they cannot reach.
+    pub no_way_out: Vec<(usize, Service)>,
 }
 
 /// The kind of frame that forwards a command to a leader, as numbered by the transport.
 const FORWARDED: u32 = 5;
+/// The bit of a kind that marks an answer.
+const ANSWER: u32 = 1 << 31;
 
 /// The faults of all links. They end when the world heals.
 pub struct Faults {
@@ -84,7 +91,8 @@ impl Faults {
         }
         let lose_forwarded_to =
             frame.kind == FORWARDED && rates.lose_forwarded_to.contains(&frame.group);
-        if lose_forwarded_to || rates.lose_all_of.contains(&frame.group) {
+        let is_closed = frame.kind & ANSWER == 0 && rates.closed_ports.contains(&frame.to);
+        if is_closed || lose_forwarded_to || rates.lose_all_of.contains(&frame.group) {
             return Verdict::Drop;
         }
         if frame.kind == FORWARDED && some(rates.repeated_forwarded.0) {

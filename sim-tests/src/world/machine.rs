@@ -13,6 +13,7 @@ use raft_node::Node;
 use raft_node::entry_observer::{
     AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState, StoredPromises,
 };
+use raft_node::health::Service;
 use raft_node::machine::Machine as StateMachine;
 use server::config::{
     Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Role, Telemetry,
@@ -38,7 +39,7 @@ use crate::earlier_release::{EarlierDisk, EarlierMachine, EarlierRelease};
 use crate::fault::FaultCounts;
 use crate::feed_watch::FeedWatch;
 use crate::gateway::{Provider, SimGateway, WEBHOOK_SECRET};
-use crate::mailbox::Mailbox;
+use crate::mailbox::{Mailbox, SimMail};
 use crate::phone_wallets::{self, Phones};
 use crate::platform::{SimClock, SyncLatency, platform};
 use crate::receiver::Receiver;
@@ -84,6 +85,8 @@ pub struct ProcessState {
     pub corrupted: Mutex<bool>,
     /// The newest cluster version that the process's release supports, from its next start on.
     pub supports: Mutex<u16>,
+    /// From its next start on, the process has `--replace` and this id.
+    pub replaces_as: Mutex<Option<u64>>,
 }
 
 /// The environment of all machines.
@@ -106,12 +109,23 @@ pub struct Environment {
 impl Environment {
     pub fn providers(&self, node: usize) -> Providers {
         let provider = self.provider.clone();
+        let reaches = |service| {
+            let faults = self.faults.clone();
+            Box::new(move || faults.change(|rates| !rates.no_way_out.contains(&(node, service))))
+        };
         Providers {
-            mail: Some(self.mailbox.clone()),
+            mail: Some(Arc::new(SimMail {
+                mailbox: self.mailbox.clone(),
+                is_reachable: reaches(Service::Mail),
+            })),
             wallets: phone_wallets::keys(),
             pass_pushes: Some(Arc::new(Phones::new(self.scenario.entropy, node))),
             webhooks: Some(self.receiver.clone()),
-            ..Providers::without_mail(Arc::new(SimGateway { provider, node }))
+            ..Providers::without_mail(Arc::new(SimGateway {
+                provider,
+                node,
+                is_reachable: reaches(Service::Payments),
+            }))
         }
     }
 }
@@ -147,6 +161,7 @@ impl Machine {
             starts: Mutex::new(0),
             panics_at: Mutex::new(None),
             corrupted: Mutex::new(false),
+            replaces_as: Mutex::new(None),
             supports: Mutex::new(rolling_upgrade::at_first(scenario, node)),
         };
         Self {
@@ -279,7 +294,7 @@ async fn live(
         environment.scenario.clone(),
         environment.move_crashes.clone(),
     );
-    let instruments = Instruments {
+    let mut instruments = Instruments {
         faults: Some(environment.faults.clone()),
         entry_observer: Some(entry_observer),
         tune: Some(Arc::new(move |config, storage| {
@@ -307,7 +322,14 @@ async fn live(
             Arc::new(wrap) as WrapMachine
         }),
     };
-    let config = config(&environment.scenario, node);
+    let mut config = config(&environment.scenario, node);
+    if let Some(id) = *process.replaces_as.lock().expect(POISONED) {
+        config.set_id(id);
+        config.replace = true;
+        // The observers know each machine under one id, with one history.
+        instruments.entry_observer = None;
+    }
+    let (id, replaces, disk) = (config.node_id, config.replace, platform.disk.clone());
     let server =
         match server::run_with(config, platform, environment.providers(node), instruments).await {
             Ok(server) => server,
@@ -327,7 +349,7 @@ async fn live(
     let (process_tasks, queue) = mpsc::unbounded_channel();
     tokio::spawn(run_process_tasks(queue));
     *process.running.lock().expect(POISONED) = Some(RunningNode {
-        id: node as u64 + 1,
+        id,
         inbox,
         process_tasks,
         node: server.node().clone(),
@@ -347,6 +369,14 @@ async fn live(
             true => Report::Refuses(failure.reason),
             false => Report::Failed(failure.reason),
         }),
+        error = server.unregistered(), if replaces => {
+            if let RunError::NewId(id) = error {
+                server.node().shutdown().await;
+                raft_node::storage::assign_id(&*disk, id).await.expect("the disk has no faults");
+                *process.replaces_as.lock().expect(POISONED) = Some(id);
+            }
+            report(Report::Failed(error.to_string()));
+        }
         () = serving => {}
     }
     std::future::pending().await
@@ -402,6 +432,9 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
             .collect(),
         zone: String::new(),
         join: node >= scenario.nodes,
+        bootstrap: scenario.bootstraps() && node < scenario.nodes,
+        replace: false,
+        host_name: None,
         secret: None,
         dev: true,
         insecure: false,

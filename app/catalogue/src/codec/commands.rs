@@ -33,6 +33,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     RecordInstalled { event, shard, version },
     DeleteEvent { event, expected },
     Archive(0),
+    SetNodeAddress { node, peer },
     DrainNode(node),
     UndrainNode(node),
     RemoveNode(node),
@@ -53,6 +54,13 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
             record: Some(v1::NodeRecord { node: *node, ..record.encode() }),
             shards: shards.encode(),
             supports: cluster_version::encode(supports),
+            claim: None,
+        }),
+        Self::ClaimNode { node, record, shards, supports } => Kind::AddNode(v1::AddNode {
+            record: Some(v1::NodeRecord { node: *node, ..record.encode() }),
+            shards: 0,
+            supports: cluster_version::encode(supports),
+            claim: Some(shards.encode()),
         }),
         Self::SaveDraft { draft, content } => Kind::SaveDraft(v1::Draft {
             draft: draft.encode(),
@@ -78,11 +86,12 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
         }
         Kind::AddNode(wire) => {
             let record = required(wire.record, "AddNode.record")?;
-            Self::AddNode {
-                node: record.node,
-                record: Wire::decode(record, "AddNode.record")?,
-                shards: Wire::decode(wire.shards, "AddNode.shards")?,
-                supports: cluster_version::decode(wire.supports, "AddNode.supports")?,
+            let (node, record) = (record.node, Wire::decode(record, "AddNode.record")?);
+            let shards = Wire::decode(wire.claim.unwrap_or(wire.shards), "AddNode.shards")?;
+            let supports = cluster_version::decode(wire.supports, "AddNode.supports")?;
+            match wire.claim {
+                Some(_) => Self::ClaimNode { node, record, shards, supports },
+                None => Self::AddNode { node, record, shards, supports },
             }
         }
         Kind::SaveDraft(wire) => Self::SaveDraft {

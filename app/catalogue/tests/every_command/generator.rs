@@ -36,7 +36,7 @@ kinds! {
     CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
     BindIdempotencyKey, ReleaseIdempotencyKey,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
-    SetOriginCluster, RecordRestore,
+    ClaimNode, SetNodeAddress, SetOriginCluster, RecordRestore,
     EndReconciliation, RaiseVersion,
     CreateKey, RevokeKey, AddAuditEntry,
 }
@@ -191,6 +191,20 @@ impl Generator {
                 }
                 command
             }
+            Kind::ClaimNode => Command::ClaimNode {
+                node: self.node() + self.pick(&[0, 1_000]),
+                record: NodeRecord {
+                    peer: self.address(),
+                    role: self.mostly(NodeRole::Core, &[NodeRole::Shard]),
+                    ..NodeRecord::default()
+                },
+                shards: self.mostly(2, &[0, 3]),
+                supports: self.mostly(u16::MAX, &[1, 4]),
+            },
+            Kind::SetNodeAddress => Command::SetNodeAddress {
+                node: self.node(),
+                peer: self.address(),
+            },
             Kind::DrainNode => Command::DrainNode { node: self.node() },
             Kind::UndrainNode => Command::UndrainNode { node: self.node() },
             Kind::RemoveNode => Command::RemoveNode { node: self.node() },
@@ -521,6 +535,10 @@ impl Generator {
             revoked_at: self.mostly(None, &[Some(soon)]),
             ..self.valid_key()
         }
+    }
+
+    fn address(&mut self) -> String {
+        format!("node-{}:{}", self.node(), self.mostly(7_000, &[0, 7_001]))
     }
 }
 

@@ -658,6 +658,7 @@ pub fn command_lines() -> Lines {
     commands.extend(document_files::commands().map(|command| (None, command)));
     commands.extend(roles::commands().map(|command| (None, command)));
     commands.push((None, with_questions(true)));
+    commands.extend(roles::replacements().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -51,6 +51,22 @@ pub fn commands() -> [CatalogueCommand; 6] {
     ]
 }
 
+pub fn replacements() -> [CatalogueCommand; 2] {
+    let (node, peer) = (1_601, "node601:1".to_owned());
+    [
+        CatalogueCommand::ClaimNode {
+            node,
+            record: NodeRecord {
+                peer: peer.clone(),
+                ..NodeRecord::default()
+            },
+            shards: 2,
+            supports: version::NODES_REPLACED,
+        },
+        CatalogueCommand::SetNodeAddress { node, peer },
+    ]
+}
+
 pub fn parts() -> Vec<Bytes> {
     let mut catalogue = Catalogue::default().at_version(version::ROLES);
     let fix = CatalogueCommand::FixShards { shards: 1 };

@@ -202,4 +202,16 @@ impl MailTransport for Smtp {
     fn send<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
         self.send_now(id, message).boxed()
     }
+
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        Box::pin(async move {
+            match self.server.connect().await {
+                Ok(session) => session.end().await,
+                // A server that refuses a further session can be reached.
+                Err(failure) if failure.code().is_some() => {}
+                Err(failure) => return Err(failure.text),
+            }
+            Ok(())
+        })
+    }
 }

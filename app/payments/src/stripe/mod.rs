@@ -372,6 +372,10 @@ impl PaymentGateway for Stripe {
         .boxed()
     }
 
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        self.transport.probe()
+    }
+
     fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
         webhook::read(&self.webhook_secrets, self.is_live, request)
     }

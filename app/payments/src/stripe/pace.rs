@@ -102,6 +102,10 @@ fn endpoint(method: &str, path: &str) -> String {
 }
 
 impl<T: Transport> Transport for Paced<T> {
+    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
+        self.inner.probe()
+    }
+
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         async move {
             let endpoint = endpoint(request.method, request.path);

@@ -266,7 +266,15 @@ impl Recovery {
     /// Replaces the node's data directory by that of the first node of a new cluster. The old directory is
     /// moved aside.
     pub async fn execute(mut self, cluster_id: Uuid) -> Result<NewCluster, RecoverError> {
-        let old = self.config.clone();
+        let mut old = self.config.clone();
+        // The new cluster begins with the ids of the settings and the certificates.
+        if old
+            .stored_id()
+            .map_err(|error| RecoverError::Invalid(error.to_string()))?
+            .is_some()
+        {
+            old.set_id(raft_node::node_id::first(old.node_id));
+        }
         let old_data_dir = with_suffix(&old.data_dir, "before-recovery");
         if old_data_dir.exists() {
             return Err(RecoverError::Invalid(format!(
@@ -283,6 +291,8 @@ impl Recovery {
                 addr: address,
             }],
             join: false,
+            bootstrap: false,
+            replace: false,
             role: Role::Core,
             data_dir: with_suffix(&old.data_dir, "recovered"),
             ..old.clone()

@@ -35,7 +35,8 @@ impl ClientCertificate {
 
     #[must_use]
     pub fn is_node(&self, cluster: u128, node: u64) -> bool {
-        has_name(&self.certificate, &node_name(cluster, node))
+        let mut ids = [node, crate::node_id::first(node)].into_iter();
+        ids.any(|id| has_name(&self.certificate, &node_name(cluster, id)))
     }
 
     /// Whether it grants `role` in this cluster.

@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, RwLock};
 
-use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::ServerCertVerifier;
 use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject;
@@ -11,6 +10,7 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
+use super::verifier::Verifier;
 use super::x509;
 
 /// Paths of the certificate files, all of them PEM.
@@ -245,10 +245,12 @@ fn read(
         .map_err(|error| bad_file(&files.key, error))?;
     // A resumed session would skip the check of a certificate that has expired or been replaced since.
     server.send_tls13_tickets = 0;
+    let servers = Verifier::new(&roots, &provider).map_err(|error| bad_file(&files.ca, error))?;
     let mut client = ClientConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&rustls::version::TLS13])
         .map_err(|error| bad_file(&files.cert, error))?
-        .with_root_certificates(roots.clone())
+        .dangerous()
+        .with_custom_certificate_verifier(Arc::new(servers))
         .with_client_auth_cert(chain.clone(), private)
         .map_err(|error| bad_file(&files.key, error))?;
     client.resumption = rustls::client::Resumption::disabled();
@@ -291,9 +293,7 @@ fn verify_own(
     };
     let server_name = ServerName::try_from(name.to_owned());
     let server_name = server_name.map_err(|error| unusable(error.to_string()))?;
-    let verifier = WebPkiServerVerifier::builder_with_provider(roots.clone(), provider.clone())
-        .build()
-        .map_err(|error| unusable(error.to_string()))?;
+    let verifier = Verifier::new(roots, provider).map_err(unusable)?;
     let (own, intermediates) = chain
         .split_first()
         .expect("`certificates` refuses files without one");

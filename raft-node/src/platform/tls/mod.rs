@@ -11,6 +11,7 @@
 mod connection;
 mod files;
 mod names;
+mod verifier;
 mod x509;
 
 pub use connection::{ClientCertificate, TlsConnection, accept};

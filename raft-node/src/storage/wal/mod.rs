@@ -32,7 +32,7 @@ mod group_wal;
 pub(crate) mod record;
 pub(crate) mod recover;
 mod scrub;
-mod segment;
+pub(super) mod segment;
 mod segment_index;
 mod spares;
 mod writer;

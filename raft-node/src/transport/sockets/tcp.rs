@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 use std::io;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures::Stream;
@@ -10,6 +10,7 @@ use hyper_util::rt::TokioIo;
 use rustls::pki_types::ServerName;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 use tokio_rustls::TlsConnector;
 use tonic::Request;
 use tonic::transport::{Channel, Endpoint, Server, Uri};
@@ -23,6 +24,8 @@ use crate::transport::peer::peer_server::Peer;
 /// TLS handshakes in progress at once. A further caller replaces the oldest one. A peer needs some milliseconds
 /// for its handshake, so others cannot keep it out with connections that they leave idle.
 const HANDSHAKES_MAX: usize = 256;
+/// A peer with a wrong certificate tries several times a second.
+const FAILURE_LOG_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Streams of one connection that were reset before they were served. Beyond it, the connection is closed.
 const PENDING_RESETS_MAX: usize = 16_384;
@@ -109,6 +112,7 @@ fn secured(
 async fn accept_all(listener: TcpListener, tls: Arc<Tls>, sender: mpsc::Sender<TlsConnection>) {
     let mut handshakes = VecDeque::new();
     let mut is_flooded = false;
+    let logged_at = Arc::new(Mutex::new(None::<Instant>));
     loop {
         let (stream, from) = match listener.accept().await {
             Ok(accepted) => accepted,
@@ -128,12 +132,18 @@ async fn accept_all(listener: TcpListener, tls: Arc<Tls>, sender: mpsc::Sender<T
             tracing::warn!(%from, "too many TLS handshakes at once: the oldest ones are aborted");
         }
         is_flooded = replaces;
-        let (tls, sender) = (tls.clone(), sender.clone());
+        let (tls, sender, logged_at) = (tls.clone(), sender.clone(), logged_at.clone());
         handshakes.push_back(Task::spawn(async move {
             match accept(&tls, stream).await {
                 // Fails when the node has stopped serving.
                 Ok(secured) => drop(sender.send(secured).await),
-                Err(error) => tracing::warn!(%from, %error, "TLS handshake with a peer failed"),
+                Err(error) => {
+                    let mut logged_at = logged_at.lock().expect("nothing panics with this lock");
+                    if logged_at.is_none_or(|at| at.elapsed() >= FAILURE_LOG_INTERVAL) {
+                        *logged_at = Some(Instant::now());
+                        tracing::warn!(%from, %error, "TLS handshake with a peer failed");
+                    }
+                }
             }
         }));
     }

@@ -132,6 +132,33 @@ pub(super) async fn undrain(
     .await
 }
 
+/// Body of `POST /admin/members/{node}/address`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct AddressRequest {
+    peer: String,
+}
+
+pub(super) async fn set_address(
+    State(admin): State<Arc<Admin>>,
+    Extension(identity): Extension<Identity>,
+    Path(node): Path<u64>,
+    Query(options): Query<ChangeOptions>,
+    Json(AddressRequest { peer }): Json<AddressRequest>,
+) -> Response {
+    let entry = identity.audit_entry("node.move", format!("node {node} to {peer}"));
+    let command = CatalogueCommand::SetNodeAddress { node, peer };
+    // The node need not run yet.
+    let anyway = true;
+    change(
+        &admin,
+        &entry,
+        &command,
+        ChangeOptions { anyway, ..options },
+    )
+    .await
+}
+
 pub(super) async fn remove(
     State(admin): State<Arc<Admin>>,
     Extension(identity): Extension<Identity>,

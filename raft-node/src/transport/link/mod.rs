@@ -5,32 +5,27 @@
 //! breaks all its requests fail. Consensus and clients decide what to send again. [`CallError`] tells them
 //! whether a request may have been received.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod connection;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use bytes::Bytes;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
-use tonic::transport::Endpoint;
 use trace::TraceContext;
 
+pub(crate) use self::connection::{CONNECT_TIMEOUT, endpoint};
+use self::connection::{SILENT_TICKS, keep_connected};
 use super::frame_queue::{FrameQueue, NotSent};
 use super::peer::Frame;
-use super::peer::peer_client::PeerClient;
-use super::sockets::{self, NotConnected};
 use super::traffic::Traffic;
 use super::wire::{ANSWER, Kind, REFUSED, Refused};
-use crate::config::{MESSAGE_BYTES_MAX, NodeConfig};
+use crate::config::NodeConfig;
 use crate::tasks::Task;
 use crate::watch;
 
-pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
-const BACKOFF_MIN: Duration = Duration::from_millis(50);
-/// Short, because a restarted node is needed for votes, and a refused connection costs little.
-const BACKOFF_MAX: Duration = Duration::from_millis(300);
-const KEEP_ALIVE_EVERY: Duration = Duration::from_secs(2);
-const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(4);
 const POISONED: &str = "no holder of a link's lock panics";
 
 /// Why a call has no result.
@@ -79,17 +74,14 @@ impl Links {
         self.refusing.receiver()
     }
 
-    /// The link to a peer. Dials it when there is none yet, or when its address has changed.
+    /// The link to a peer. A new one is dialled at the configured address, or else at `address`.
     pub(crate) fn get_or_dial(&self, peer: u64, address: &str) -> Arc<Link> {
+        let address = self.config.peers.get(&peer).map_or(address, String::as_str);
         let mut links = self.links.lock().expect(POISONED);
-        if let Some(link) = links.get(&peer)
-            && link.address == address
-        {
-            return link.clone();
-        }
-        let link = Link::dial(self, peer, address);
-        links.insert(peer, link.clone());
-        link
+        links
+            .entry(peer)
+            .or_insert_with(|| Link::dial(self, peer, address))
+            .clone()
     }
 
     /// The link to a peer that was dialled before or is configured; `None` for others.
@@ -130,7 +122,6 @@ impl Links {
 /// The link to one peer.
 pub(crate) struct Link {
     peer: u64,
-    address: String,
     shared: Arc<Shared>,
     _dialer: Task,
 }
@@ -148,8 +139,30 @@ struct Shared {
 struct State {
     /// `None` while there is no connection.
     queue: Option<FrameQueue>,
+    /// The address that is in use, or is tried next.
+    address: String,
+    /// The peer's other addresses. They are tried in turn while it does not answer.
+    other_addresses: VecDeque<String>,
+    /// Why the last attempt to connect has failed.
+    connect_error: Option<String>,
+    /// The node that answers in place of the peer.
+    other_node: Option<u64>,
+    /// Ticks since the last answer. Unlike a duration, it does not grow while this process is paused.
+    quiet_ticks: u32,
     next_request: u64,
-    waiting: BTreeMap<u64, oneshot::Sender<Result<Bytes, CallError>>>,
+    waiting: BTreeMap<u64, (Kind, AnswerSender)>,
+}
+
+type AnswerSender = oneshot::Sender<Result<Bytes, CallError>>;
+
+/// Whether a peer answers on its link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LinkState {
+    Up,
+    /// The link is being connected, or an answer is overdue.
+    InDoubt,
+    /// With the reason.
+    Down(String),
 }
 
 impl Link {
@@ -159,24 +172,49 @@ impl Link {
             epoch: links.epoch,
             traffic: links.traffic.clone(),
             peer,
-            state: Mutex::new(State::default()),
+            state: Mutex::new(State {
+                address: address.to_owned(),
+                ..State::default()
+            }),
             refusing: links.refusing.clone(),
         });
-        let dialer = Task::spawn(keep_connected(shared.clone(), address.to_owned()));
+        let dialer = Task::spawn(keep_connected(shared.clone()));
         Arc::new(Self {
             peer,
-            address: address.to_owned(),
             shared,
             _dialer: dialer,
         })
     }
 
-    pub(crate) fn address(&self) -> &str {
-        &self.address
+    pub(crate) fn address(&self) -> String {
+        self.shared.state().address.clone()
     }
 
+    /// Adds an address to which the peer has moved.
+    pub(crate) fn add_address(&self, address: &str) {
+        let mut state = self.shared.state();
+        if state.address != address && !state.other_addresses.iter().any(|known| known == address) {
+            state.other_addresses.push_front(address.to_owned());
+        }
+    }
+
+    /// Whether a command or a query would be sent now.
     pub(crate) fn is_connected(&self) -> bool {
-        self.shared.state().queue.is_some()
+        let state = self.shared.state();
+        state.queue.is_some() && state.quiet_ticks < SILENT_TICKS
+    }
+
+    pub(crate) fn state(&self) -> LinkState {
+        let state = self.shared.state();
+        if let Some(error) = &state.connect_error {
+            return LinkState::Down(error.clone());
+        }
+        match (state.other_node, state.quiet_ticks) {
+            (_, SILENT_TICKS..) => LinkState::Down("no answer".to_owned()),
+            (Some(node), _) => LinkState::Down(format!("node {node} has its address")),
+            (None, ticks) if ticks < SILENT_TICKS / 2 && state.queue.is_some() => LinkState::Up,
+            (None, _) => LinkState::InDoubt,
+        }
     }
 
     /// Sends a request and waits for its answer, for at most `deadline`.
@@ -199,39 +237,16 @@ impl Link {
         payload: Bytes,
         deadline: Duration,
     ) -> Result<Call, CallError> {
-        let config = &self.shared.config;
         let mut state = self.shared.state();
-        let request = state.next_request;
-        let Some(queue) = &state.queue else {
+        // What is not sent can go to the next leader. Consensus has timeouts of its own.
+        if state.quiet_ticks >= SILENT_TICKS && !kind.is_consensus() {
             return Err(CallError::Unreachable(self.peer));
-        };
-        let sent = queue.send(
-            self.peer,
-            Frame {
-                cluster_high: (config.cluster_id >> 64) as u64,
-                cluster_low: config.cluster_id as u64,
-                group,
-                epoch: self.shared.epoch,
-                request,
-                kind: kind as u32,
-                deadline_ms: u32::try_from(deadline.as_millis()).unwrap_or(u32::MAX),
-                payload,
-                from: config.node_id,
-                to: self.peer,
-                trace: match kind {
-                    Kind::Propose => trace::current().map_or_else(Bytes::new, encode_trace),
-                    _ => Bytes::new(),
-                },
-            },
-        );
-        match sent {
-            Ok(()) => {}
-            Err(NotSent::Full) => return Err(CallError::Full(self.peer)),
-            Err(NotSent::Closed) => return Err(CallError::Unreachable(self.peer)),
         }
+        let request = self
+            .shared
+            .send(&mut state, group, kind, payload, deadline)?;
         let (sender, receiver) = oneshot::channel();
-        state.next_request += 1;
-        state.waiting.insert(request, sender);
+        state.waiting.insert(request, (kind, sender));
         Ok(Call {
             shared: self.shared.clone(),
             request,
@@ -276,11 +291,59 @@ impl Shared {
         self.state.lock().expect(POISONED)
     }
 
+    /// Queues a request, and returns its number.
+    fn send(
+        &self,
+        state: &mut State,
+        group: u32,
+        kind: Kind,
+        payload: Bytes,
+        deadline: Duration,
+    ) -> Result<u64, CallError> {
+        let config = &self.config;
+        let request = state.next_request;
+        let Some(queue) = &state.queue else {
+            return Err(CallError::Unreachable(self.peer));
+        };
+        let sent = queue.send(
+            self.peer,
+            Frame {
+                cluster_high: (config.cluster_id >> 64) as u64,
+                cluster_low: config.cluster_id as u64,
+                group,
+                epoch: self.epoch,
+                request,
+                kind: kind as u32,
+                deadline_ms: u32::try_from(deadline.as_millis()).unwrap_or(u32::MAX),
+                payload,
+                from: config.node_id,
+                to: self.peer,
+                trace: match kind {
+                    Kind::Propose => trace::current().map_or_else(Bytes::new, encode_trace),
+                    _ => Bytes::new(),
+                },
+            },
+        );
+        match sent {
+            Ok(()) => {}
+            Err(NotSent::Full) => return Err(CallError::Full(self.peer)),
+            Err(NotSent::Closed) => return Err(CallError::Unreachable(self.peer)),
+        }
+        state.next_request += 1;
+        Ok(request)
+    }
+
     fn take_answer(&self, frame: Frame) {
         if frame.epoch != self.epoch || frame.kind & ANSWER == 0 {
             return;
         }
-        let Some(waiting) = self.state().waiting.remove(&frame.request) else {
+        let waiting = {
+            let mut state = self.state();
+            state.quiet_ticks = 0;
+            state.other_node = Some(frame.from).filter(|from| ![0, self.peer].contains(from));
+            state.waiting.remove(&frame.request)
+        };
+        let Some((_, waiting)) = waiting else {
             return; // The answer is a duplicate, or came after the deadline.
         };
         let answer = if frame.kind & REFUSED == 0 {
@@ -310,92 +373,10 @@ impl Shared {
             state.queue = None;
             std::mem::take(&mut state.waiting)
         };
-        for (_, waiting) in waiting {
+        for (_, waiting) in waiting.into_values() {
             let _ = waiting.send(Err(CallError::Lost(self.peer)));
         }
     }
-}
-
-/// Connects again and again until the task is dropped.
-async fn keep_connected(shared: Arc<Shared>, address: String) {
-    let mut backoff = BACKOFF_MIN;
-    loop {
-        match connect_once(&shared, &address).await {
-            Ok(()) => backoff = BACKOFF_MIN,
-            Err(error) => {
-                shared.note_refused(error.refused);
-                let error = error.text;
-                tracing::debug!(
-                    peer = shared.peer,
-                    address,
-                    error,
-                    "cannot connect to a peer"
-                );
-            }
-        }
-        shared.fail_requests();
-        tokio::time::sleep(backoff).await;
-        backoff = (backoff * 2).min(BACKOFF_MAX);
-    }
-}
-
-/// Makes one connection and serves it to its end. Returns an error only when it was never established.
-async fn connect_once(shared: &Arc<Shared>, address: &str) -> Result<(), NotConnected> {
-    let endpoint = endpoint(address)?;
-    let connecting = sockets::connect(endpoint, &shared.config, shared.peer);
-    let channel = tokio::time::timeout(CONNECT_TIMEOUT, connecting)
-        .await
-        .map_err(|_| "timeout while connecting".to_owned())??;
-    let mut client = PeerClient::new(channel)
-        .max_decoding_message_size(MESSAGE_BYTES_MAX)
-        .max_encoding_message_size(MESSAGE_BYTES_MAX);
-    let config = &shared.config;
-    let (queue, requests) = FrameQueue::new(
-        config.node_id,
-        config.link_frames_max,
-        config.faults.clone(),
-        &shared.traffic,
-    );
-    let opening = client.link(tonic::Request::new(requests));
-    let mut answers = tokio::time::timeout(CONNECT_TIMEOUT, opening)
-        .await
-        .map_err(|_| "timeout while opening the link".to_owned())?
-        .map_err(|status| status.to_string())?
-        .into_inner();
-    shared.state().queue = Some(queue);
-    shared.note_refused(false);
-    tracing::info!(peer = shared.peer, address, "link is up");
-    loop {
-        match answers.message().await {
-            Ok(Some(message)) => {
-                for frame in message.frames {
-                    shared.take_answer(frame);
-                }
-            }
-            Ok(None) => break,
-            Err(status) => {
-                tracing::debug!(peer = shared.peer, %status, "link broke");
-                break;
-            }
-        }
-    }
-    tracing::info!(peer = shared.peer, address, "link is down");
-    Ok(())
-}
-
-/// The endpoint of a peer, with the settings of links and snapshots.
-pub(crate) fn endpoint(address: &str) -> Result<Endpoint, String> {
-    let endpoint =
-        Endpoint::from_shared(format!("http://{address}")).map_err(|error| error.to_string())?;
-    Ok(endpoint
-        .connect_timeout(CONNECT_TIMEOUT)
-        .tcp_nodelay(true)
-        .tcp_keepalive(Some(Duration::from_secs(10)))
-        .http2_keep_alive_interval(KEEP_ALIVE_EVERY)
-        .keep_alive_timeout(KEEP_ALIVE_TIMEOUT)
-        .keep_alive_while_idle(true)
-        .initial_stream_window_size(Some(4 << 20))
-        .initial_connection_window_size(Some(8 << 20)))
 }
 
 fn encode_trace(trace: TraceContext) -> Bytes {
