@@ -1,22 +1,75 @@
 //! `usher backup`: creates, verifies, shows, lists and restores backups, and reconciles payments after a
 //! restore.
 
+mod resources;
+pub(crate) mod schedule;
+mod worker;
+
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use ops::admin_client::AdminClient;
 use ops::backup::chain::{Backup, Chain};
-use ops::backup::create::{self, Created};
+use ops::backup::create::Created;
 use ops::backup::location::Location;
 use ops::backup::manifest::Manifest;
 use ops::backup::reconcile::{self, Resolution};
-use ops::backup::{BackupError, ErasedPeople, RestorePoint, restore};
+use ops::backup::repository::{self, Listed, Selection};
+use ops::backup::transfer::Transfer;
+use ops::backup::{ErasedPeople, RestorePoint, restore};
 use server::admin::ReconciliationSkipView;
 use server::backup_violations::Violation;
 use server::config::Config;
+use server::settings::Layers;
 
 use super::{CliError, print_line};
+
+#[derive(Debug, clap::Args)]
+pub struct Encryption {
+    /// The key of encrypted backups, as in the setting `backup.key_file`. A restore uses that setting by default; `none`
+    /// overrides it.
+    #[arg(long, value_name = "FILE")]
+    key_file: Option<PathBuf>,
+}
+
+impl Encryption {
+    fn transfer(&self) -> Result<Transfer, CliError> {
+        let key_file = self.key_file.as_deref();
+        Ok(Transfer::new(
+            key_file.filter(|path| *path != Path::new("none")),
+        )?)
+    }
+}
+
+#[derive(Debug, clap::Args)]
+pub struct Source {
+    /// The id of the cluster that was backed up, if the location has backups of several clusters.
+    #[arg(long, value_name = "ID")]
+    cluster: Option<uuid::Uuid>,
+    #[command(flatten)]
+    encryption: Encryption,
+}
+
+impl Source {
+    /// The backup that the arguments mean, and the means to read it.
+    async fn select(
+        &self,
+        from: &Location,
+        time: Option<jiff::Timestamp>,
+    ) -> Result<(Location, Transfer), CliError> {
+        let (transfer, cluster) = (self.encryption.transfer()?, self.cluster);
+        let backup = repository::select(from, &transfer, Selection { time, cluster }).await?;
+        if let Some(cluster) = cluster
+            && transfer.manifest(&backup).await?.cluster_id != cluster
+        {
+            return Err(CliError::Invalid(format!(
+                "--cluster: {backup} is a backup of another cluster"
+            )));
+        }
+        Ok((backup, transfer))
+    }
+}
 
 /// Takes, verifies and restores backups.
 #[derive(Debug, clap::Subcommand)]
@@ -34,27 +87,41 @@ pub enum Args {
         /// output says so.
         #[arg(long, value_name = "DIR|URL")]
         since: Option<Location>,
+        #[command(flatten)]
+        encryption: Encryption,
     },
     /// Checks a backup, and those it continues, as completely as a restore does. Writes nothing.
     Verify {
-        /// The backup: a directory, or s3://BUCKET/NAME.
+        /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
         #[arg(value_name = "DIR|URL")]
         from: Location,
         /// The expected hash of the manifest, as printed by `usher backup create`.
         #[arg(long, value_name = "HASH")]
         sha256: Option<String>,
+        #[command(flatten)]
+        source: Source,
     },
     /// Shows the contents of a backup. Checks the hashes of its files, but not whether it can be restored.
     Show {
-        /// The backup: a directory, or s3://BUCKET/NAME.
+        /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
         #[arg(value_name = "DIR|URL")]
         from: Location,
         /// Print the manifest as JSON.
         #[arg(long)]
         json: bool,
+        #[command(flatten)]
+        source: Source,
     },
-    /// Lists the backups in a directory. Exit code 1 if one of them cannot be used.
-    List { dir: PathBuf },
+    /// Lists the backups in a location. Exit code 1 if one of them cannot be used.
+    List {
+        /// A directory, or s3://BUCKET/PREFIX.
+        dir: Location,
+        #[command(flatten)]
+        encryption: Encryption,
+    },
+    /// Takes one scheduled backup, as a child process of `usher start`.
+    #[command(hide = true)]
+    Worker,
     /// Writes the data directories of a new cluster from a backup.
     ///
     /// The new cluster can have any number of nodes. Give the configuration files of all nodes at once, or
@@ -63,20 +130,26 @@ pub enum Args {
     /// A cluster version below 5 is raised to 5, so that no receipt number is used again. To return to an earlier release,
     /// restore with that release's program.
     Restore {
-        /// The backup: a directory, or s3://BUCKET/NAME.
+        /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
         #[arg(long, value_name = "DIR|URL")]
         from: Location,
-        /// Configuration files of the new cluster's nodes.
+        /// Configuration files of the new cluster's nodes. With one file, environment variables override it, as with `usher start`.
         #[arg(long, required = true, value_name = "FILE", num_args = 1..)]
         config: Vec<PathBuf>,
         /// Restore all groups as of the time of this log entry of this group, instead of the end of the
         /// backup.
         #[arg(long, value_name = "GROUP=INDEX")]
         at: Option<RestorePoint>,
+        /// Restore the state as of this time, such as 2026-12-29T17:00:00Z, from the first backup that contains it.
+        #[arg(long, value_name = "TIME", conflicts_with = "at")]
+        time: Option<jiff::Timestamp>,
         /// The newest list of people whose data was erased, from `usher backup erased`: they are erased in the restored
-        /// state as well. `none` if no one was erased since the backup. Required if the backup contains personal data.
+        /// state as well. `none` if no one was erased since the backup. Required if the backup contains personal data,
+        /// except for scheduled backups, beside which the cluster saves the list.
         #[arg(long, value_name = "FILE|none")]
         erased: Option<PathBuf>,
+        #[command(flatten)]
+        source: Source,
     },
     /// Writes the list of people whose data was erased. Keep the newest one outside of the backups: a restore needs it.
     Erased {
@@ -115,21 +188,47 @@ pub enum Args {
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     match args {
-        Args::Create { to, admin, since } => {
-            print_created(&create(&to, &admin, since.as_ref()).await?, &to);
+        Args::Create {
+            to,
+            admin,
+            since,
+            encryption,
+        } => {
+            let transfer = encryption.transfer()?;
+            print_created(&transfer.create(&to, &admin, since.as_ref()).await?, &to);
         }
-        Args::Verify { from, sha256 } => verify(&from, sha256.as_deref()).await?,
-        Args::Show { from, json } => {
-            let local = from.fetch().await?;
+        Args::Verify {
+            from,
+            sha256,
+            source,
+        } => {
+            let (from, transfer) = source.select(&from, None).await?;
+            verify(&from, &transfer, sha256.as_deref()).await?;
+        }
+        Args::Show { from, json, source } => {
+            let (from, transfer) = source.select(&from, None).await?;
+            let local = transfer.fetch(&from).await?;
             show(&Backup::open(&local.dir)?, &from, json);
         }
-        Args::List { dir } => return list(&dir),
+        Args::List { dir, encryption } => return list(&dir, &encryption.transfer()?).await,
+        Args::Worker => worker::run().await?,
         Args::Restore {
             from,
             config,
             at,
+            time,
             erased,
-        } => restore(&from, &config, at, erased.as_deref()).await?,
+            mut source,
+        } => {
+            let configs = load_configs(&config)?;
+            let key_file = &mut source.encryption.key_file;
+            *key_file = key_file
+                .take()
+                .or_else(|| configs[0].backup.key_file.clone());
+            let (from, transfer) = source.select(&from, time).await?;
+            let at = at.or(time.map(RestorePoint::Time));
+            restore(&from, &transfer, &configs, at, erased.as_deref()).await?;
+        }
         Args::Erased { to, admin } => write_erased(&to, &admin).await?,
         Args::Reconcile { config, apply } => return reconcile(&config, apply).await,
         Args::SkipReconciliation {
@@ -138,6 +237,21 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         } => skip_reconciliation(&admin, accept_double_refunds).await?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// The settings as `usher start` reads them.
+fn load_config(path: &Path) -> Result<Config, CliError> {
+    Ok(Layers::from_process(Some(path.to_owned()), Vec::new())
+        .resolve()?
+        .config)
+}
+
+/// The environment describes one node, so it does not apply to several files.
+fn load_configs(paths: &[PathBuf]) -> Result<Vec<Config>, CliError> {
+    match paths {
+        [path] => Ok(vec![load_config(path)?]),
+        _ => paths.iter().map(|path| Ok(Config::load(path)?)).collect(),
+    }
 }
 
 async fn skip_reconciliation(admin: &str, is_accepted: bool) -> Result<(), CliError> {
@@ -151,30 +265,6 @@ async fn skip_reconciliation(admin: &str, is_accepted: bool) -> Result<(), CliEr
         false => "no reconciliation is pending; nothing was changed",
     });
     Ok(())
-}
-
-async fn create(
-    to: &Location,
-    admin: &[String],
-    since: Option<&Location>,
-) -> Result<Created, BackupError> {
-    if let Some(since) = since
-        && !to.is_beside(since)
-    {
-        return Err(BackupError::Invalid(format!(
-            "--to {to}: an incremental backup must have the same parent as the backup it continues, {since}"
-        )));
-    }
-    to.check_vacant().await?;
-    let since = match since {
-        Some(since) => Some(since.fetch_state().await?),
-        None => None,
-    };
-    let staging = to.staging_dir(since.as_ref())?;
-    let since = since.as_ref().map(|since| since.dir.as_path());
-    let created = create::create(&staging.dir, admin, since).await?;
-    to.upload(&staging.dir).await?;
-    Ok(created)
 }
 
 fn print_created(created: &Created, to: &Location) {
@@ -218,8 +308,12 @@ fn print_missing_files(manifest: &Manifest) {
     }
 }
 
-async fn verify(from: &Location, sha256: Option<&str>) -> Result<(), CliError> {
-    let local = from.fetch().await?;
+async fn verify(
+    from: &Location,
+    transfer: &Transfer,
+    sha256: Option<&str>,
+) -> Result<(), CliError> {
+    let local = transfer.fetch(from).await?;
     let chain = Chain::open(&local.dir)?;
     let newest = chain.newest();
     if let Some(expected) = sha256
@@ -305,21 +399,15 @@ fn summary(location: &dyn Display, manifest: &Manifest) -> String {
     )
 }
 
-fn list(dir: &Path) -> Result<ExitCode, CliError> {
-    let listed = std::fs::read_dir(dir).map_err(|source| CliError::File {
-        path: dir.to_owned(),
-        source,
-    })?;
-    let paths = listed.flatten().map(|found| found.path());
-    let mut dirs: Vec<PathBuf> = paths.filter(|path| path.is_dir()).collect();
-    dirs.sort();
+async fn list(root: &Location, transfer: &Transfer) -> Result<ExitCode, CliError> {
     let mut exit_code = ExitCode::SUCCESS;
-    for dir in dirs {
-        match Manifest::read(&dir) {
-            Ok((manifest, _)) => print_line(&summary(&dir.display(), &manifest)),
-            Err(error) => {
+    for (backup, listed) in repository::list(root, transfer).await? {
+        match listed {
+            Listed::Complete(manifest) => print_line(&summary(&backup, &manifest)),
+            Listed::Unfinished => print_line(&format!("{backup}  in progress, or interrupted")),
+            Listed::Unusable(error) => {
                 exit_code = ExitCode::FAILURE;
-                print_line(&format!("{}  not usable: {error}", dir.display()));
+                print_line(&format!("{backup}  not usable: {error}"));
             }
         }
     }
@@ -328,23 +416,31 @@ fn list(dir: &Path) -> Result<ExitCode, CliError> {
 
 async fn restore(
     from: &Location,
-    configs: &[PathBuf],
+    transfer: &Transfer,
+    configs: &[Config],
     at: Option<RestorePoint>,
     erased: Option<&Path>,
 ) -> Result<(), CliError> {
     let erased = erased.map(ErasedPeople::read).transpose()?;
-    let configs = configs.iter().map(|path| Config::load(path));
-    let configs: Vec<Config> = configs.collect::<Result<_, _>>()?;
-    let local = from.fetch().await?;
-    for restored in restore::restore(&local.dir, &configs, at, erased.as_ref()).await? {
+
+    let local = transfer.fetch(from).await?;
+    let (manifest, _) = Manifest::read(&local.dir)?;
+    let erased = match erased {
+        Some(erased) => Some(erased),
+        None => {
+            repository::saved_erasures(from, &manifest, transfer, configs[0].cluster_id).await?
+        }
+    };
+    for restored in restore::restore(&local.dir, configs, at, erased.as_ref()).await? {
         print_line(&format!(
             "group {:>4}  last entry {:>10}  state sha256 {}",
             restored.group, restored.index, restored.digest
         ));
         restored.violation.iter().for_each(print_violation);
     }
-    print_missing_files(&Manifest::read(&local.dir)?.0);
-    for config in &configs {
+    print_line(&format!("restored from {}", summary(from, &manifest)));
+    print_missing_files(&manifest);
+    for config in configs {
         print_line(&format!(
             "node {} of cluster {}: {}",
             config.node_id,
@@ -366,7 +462,7 @@ async fn write_erased(to: &Path, admin: &str) -> Result<(), CliError> {
 }
 
 async fn reconcile(config: &Path, apply: bool) -> Result<ExitCode, CliError> {
-    let result = reconcile::reconcile(&Config::load(config)?, apply).await?;
+    let result = reconcile::reconcile(&load_config(config)?, apply).await?;
     for (payment, resolution) in &result.mismatches {
         print_line(&format!(
             "payment {} of order {}: {} {} {}: {resolution}",

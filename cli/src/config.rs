@@ -48,6 +48,7 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
                 print_line(&format!("warning: {warning}"));
             }
             server::check_settings(config)?;
+            crate::backup::schedule::check(config)?;
             for warning in [
                 config.exposure(),
                 config.readable_mails(),

@@ -170,7 +170,11 @@ pub fn run_to_exit(command: impl Future<Output = Result<ExitCode, CliError>>) ->
 
 async fn run(cli: Cli) -> Result<ExitCode, CliError> {
     // The variables may name files that are about to be created or renewed.
-    if !matches!(cli.command, Command::Cert(_)) {
+    // The backup worker gets its identity from its node.
+    if !matches!(
+        cli.command,
+        Command::Cert(_) | Command::Backup(backup::Args::Worker)
+    ) {
         identity::set(&cli.identity)?;
     }
     // Certificates, completions and manual pages are for other users, too. All other files may contain secrets.

@@ -98,7 +98,7 @@ pub async fn run_on(
     match serve(&args, config, adapt).await {
         Err(CliError::Run(RunError::NewId(id))) => replacement::assign_id(&data_dir, id).await?,
         Err(CliError::Run(error)) if args.replace && replacement::is_damage(&error) => {
-            replacement::move_aside(&data_dir, &error)?
+            replacement::move_aside(&data_dir, &error)?;
         }
         ended => return ended,
     }
@@ -110,6 +110,7 @@ async fn serve(
     config: Config,
     adapt: impl FnOnce(Platform) -> Platform,
 ) -> Result<ExitCode, CliError> {
+    crate::backup::schedule::check(&config)?;
     let providers = Providers::new(&config)?;
     let server = match config.role {
         Role::Front => None,
@@ -119,6 +120,7 @@ async fn serve(
             Some(server::run_with_panic(config, platform, providers, args.plant_panic).await?)
         }
     };
+    let _backups = server.as_ref().and_then(crate::backup::schedule::start);
     let manager = ServiceManager::from_env();
     let _watchdog = manager.as_ref().and_then(ServiceManager::start_watchdog);
     let notify = move |turn| manager.iter().for_each(|manager| manager.notify(turn));

@@ -113,7 +113,7 @@ fn check_cuts(chain: &Chain) {
 async fn check_restore_points(backup: &Path, configs: &[Config]) {
     let data_dir = &configs[0].data_dir;
     let last = &Chain::open(backup).unwrap().newest().manifest.groups[1].clone();
-    let at = |index| RestorePoint { group: 1, index };
+    let at = |index| RestorePoint::Entry { group: 1, index };
     let middle = last.index / 2;
     let restored = match restore(backup, configs, Some(at(middle)), None).await {
         Ok(restored) => restored,

@@ -1,6 +1,5 @@
 //! Goal: a backup in an object store can be created, verified and restored with the commands of the handbook. Method:
 //! the `usher` program, one node, and an S3 server on this machine (the Python package `moto`).
-#![cfg(feature = "s3")]
 
 use crate::support;
 
@@ -90,9 +89,24 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
         .succeed(&["backup", "create", "--to", url, "--admin", &admin])
         .await;
     let paid = buyers.stop().await.len();
+    old.await_nothing_outstanding().await;
+    let later = "s3://backups/wednesday";
+    store
+        .succeed(&[
+            "backup", "create", "--to", later, "--since", url, "--admin", &admin,
+        ])
+        .await;
     old.stop().await;
     store.succeed(&["backup", "verify", url]).await;
     store.succeed(&["backup", "show", url]).await;
+    let listed = store.usher(&["backup", "list", "s3://backups"]).await;
+    let listed = String::from_utf8_lossy(&listed.stdout);
+    let names: Vec<_> = listed
+        .lines()
+        .filter_map(|line| line.split_once("  20"))
+        .map(|(name, _)| name)
+        .collect();
+    assert_eq!(names, [url, later], "{listed}");
     let absent = store
         .usher(&["backup", "verify", "s3://backups/monday"])
         .await;
@@ -104,7 +118,14 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
     std::fs::write(&file, text).expect("the directory can be written");
     let file = file.to_str().expect("a UTF-8 path");
     store
-        .succeed(&["backup", "restore", "--from", url, "--config", file])
+        .succeed(&[
+            "backup",
+            "restore",
+            "--from",
+            "s3://backups",
+            "--config",
+            file,
+        ])
         .await;
     let new = TestCluster::start(new).await;
     new.await_ready().await;
@@ -113,7 +134,7 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
     assert_eq!(status, 200, "{shown}");
     let sold = shown["counts"]["sold"].as_u64().expect("a number");
     assert!(
-        (1..=8 * paid as u64).contains(&sold),
+        (2 * paid as u64..=8 * paid as u64).contains(&sold),
         "{sold} seats, {paid} orders"
     );
     new.stop().await;

@@ -6,6 +6,8 @@ mod backup_cut;
 mod backup_payments;
 mod backup_people;
 mod backup_s3;
+mod backup_schedule;
+mod backup_sources;
 mod backup_violation;
 mod certificates;
 mod clocks;

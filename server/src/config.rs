@@ -14,6 +14,7 @@ use services::retention::RetentionPeriods;
 use services::subscriptions::Destinations;
 use uuid::Uuid;
 
+use super::backup_settings::BackupSettings;
 use super::human_check::SiteVerifySettings;
 use super::identity_providers::IdentityProvider;
 use super::legal::LegalSettings;
@@ -92,6 +93,8 @@ pub struct Config {
     pub archive: ArchivePeriod,
     #[serde(default)]
     pub scrub: ScrubSchedule,
+    #[serde(default)]
+    pub backup: BackupSettings,
     #[serde(default)]
     pub retention: Retention,
     #[serde(default)]
@@ -574,6 +577,11 @@ impl Config {
             ((1..=10_000).contains(&self.scrub.mib_per_s), "scrub.mib_per_s", "must be from 1 to 10000"),
             ((1..=8_760).contains(&self.scrub.state_every_hours), "scrub.state_every_hours", "must be from 1 to 8760 (a year)"),
             ((1..=365).contains(&self.scrub.history_every_days), "scrub.history_every_days", "must be from 1 to 365"),
+            (self.backup.to.as_ref().is_none_or(|to| !to.is_empty()), "backup.to", "must be a directory or s3://BUCKET/PREFIX"),
+            ((1..=604_800).contains(&self.backup.every_s), "backup.every_s", "must be from 1 to 604800 (a week)"),
+            (self.backup.full_every_s > 0, "backup.full_every_s", "must not be 0"),
+            (self.backup.keep_days <= 36_500, "backup.keep_days", "must be from 0 (for ever) to 36500"),
+            (self.backup.timeout_s > 0, "backup.timeout_s", "must not be 0"),
             (payments.webhook_secret.is_some() != payments.webhook_secret_file.is_some(), "payments.webhook_secret", "is required, or webhook_secret_file instead"),
             (payments.webhook_secret.as_ref().is_none_or(|secret| secret.len() >= 8), "payments.webhook_secret", "must have at least 8 characters"),
             ((1..=4_096).contains(&payments.calls_max), "payments.calls_max", "must be from 1 to 4096"),

@@ -15,6 +15,8 @@ pub mod archive_view;
 mod authorities;
 pub mod backend;
 mod background_task;
+pub mod backup_settings;
+pub mod backup_status;
 pub mod backup_violations;
 #[cfg(not(madsim))]
 mod beacon_client;

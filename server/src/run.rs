@@ -20,6 +20,7 @@ use super::admin::{self, Admin};
 use super::archive_index::Indexer;
 use super::backend::NodeBackend;
 use super::background_task::BackgroundTask;
+use super::backup_status::BackupStatus;
 use super::backup_violations::BackupViolations;
 use super::blobs::BlobTasks;
 use super::config::{Config, ConfigError, Role};
@@ -98,6 +99,7 @@ pub struct Server {
     pub(super) tls: Option<NodeTls>,
     reconciler: Arc<ReconcilerStatus>,
     violations: Arc<BackupViolations>,
+    backups: Arc<BackupStatus>,
     scrubber: Arc<Scrubber>,
     registration: RegistrationTask,
     #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
@@ -378,6 +380,7 @@ async fn start(
         _archive_indexer: Indexer::spawn(backend.archive_index.clone(), backend.clone()),
         _version_recorder: VersionRecorder::spawn(&node, &replicas),
         _blob_tasks: blob_tasks,
+        backups: Arc::default(),
         config,
         node,
         replicas,
@@ -424,7 +427,8 @@ impl Server {
         admin::router(self.admin())
     }
 
-    fn admin(&self) -> Admin {
+    /// The parts of the node that operators and scheduled backups use.
+    pub fn admin(&self) -> Admin {
         Admin {
             config: self.config.clone(),
             node: self.node.clone(),
@@ -432,6 +436,7 @@ impl Server {
             reconciler: self.reconciler.clone(),
             violations: self.violations.clone(),
             scrubber: self.scrubber.clone(),
+            backups: self.backups.clone(),
             api: self.state.clone(),
         }
     }

@@ -39,6 +39,13 @@ pub struct Backups {
 }
 
 impl Backups {
+    pub(super) fn new(admin: Arc<Admin>) -> Arc<Self> {
+        Arc::new(Self {
+            admin,
+            bases: Mutex::default(),
+        })
+    }
+
     fn bases(&self) -> MutexGuard<'_, BTreeMap<u32, SnapshotFile>> {
         self.bases.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -94,10 +101,7 @@ const fn route(
 
 pub(super) fn router(admin: Arc<Admin>) -> Router {
     let router = access::router(ROUTES, &admin.api);
-    router.with_state(Arc::new(Backups {
-        admin,
-        bases: Mutex::default(),
-    }))
+    router.with_state(Backups::new(admin))
 }
 
 async fn marks(State(backups): State<Arc<Backups>>) -> Response {

@@ -3,6 +3,8 @@
 pub mod access;
 mod audit_log;
 pub mod backup;
+#[cfg(not(madsim))]
+pub mod backup_source;
 mod bootstrap;
 mod browser;
 mod clock;
@@ -64,6 +66,7 @@ pub use self::status::{ClockView, GroupView, HealthView, StatusView};
 pub use self::verification::DigestView;
 use super::config::Config;
 use super::machines::Replicas;
+use crate::backup_status::BackupStatus;
 use crate::backup_violations::BackupViolations;
 use crate::membership::ReconcilerStatus;
 
@@ -74,6 +77,7 @@ pub struct Admin {
     pub replicas: Arc<Replicas>,
     pub reconciler: Arc<ReconcilerStatus>,
     pub violations: Arc<BackupViolations>,
+    pub backups: Arc<BackupStatus>,
     pub scrubber: Arc<Scrubber>,
     /// State of the public API: authentication, request ids, metrics and the port to the cluster.
     pub api: AppState,

@@ -99,6 +99,7 @@ impl StatusView {
                 "group {group} has halted at entry {index}: {reason}"
             ))
         }));
+        health.warnings.extend(admin.backups.warning());
         let violations = admin.violations.by_shard().into_iter();
         health.warnings.extend(violations.map(|(shard, invariant)| {
             format!("in the latest backup, shard {shard} violates the invariant \"{invariant}\"")

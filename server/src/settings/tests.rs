@@ -230,6 +230,9 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
                 | "methods"
                 | "webhook_secret_file"
                 | "orders_per_minute"
+                | "to"
+                | "key_file"
+                | "work_dir"
         );
         if has_default
             && !matches!(
@@ -255,6 +258,7 @@ fn the_defaults_file_describes_exactly_the_fields_of_a_configuration() {
     let text = format!(
         "lineage = \"0190b1a0-0000-7000-8000-000000000009\"\ntrusted_proxies = []\ntexts_dir = \"a\"\npublic_url = \"https://a.example\"\n{file}\n\
          [tls]\nca = \"a\"\ncert = \"b\"\nkey = \"c\"\n\
+         [backup]\nto = \"a\"\nkey_file = \"b\"\nwork_dir = \"c\"\n\
          [archive]\nafter_days = 1\n\
          [https]\ncert = \"a\"\nkey = \"b\"\n\
          [human_check]\nscript = \"a\"\nclass = \"b\"\nsite_key = \"c\"\nsecret_file = \"d\"\nverify_url = \"e\"\n\

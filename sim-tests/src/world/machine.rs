@@ -420,6 +420,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         retention: Default::default(),
         archive: Default::default(),
         scrub: Default::default(),
+        backup: Default::default(),
         listener: Default::default(),
         webhooks: Default::default(),
         shards: scenario.shards,

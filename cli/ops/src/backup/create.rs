@@ -23,12 +23,12 @@ use server::blobs::referenced;
 
 use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
-use super::download::{CommitIndexes, Nodes};
 use super::files::missing_file;
 use super::log_file::{self, Reader};
 use super::manifest::{
     self, FORMAT, FORMAT_WITHOUT_FILES, GroupRecord, Manifest, MissingFile, Part, Previous,
 };
+use super::sources::{CommitIndexes, Nodes};
 use super::{BackupError, cut, digest};
 
 #[derive(Debug)]
@@ -83,7 +83,7 @@ pub async fn create(
         }
     }
     let was_created = create_empty_dir(dir)?;
-    let created = take(dir, addresses, previous).await;
+    let created = take_from_any(dir, addresses, previous).await;
     if created.is_err() {
         remove_files(dir);
         if was_created {
@@ -122,14 +122,32 @@ fn remove_files(dir: &Path) {
     }
 }
 
-async fn take(
+/// Starts again, with the next node first, if a node fails during the download.
+async fn take_from_any(
     dir: &Path,
     addresses: &[String],
+    previous: Option<Chain>,
+) -> Result<Created, BackupError> {
+    let nodes = Nodes::new(addresses)?;
+    let mut retries = addresses.len();
+    loop {
+        let sources = nodes.commit_indexes().await?;
+        match take(dir, &nodes, sources, previous.clone()).await {
+            Err(BackupError::Node(_) | BackupError::Cluster(_)) if retries > 0 => retries -= 1,
+            result => return result,
+        }
+        remove_files(dir);
+        nodes.prefer_next();
+    }
+}
+
+async fn take(
+    dir: &Path,
+    nodes: &Nodes,
+    sources: CommitIndexes,
     mut previous: Option<Chain>,
 ) -> Result<Created, BackupError> {
     let created_at = now();
-    let nodes = Nodes::new(addresses)?;
-    let sources = nodes.commit_indexes().await?;
     let (mut download, mut full_because) = (None, None);
     if let Some(chain) = &previous {
         let cluster = chain.newest().manifest.cluster_id;
@@ -140,7 +158,7 @@ async fn take(
             )));
         }
         let since = match chain.newest().manifest.shards == sources.view.shards {
-            true => download_since(dir, &nodes, chain).await?.map_err(|group| {
+            true => download_since(dir, nodes, chain).await?.map_err(|group| {
                 format!("the log of group {group} no longer reaches back to the previous backup")
             }),
             false => Err("shards were added since the previous backup".to_owned()),
@@ -159,7 +177,7 @@ async fn take(
         first_entries,
     } = match download {
         Some(download) => download,
-        None => download_full(dir, &nodes, &sources).await?,
+        None => download_full(dir, nodes, &sources).await?,
     };
 
     let mut state = match &previous {
@@ -195,7 +213,7 @@ async fn take(
     chain::check_consistency(&state)?;
 
     let (files, missing_files) =
-        download_files(dir, &nodes, previous.as_ref(), &state, used).await?;
+        download_files(dir, nodes, previous.as_ref(), &state, used).await?;
     let mut groups = Vec::new();
     for (&group, &first_entry) in &first_entries {
         let snapshot = has_snapshot(first_entry);

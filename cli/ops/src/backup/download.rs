@@ -1,7 +1,6 @@
 //! Downloads the snapshots, logs and files of a backup from the nodes' admin listeners, in pieces with a deadline
 //! each.
 
-use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::Write;
 use std::ops::RangeInclusive;
@@ -10,106 +9,41 @@ use std::time::Duration;
 
 use raft_node::backup::LogEntry;
 use raft_node::blobs::BlobKey;
-use server::admin::backup::{BaseView, CommitIndexesView};
+use server::admin::backup::BaseView;
 use server::backup_violations::Violation;
 use tokio::time::Instant;
 
 use super::files::is_hash_of;
 use super::log_file::Writer;
 use super::manifest::{self, Part};
+use super::sources::Nodes;
 use super::{BackupError, digest};
 use crate::admin_client::AdminClient;
 
 /// How long a replica may take to apply the entries that its leader has committed.
 const REPLICA_LAG_MAX: Duration = Duration::from_secs(20);
+/// A silent node must not delay a backup that is complete.
+const REPORT_TIMEOUT: Duration = Duration::from_secs(3);
 const REPLICA_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-pub(super) struct Nodes {
-    clients: Vec<AdminClient>,
-}
-
-/// The commit index of every group, as its leader reported it.
-#[derive(Clone, Debug)]
-pub(super) struct CommitIndexes {
-    /// The answer of the first node that replied.
-    pub(super) view: CommitIndexesView,
-    pub(super) groups: BTreeMap<u32, GroupSource>,
-}
-
-#[derive(Clone, Copy, Debug)]
-pub(super) struct GroupSource {
-    /// Everything acknowledged before the request is at or before this index.
-    pub(super) index: u64,
-    /// Position in [`Nodes`] of a node that has a replica of the group.
-    pub(super) node: usize,
-}
-
 impl Nodes {
-    pub(super) fn new(addresses: &[String]) -> Result<Self, BackupError> {
-        let clients = addresses.iter().map(|address| AdminClient::new(address));
-        Ok(Self {
-            clients: clients.collect::<Result<_, _>>()?,
-        })
-    }
-
-    /// Reads the commit index of every group. Nodes that do not answer are skipped if the others have all
-    /// groups.
-    pub(super) async fn commit_indexes(&self) -> Result<CommitIndexes, BackupError> {
-        let (mut first, mut last_error): (Option<CommitIndexesView>, _) = (None, None);
-        let mut groups = BTreeMap::new();
-        for (node, client) in self.clients.iter().enumerate() {
-            let view: CommitIndexesView = match client.get_json("/admin/backup/marks").await {
-                Ok(view) => view,
-                Err(error) => {
-                    last_error = Some(error);
-                    continue;
-                }
-            };
-            for mark in &view.groups {
-                let index = mark.index;
-                let source = GroupSource { index, node };
-                groups.entry(mark.group).or_insert(source);
-            }
-            if let Some(first) = &first
-                && first.cluster_id != view.cluster_id
-            {
-                return Err(BackupError::Invalid(format!(
-                    "--admin: the nodes belong to different clusters, {} and {}",
-                    first.cluster_id, view.cluster_id
-                )));
-            }
-            let view = first.get_or_insert(view);
-            let complete = (0..=u32::from(view.shards)).all(|group| groups.contains_key(&group));
-            if view.shards > 0 && complete {
-                break;
-            }
-        }
-        let Some(view) = first else {
-            return Err(match last_error {
-                Some(error) => error.into(),
-                None => BackupError::Invalid("no node was named (--admin)".to_owned()),
-            });
-        };
-        if view.shards == 0 {
-            let reason = "the cluster is not initialized (usher init): there is nothing to back up";
-            return Err(BackupError::Cluster(reason.to_owned()));
-        }
-        if let Some(missing) = (0..=u32::from(view.shards)).find(|g| !groups.contains_key(g)) {
-            return Err(BackupError::Cluster(format!(
-                "none of the nodes that answered has a replica of group {missing}. Name more nodes (--admin)"
-            )));
-        }
-        Ok(CommitIndexes { view, groups })
-    }
-
     /// Sends the violations of a backup to all nodes. Returns the errors of those that did not record them.
     pub(super) async fn report(&self, violations: &[Violation]) -> Vec<String> {
         let body = serde_json::to_string(violations).expect("violations are plain data");
         let clients = self.clients.iter();
-        let reports = clients.map(|client| client.post("/admin/backup/violations", &body));
-        let answers = futures::future::join_all(reports).await.into_iter();
-        let errors = answers.filter_map(Result::err);
-        errors.map(|error| error.to_string()).collect()
+        let body = &body;
+        let reports = clients.map(|client| async move {
+            let sent = client.post("/admin/backup/violations", body);
+            match tokio::time::timeout(REPORT_TIMEOUT, sent).await {
+                Ok(answer) => answer.err().map(|error| error.to_string()),
+                Err(_) => Some(format!("{}: no answer", client.name())),
+            }
+        });
+        let errors = futures::future::join_all(reports)
+            .await
+            .into_iter()
+            .flatten();
+        errors.chain(self.unresolved.iter().cloned()).collect()
     }
 
     /// Makes a node keep a group's newest snapshot file open until it is downloaded.
@@ -158,7 +92,7 @@ impl Nodes {
         let file = manifest::blob_file(key);
         let path = dir.join(&file);
         let (mut is_gone, mut failure) = (false, None);
-        for client in &self.clients {
+        for (_, client) in self.by_preference() {
             match get_file(client, key, &path).await {
                 Ok(true) => {
                     let (bytes, sha256) =

@@ -47,6 +47,14 @@ impl ErasedPeople {
         std::fs::rename(&new, path).map_err(BackupError::file(path))
     }
 
+    /// Everyone in any of the lists, with their latest erasure.
+    pub(super) fn union(lists: Vec<Self>) -> Self {
+        let mut all: Vec<ErasedView> = lists.into_iter().flat_map(|list| list.0).collect();
+        all.sort_by(|a, b| (&a.person_id, &b.erased_at).cmp(&(&b.person_id, &a.erased_at)));
+        all.dedup_by(|a, b| a.person_id == b.person_id);
+        Self(all)
+    }
+
     pub fn len(&self) -> usize {
         self.0.len()
     }

@@ -41,6 +41,9 @@ pub enum BackupError {
     /// A path that must not exist or be empty; `reason` also says what to do.
     #[error("{path}: {reason}")]
     NotEmpty { path: PathBuf, reason: String },
+    /// An encrypted file was read without its key, or a plain one with a key.
+    #[error("{path}: {reason}")]
+    Key { path: PathBuf, reason: &'static str },
     /// The arguments or configuration files do not fit the backup or each other.
     #[error("{0}")]
     Invalid(String),

@@ -1,23 +1,37 @@
-//! Where a backup is stored: in a directory, or in an object store with the S3 API.
-//!
-//! Backups are always created and checked in a local directory. A backup for an object store is created in a
-//! temporary directory and uploaded, its manifest last. One that is read from an object store is downloaded
-//! together with the backups it continues, and then checked like any other. The object store therefore needs
-//! only put, get and list, and whatever it loses or mixes up is detected.
+//! Paths in a file system or in an object store with the S3 API, with the operations that both have.
 
+use std::fs::{self, File};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
 use super::BackupError;
-#[cfg(feature = "s3")]
 use super::bucket::Bucket;
+use super::manifest::sync_dir;
+use super::restore::sync_parent;
+
+/// Prefix of a file that is being written.
+pub(super) const PARTIAL: &str = ".usher-partial-";
 
 #[derive(Clone, Debug)]
 pub enum Location {
     Dir(PathBuf),
     /// `s3://BUCKET/PREFIX`.
-    #[cfg(feature = "s3")]
     Bucket(Bucket),
+}
+
+/// The names directly below a location, sorted.
+pub(super) struct Listing {
+    pub(super) folders: Vec<String>,
+    pub(super) files: Vec<String>,
+}
+
+impl Listing {
+    pub(super) fn has_file(&self, name: &str) -> bool {
+        self.files
+            .binary_search_by(|file| file.as_str().cmp(name))
+            .is_ok()
+    }
 }
 
 impl FromStr for Location {
@@ -26,132 +40,137 @@ impl FromStr for Location {
     fn from_str(text: &str) -> Result<Self, String> {
         match text.split_once("://") {
             None => Ok(Self::Dir(PathBuf::from(text))),
-            #[cfg(feature = "s3")]
             Some(("s3", _)) => Bucket::open(text).map(Self::Bucket),
-            #[cfg(not(feature = "s3"))]
-            Some(("s3", _)) => Err(format!(
-                "{text}: this program was built without S3 support. Build it with `--features s3`, or name a directory"
-            )),
             Some((scheme, _)) => Err(format!(
-                "{text}: {scheme}:// is not supported. Name a directory"
+                "{text}: {scheme}:// is not supported. Name a directory, or s3://BUCKET/NAME"
             )),
-        }
-    }
-}
-
-/// A local directory with a backup. Dropping it deletes the directory if it is temporary.
-pub struct LocalBackup {
-    pub dir: PathBuf,
-    _temporary: Option<tempfile::TempDir>,
-}
-
-impl LocalBackup {
-    fn permanent(dir: PathBuf) -> Self {
-        Self {
-            dir,
-            _temporary: None,
         }
     }
 }
 
 impl Location {
-    /// The backup stored here and those it continues, in a local directory.
-    pub async fn fetch(&self) -> Result<LocalBackup, BackupError> {
-        self.fetch_parts(|_| true).await
-    }
-
-    /// Like [`Self::fetch`], without the files that an incremental backup does not read.
-    pub async fn fetch_state(&self) -> Result<LocalBackup, BackupError> {
-        self.fetch_parts(|name| super::manifest::blob_key(name).is_none())
-            .await
-    }
-
-    #[cfg_attr(
-        not(feature = "s3"),
-        allow(unused_variables, reason = "only an object store needs it")
-    )]
-    async fn fetch_parts(&self, is_wanted: fn(&str) -> bool) -> Result<LocalBackup, BackupError> {
+    pub fn join(&self, name: &str) -> Self {
         match self {
-            Self::Dir(dir) => Ok(LocalBackup::permanent(dir.clone())),
-            #[cfg(feature = "s3")]
-            Self::Bucket(bucket) => {
-                let temporary = temporary_dir()?;
-                Ok(LocalBackup {
-                    dir: bucket.download_chain(temporary.path(), is_wanted).await?,
-                    _temporary: Some(temporary),
-                })
-            }
+            Self::Dir(dir) => Self::Dir(dir.join(name)),
+            Self::Bucket(bucket) => Self::Bucket(bucket.join(name)),
         }
     }
 
-    /// The directory in which to create a backup for this location. For an object store it is beside `since`,
-    /// the fetched backup that the new one continues.
-    #[cfg_attr(
-        not(feature = "s3"),
-        allow(unused_variables, reason = "only an object store needs it")
-    )]
-    pub fn staging_dir(&self, since: Option<&LocalBackup>) -> Result<LocalBackup, BackupError> {
-        match self {
-            Self::Dir(dir) => Ok(LocalBackup::permanent(dir.clone())),
-            #[cfg(feature = "s3")]
-            Self::Bucket(bucket) => {
-                if let Some(parent) = since.and_then(|since| since.dir.parent()) {
-                    return Ok(LocalBackup::permanent(parent.join(bucket.name())));
-                }
-                let temporary = temporary_dir()?;
-                Ok(LocalBackup {
-                    dir: temporary.path().join(bucket.name()),
-                    _temporary: Some(temporary),
-                })
-            }
-        }
-    }
-
-    /// Checks that an object store has nothing here. A directory is checked by [`super::create::create`].
-    pub async fn check_vacant(&self) -> Result<(), BackupError> {
-        match self {
-            Self::Dir(_) => Ok(()),
-            #[cfg(feature = "s3")]
-            Self::Bucket(bucket) => bucket.check_vacant().await,
-        }
-    }
-
-    /// Uploads the complete backup from its staging directory.
-    pub async fn upload(&self, staging_dir: &Path) -> Result<(), BackupError> {
-        match self {
+    /// Parent and name. Symbolic links are resolved as far as the path exists.
+    pub(super) fn split(&self) -> Result<(Self, String), BackupError> {
+        let parts = match self {
             Self::Dir(dir) => {
-                debug_assert_eq!(dir, staging_dir, "a directory needs no staging");
-                Ok(())
+                let real = |path: &Path| fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+                let dir = real(&std::path::absolute(dir).map_err(BackupError::file(dir))?);
+                let name = dir
+                    .file_name()
+                    .map(|name| name.to_string_lossy().into_owned());
+                dir.parent().map(real).map(Self::Dir).zip(name)
             }
-            #[cfg(feature = "s3")]
-            Self::Bucket(bucket) => bucket.upload(staging_dir).await,
+            Self::Bucket(bucket) => Some(Self::Bucket(bucket.parent())).zip(bucket.name()),
+        };
+        parts.ok_or_else(|| {
+            BackupError::Invalid(format!(
+                "{self}: the name of the backup is missing. Write {self}NAME"
+            ))
+        })
+    }
+
+    /// The location as errors show it.
+    pub(super) fn to_path(&self) -> PathBuf {
+        self.to_string().into()
+    }
+
+    /// Empty if the location does not exist.
+    pub(super) async fn list(&self) -> Result<Listing, BackupError> {
+        let (mut folders, mut files) = match self {
+            Self::Dir(dir) => list_dir(dir).map_err(BackupError::file(dir))?,
+            Self::Bucket(bucket) => bucket.list().await?,
+        };
+        folders.sort();
+        files.sort();
+        Ok(Listing { folders, files })
+    }
+
+    /// Stores a copy of a local file under `name`, atomically and durably.
+    pub(super) async fn put(&self, name: &str, from: &Path) -> Result<(), BackupError> {
+        let dir = match self {
+            Self::Dir(dir) => dir,
+            Self::Bucket(bucket) => return bucket.join(name).put(from).await,
+        };
+        if !dir.is_dir() {
+            fs::create_dir_all(dir).map_err(BackupError::file(dir))?;
+            sync_parent(dir)?;
+        }
+        let mut source = File::open(from).map_err(BackupError::file(from))?;
+        let path = dir.join(name);
+        let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(dir);
+        let copied = partial.and_then(|mut copy| {
+            io::copy(&mut source, copy.as_file_mut())?;
+            copy.as_file().sync_all()?;
+            Ok(copy.persist(&path)?)
+        });
+        copied.map_err(BackupError::file(&path))?;
+        sync_dir(dir)
+    }
+
+    /// Copies the file `name` to a local file.
+    pub(super) async fn get(&self, name: &str, into: &Path) -> Result<(), BackupError> {
+        match self.join(name) {
+            Self::Dir(path) => fs::copy(&path, into)
+                .map(drop)
+                .map_err(BackupError::file(&path)),
+            Self::Bucket(object) => object.get(into).await,
         }
     }
 
-    /// Whether an incremental backup stored here can continue one stored at `other`.
-    pub fn is_beside(&self, other: &Self) -> bool {
-        match (self, other) {
-            // `create` compares the real paths once both exist.
-            (Self::Dir(_), Self::Dir(_)) => true,
-            #[cfg(feature = "s3")]
-            (Self::Bucket(own), Self::Bucket(other)) => own.is_beside(other),
-            #[cfg(feature = "s3")]
-            _ => false,
+    /// Deletes these files in order, and then the folder if it is empty. Another node may be deleting them too.
+    pub(super) async fn delete(&self, names: &[String]) -> Result<(), BackupError> {
+        let check = |path: &Path, removed: io::Result<()>| match removed {
+            Err(error)
+                if !matches!(
+                    error.kind(),
+                    ErrorKind::NotFound | ErrorKind::DirectoryNotEmpty
+                ) =>
+            {
+                Err(BackupError::file(path)(error))
+            }
+            _ => Ok(()),
+        };
+        for name in names {
+            match self.join(name) {
+                Self::Dir(path) => check(&path, fs::remove_file(&path))?,
+                Self::Bucket(object) => object.delete().await?,
+            }
+        }
+        match self {
+            Self::Dir(dir) => check(dir, fs::remove_dir(dir)),
+            Self::Bucket(_) => Ok(()),
         }
     }
 }
 
-#[cfg(feature = "s3")]
-fn temporary_dir() -> Result<tempfile::TempDir, BackupError> {
-    let dir = tempfile::Builder::new().prefix("usher-backup-").tempdir();
-    dir.map_err(BackupError::file(&std::env::temp_dir()))
+fn list_dir(dir: &Path) -> io::Result<(Vec<String>, Vec<String>)> {
+    let (mut folders, mut files) = (Vec::new(), Vec::new());
+    let entries = match fs::read_dir(dir) {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok((folders, files)),
+        entries => entries?,
+    };
+    for entry in entries {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        match entry.path().is_dir() {
+            true => folders.push(name),
+            false => files.push(name),
+        }
+    }
+    Ok((folders, files))
 }
 
 impl std::fmt::Display for Location {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Dir(dir) => dir.display().fmt(f),
-            #[cfg(feature = "s3")]
             Self::Bucket(bucket) => bucket.fmt(f),
         }
     }

@@ -134,6 +134,16 @@ impl Manifest {
         self.state_parts().chain(&self.files)
     }
 
+    /// The backup contains everything that was acknowledged before this time.
+    pub fn started_at(&self) -> Result<jiff::Timestamp, BackupError> {
+        self.created_at
+            .parse()
+            .map_err(|error| BackupError::Manifest {
+                path: FILE.into(),
+                reason: format!("created_at: {error}"),
+            })
+    }
+
     /// The snapshots and logs.
     pub fn state_parts(&self) -> impl Iterator<Item = &Part> {
         let groups = self.groups.iter();

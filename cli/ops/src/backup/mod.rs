@@ -12,10 +12,13 @@
 //! groups, built outside any running cluster. Creating, verifying and restoring all go through it, so what is
 //! restored is what was verified. The [`files`] to which the state refers are stored once in a chain of backups.
 //!
+//! [`transfer`] copies backups to and from a [`location`], with optional [`encryption`]. A [`repository`] holds many of them,
+//! such as the [`scheduled`] ones.
+//!
 //! Protects P1 to P4 for everything acknowledged before the backup began. ADR 0010 says what is lost;
 //! [`reconcile`] returns money that moved after the cut.
 
-#[cfg(all(feature = "s3", not(madsim)))]
+#[cfg(not(madsim))]
 mod bucket;
 #[cfg(not(madsim))]
 pub mod chain;
@@ -27,6 +30,8 @@ pub mod cut;
 mod digest;
 #[cfg(not(madsim))]
 mod download;
+#[cfg(not(madsim))]
+pub mod encryption;
 #[cfg(not(madsim))]
 mod erased;
 #[cfg(not(madsim))]
@@ -40,11 +45,23 @@ mod log_file;
 #[cfg(not(madsim))]
 pub mod manifest;
 #[cfg(not(madsim))]
+mod prune;
+#[cfg(not(madsim))]
 pub mod reconcile;
+#[cfg(not(madsim))]
+pub mod repository;
 #[cfg(not(madsim))]
 pub mod restore;
 #[cfg(not(madsim))]
 mod restore_point;
+#[cfg(not(madsim))]
+pub mod scheduled;
+#[cfg(not(madsim))]
+mod scheduled_name;
+#[cfg(not(madsim))]
+mod sources;
+#[cfg(not(madsim))]
+pub mod transfer;
 
 #[cfg(not(madsim))]
 pub use erased::ErasedPeople;

@@ -1,4 +1,4 @@
-//! Restoring to a point before a backup's end, which is named by an entry of one group.
+//! Restoring to a point before a backup's end, which is named by a time or by an entry of one group.
 //!
 //! The other groups are taken as of that entry's time stamp. Each leader stamps entries with its own clock,
 //! so this gives only about the same moment, and entries are added until the cut is consistent ([`cut`]). If
@@ -8,18 +8,19 @@
 use std::collections::BTreeMap;
 use std::str::FromStr;
 
-use raft_node::backup::LogEntry;
+use jiff::Timestamp;
+use raft_node::backup::{LogEntry, OfflineReplicaError};
 
 use super::chain::Chain;
 use super::cluster_state::ClusterState;
 use super::{BackupError, cut};
 
-/// Written as `GROUP=INDEX`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RestorePoint {
-    pub group: u32,
-    /// The last entry of the group to restore.
-    pub index: u64,
+pub enum RestorePoint {
+    /// The last entry of a group to restore, written as `GROUP=INDEX`.
+    Entry { group: u32, index: u64 },
+    /// The latest time stamp to restore.
+    Time(Timestamp),
 }
 
 impl FromStr for RestorePoint {
@@ -27,7 +28,7 @@ impl FromStr for RestorePoint {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let numbers = text.split_once('=').and_then(|(group, index)| {
-            Some(Self {
+            Some(Self::Entry {
                 group: group.parse().ok()?,
                 index: index.parse().ok()?,
             })
@@ -38,53 +39,95 @@ impl FromStr for RestorePoint {
 
 /// The state of all groups at a restore point.
 pub(super) fn load(chain: &Chain, at: RestorePoint) -> Result<ClusterState, BackupError> {
-    let invalid =
-        |why: String| BackupError::Invalid(format!("--at {}={}: {why}", at.group, at.index));
-    let damaged = |error: raft_node::backup::OfflineReplicaError| {
-        BackupError::Inconsistent(format!("--at {}={}: {error}", at.group, at.index))
+    match at {
+        RestorePoint::Entry { group, index } => load_at_entry(chain, group, index),
+        RestorePoint::Time(time) => load_at_time(chain, time),
+    }
+}
+
+fn load_at_time(chain: &Chain, time: Timestamp) -> Result<ClusterState, BackupError> {
+    let invalid = |why: String| Err(BackupError::Invalid(format!("--time {time}: {why}")));
+    let damaged =
+        |error: OfflineReplicaError| BackupError::Inconsistent(format!("--time {time}: {error}"));
+    let end = chain.newest().manifest.started_at()?;
+    if time > end {
+        return invalid(format!(
+            "the backup ends at {end}. Leave out --time to restore all of it"
+        ));
+    }
+    let mut state = chain.load_snapshots()?;
+    let moment_ms = u64::try_from(time.as_millisecond()).unwrap_or(0);
+    let begin_ms = state.groups.values().map(|group| group.stamped_ms()).max();
+    if let Some(begin_ms) = begin_ms.filter(|begin_ms| *begin_ms > moment_ms) {
+        let begin = catalogue::text::time(ledger::Timestamp(begin_ms.next_multiple_of(1_000)));
+        return invalid(format!(
+            "the backup begins at {begin}. Name that time, or restore the backup before it (`usher backup list`)"
+        ));
+    }
+    let remaining = apply_until(&mut state, chain.all_entries()?, moment_ms).map_err(damaged)?;
+    cut::make_consistent(&mut state, &remaining).map_err(damaged)?;
+    if state.shards_in_catalogue() != chain.newest().manifest.shards {
+        return invalid("the cluster or some of its shards did not exist yet. Name a later time, or an earlier backup".to_owned());
+    }
+    Ok(state)
+}
+
+/// Applies each group's entries up to the first one that is stamped after `moment_ms`, and returns the rest.
+fn apply_until(
+    state: &mut ClusterState,
+    mut logs: BTreeMap<u32, Vec<LogEntry>>,
+    moment_ms: u64,
+) -> Result<BTreeMap<u32, Vec<LogEntry>>, OfflineReplicaError> {
+    for (&group, entries) in &mut logs {
+        let mut applied = 0;
+        for entry in entries.iter() {
+            if entry
+                .stamped_ms()?
+                .is_some_and(|stamped_ms| stamped_ms > moment_ms)
+            {
+                break;
+            }
+            state.apply(group, entry)?;
+            applied += 1;
+        }
+        entries.drain(..applied);
+    }
+    Ok(logs)
+}
+
+fn load_at_entry(chain: &Chain, group: u32, index: u64) -> Result<ClusterState, BackupError> {
+    let invalid = |why: String| BackupError::Invalid(format!("--at {group}={index}: {why}"));
+    let damaged = |error: OfflineReplicaError| {
+        BackupError::Inconsistent(format!("--at {group}={index}: {error}"))
     };
     let mut state = chain.load_snapshots()?;
     let mut all = chain.all_entries()?;
-    let Some(group) = state.groups.get(&at.group) else {
+    let Some(replica) = state.groups.get(&group) else {
         return Err(invalid("the backup has no such group".to_owned()));
     };
-    let (first, last) = (group.next().saturating_sub(1), all[&at.group].last());
+    let (first, last) = (replica.next().saturating_sub(1), all[&group].last());
     let last = last.map_or(first, |last| last.at.index);
-    if !(first..=last).contains(&at.index) {
+    if !(first..=last).contains(&index) {
         return Err(invalid(format!(
-            "from this backup, group {} can be restored at entries {first} to {last}",
-            at.group
+            "from this backup, group {group} can be restored at entries {first} to {last}"
         )));
     }
-    let entries = all.remove(&at.group).unwrap_or_default();
+    let entries = all.remove(&group).unwrap_or_default();
     let (restored, later) =
-        entries.split_at(entries.partition_point(|entry| entry.at.index <= at.index));
+        entries.split_at(entries.partition_point(|entry| entry.at.index <= index));
     for entry in restored {
-        state.apply(at.group, entry).map_err(damaged)?;
+        state.apply(group, entry).map_err(damaged)?;
     }
-    let moment_ms = state.group(at.group).stamped_ms();
-    let mut remaining: BTreeMap<u32, Vec<LogEntry>> = BTreeMap::new();
-    for (group, entries) in all {
-        let mut entries = entries.into_iter().peekable();
-        while let Some(entry) = entries.peek() {
-            let stamped_ms = entry.stamped_ms();
-            let stamped_ms = stamped_ms.map_err(|error| damaged(error.into()))?;
-            if stamped_ms.is_some_and(|stamped_ms| stamped_ms > moment_ms) {
-                break;
-            }
-            state.apply(group, entry).map_err(damaged)?;
-            entries.next();
-        }
-        remaining.insert(group, entries.collect());
-    }
+    let moment_ms = state.group(group).stamped_ms();
+    let mut remaining = apply_until(&mut state, all, moment_ms).map_err(damaged)?;
     let unmet = cut::make_consistent(&mut state, &remaining).map_err(damaged)?;
     let Some(dependency) = unmet.iter().find(|dependency| dependency.is_strict()) else {
         return Ok(state);
     };
     // Only further entries of the named group can meet it.
-    remaining.insert(at.group, later.to_vec());
+    remaining.insert(group, later.to_vec());
     cut::make_consistent(&mut state, &remaining).map_err(damaged)?;
-    let next = state.group(at.group).next().saturating_sub(1);
+    let next = state.group(group).next().saturating_sub(1);
     Err(invalid(format!(
         "the cluster was never in this state, because {dependency}. The next entry that can be restored is {next}"
     )))

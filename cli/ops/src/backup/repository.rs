@@ -1,0 +1,163 @@
+//! A directory or prefix with many backups, scheduled or manual: their list, the choice of one, and the saved lists of erased
+//! people.
+
+use std::collections::BTreeMap;
+
+use futures::{StreamExt, stream};
+use jiff::Timestamp;
+use uuid::Uuid;
+
+use super::location::Location;
+use super::manifest::{FILE, HASH_FILE, Manifest};
+use super::scheduled_name::ScheduledName;
+use super::transfer::{REQUESTS_IN_FLIGHT_MAX, Transfer, temporary_dir};
+use super::{BackupError, ErasedPeople};
+
+/// Criteria for a backup. Without any, the newest one is chosen.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Selection {
+    /// The first backup that contains this time.
+    pub time: Option<Timestamp>,
+    /// Required if there are backups of several clusters: the newest backup could be that of a test copy.
+    pub cluster: Option<Uuid>,
+}
+
+pub enum Listed {
+    Complete(Box<Manifest>),
+    /// A scheduled backup that is being written or was interrupted. The cluster deletes it.
+    Unfinished,
+    Unusable(BackupError),
+}
+
+pub(super) async fn is_complete(backup: &Location) -> Result<bool, BackupError> {
+    Ok(backup.list().await?.has_file(HASH_FILE))
+}
+
+/// Persisted: the name of a cluster's newest list of erased people, beside its backups.
+pub(super) fn erased_file(lineage: Uuid, cluster: Uuid) -> String {
+    format!("erased_{lineage}_{cluster}.json")
+}
+
+/// Every folder of a repository, by name.
+pub async fn list(
+    root: &Location,
+    transfer: &Transfer,
+) -> Result<Vec<(Location, Listed)>, BackupError> {
+    if let Location::Dir(dir) = root {
+        std::fs::metadata(dir).map_err(BackupError::file(dir))?;
+    }
+    let read = |name: String| async move {
+        let backup = root.join(&name);
+        let listed = match transfer.manifest(&backup).await {
+            Ok(manifest) => Listed::Complete(Box::new(manifest)),
+            Err(BackupError::NoManifest(_)) if ScheduledName::parse(&name).is_some() => {
+                Listed::Unfinished
+            }
+            Err(error) => Listed::Unusable(error),
+        };
+        (backup, listed)
+    };
+    let folders = stream::iter(root.list().await?.folders);
+    Ok(folders
+        .map(read)
+        .buffered(REQUESTS_IN_FLIGHT_MAX)
+        .collect()
+        .await)
+}
+
+/// Chooses a complete backup in the repository `from`. If `from` is no repository, it is returned itself.
+pub async fn select(
+    from: &Location,
+    transfer: &Transfer,
+    selection: Selection,
+) -> Result<Location, BackupError> {
+    let listing = from.list().await?;
+    if listing.has_file(FILE) || listing.folders.is_empty() {
+        return Ok(from.clone());
+    }
+    // Each with its start time, and its number of log entries, which orders manual backups of the same second.
+    let mut clusters: BTreeMap<Uuid, Vec<(Timestamp, u64, &String)>> = BTreeMap::new();
+    // A volume's `lost+found` is readable only by root.
+    for name in listing.folders.iter().filter(|name| *name != "lost+found") {
+        let (cluster, at, entries) = match ScheduledName::parse(name) {
+            Some(name) => (name.cluster, name.id.at, 0),
+            None => match transfer.manifest(&from.join(name)).await {
+                Ok(manifest) => {
+                    let entries = manifest.groups.iter().map(|group| group.index).sum();
+                    (manifest.cluster_id, manifest.started_at()?, entries)
+                }
+                Err(BackupError::NoManifest(_)) => continue,
+                // It may be the newest one, so choosing another could lose sales unnoticed.
+                Err(error) => {
+                    return Err(BackupError::Invalid(format!(
+                        "{error}. To skip that backup, name a single one instead of {from}"
+                    )));
+                }
+            },
+        };
+        clusters
+            .entry(cluster)
+            .or_default()
+            .push((at, entries, name));
+    }
+    let found = clusters.iter().filter_map(|(cluster, backups)| {
+        Some(format!("{cluster} (until {})", backups.iter().max()?.0))
+    });
+    let found = found.collect::<Vec<_>>().join(", ");
+    let backups = match selection.cluster {
+        _ if clusters.is_empty() => return Err(BackupError::NoManifest(from.to_path())),
+        Some(cluster) => clusters.remove(&cluster),
+        None if clusters.len() == 1 => clusters.into_values().next(),
+        None => None,
+    };
+    let mut backups = backups.ok_or_else(|| {
+        BackupError::Invalid(format!(
+            "{from} has backups of these clusters: {found}. Choose one with --cluster"
+        ))
+    })?;
+    backups.sort();
+    // If none contains the time, the newest is chosen, and the restore names its end.
+    let too_early =
+        backups.partition_point(|(at, ..)| selection.time.is_none_or(|time| *at < time));
+    let (earlier, later) = backups.split_at(too_early);
+    for (.., name) in later.iter().chain(earlier.iter().rev()) {
+        if is_complete(&from.join(name)).await? {
+            return Ok(from.join(name));
+        }
+    }
+    Err(BackupError::NoManifest(from.to_path()))
+}
+
+/// The people in the lists beside a scheduled backup, including those whom clusters that were restored from it have erased.
+/// `None` if its cluster has no list there, and for a manual backup, beside which a list could be out of date.
+pub async fn saved_erasures(
+    backup: &Location,
+    manifest: &Manifest,
+    transfer: &Transfer,
+    new_cluster: Uuid,
+) -> Result<Option<ErasedPeople>, BackupError> {
+    let (root, name) = backup.split()?;
+    if ScheduledName::parse(&name).is_none() {
+        return Ok(None);
+    }
+    let mut lists = root.list().await?.files;
+    lists.retain(|name| {
+        let cluster = name
+            .rsplit(['_', '.'])
+            .nth(1)
+            .and_then(|id| id.parse().ok());
+        // All nodes of the new cluster must get the same state, even if some of them run already.
+        cluster.is_some_and(|cluster| {
+            cluster != new_cluster && *name == erased_file(manifest.lineage, cluster)
+        })
+    });
+    if !lists.contains(&erased_file(manifest.lineage, manifest.cluster_id)) {
+        return Ok(None);
+    }
+    let dir = temporary_dir()?;
+    transfer.get_all(&root, &lists, dir.path()).await?;
+    let lists = lists
+        .iter()
+        .map(|name| ErasedPeople::read(&dir.path().join(name)));
+    Ok(Some(ErasedPeople::union(lists.collect::<Result<_, _>>()?)))
+}

@@ -1,0 +1,235 @@
+//! One run of the backup schedule: prunes, and takes, stores and verifies a backup if one is due (ADR 0109).
+//!
+//! The store is the schedule's only state. Nodes need no lock: their backups have different names, and two backups can continue
+//! the same one. A backup is completed only after it was read back and replayed, so every complete one is verified.
+
+use std::fs;
+use std::path::Path;
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use server::backup_settings::BackupSettings;
+use uuid::Uuid;
+
+use super::chain::{Backup, Chain};
+use super::create::{Created, create};
+use super::location::Location;
+use super::manifest::HASH_FILE;
+use super::repository::{erased_file, is_complete};
+use super::scheduled_name::{BackupId, ScheduledName};
+use super::transfer::{Transfer, is_state, temporary_dir};
+use super::{BackupError, ErasedPeople, prune};
+
+const DAY_S: i64 = 86_400;
+/// A backup that is dated further ahead was taken with a wrong clock. It must not suspend the schedule.
+const CLOCK_LEAD_S_MAX: i64 = 60;
+/// Bounds the files that a backup or a restore reads, whatever the settings are.
+const CHAIN_LENGTH_MAX: usize = 500;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Job {
+    pub settings: BackupSettings,
+    pub cluster: Uuid,
+    pub lineage: Uuid,
+    pub node: u64,
+    /// `host:port` at which the node serves the routes of a backup.
+    pub source: String,
+    /// Seconds since the Unix epoch.
+    pub now_s: i64,
+    /// The age of the newest backup from which this node takes another one.
+    pub due_after_s: i64,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Report {
+    /// Start of the newest verified backup in the store, in seconds since the Unix epoch.
+    pub newest_s: Option<i64>,
+    /// Name of the backup that this run has taken.
+    pub taken: Option<String>,
+    /// The reason why it is a full one ahead of the schedule.
+    pub full_because: Option<String>,
+    pub warning: Option<String>,
+}
+
+impl Report {
+    pub fn failed(reason: impl std::fmt::Display) -> Self {
+        Self {
+            warning: Some(format!("the scheduled backup failed: {reason}")),
+            ..Self::default()
+        }
+    }
+}
+
+pub async fn run(job: &Job) -> Report {
+    let mut report = Report::default();
+    if let Err(error) = try_run(job, &mut report).await {
+        report.warning = Report::failed(error).warning;
+    }
+    report
+}
+
+/// The store and the key that the settings name. Does not contact the store.
+pub fn open(settings: &BackupSettings) -> Result<(Location, Transfer), BackupError> {
+    let to = settings
+        .to
+        .as_deref()
+        .ok_or_else(|| "is required".to_owned());
+    let root = to
+        .and_then(str::parse)
+        .map_err(|why| format!("backup.to: {why}"));
+    let transfer = Transfer::new(settings.key_file.as_deref());
+    let transfer = transfer.map_err(|why| format!("backup.key_file: {why}"));
+    Ok((
+        root.map_err(BackupError::Invalid)?,
+        transfer.map_err(BackupError::Invalid)?,
+    ))
+}
+
+async fn try_run(job: &Job, report: &mut Report) -> Result<(), BackupError> {
+    let (root, transfer) = open(&job.settings)?;
+    let folders = root.list().await?.folders;
+    let mut names: Vec<_> = folders
+        .iter()
+        .filter_map(|name| ScheduledName::parse(name))
+        .collect();
+    names.retain(|name| {
+        name.cluster == job.cluster && name.id.at.as_second() <= job.now_s + CLOCK_LEAD_S_MAX
+    });
+    names.sort_by_key(|name| std::cmp::Reverse(name.id));
+    let mut newest = None;
+    for name in &names {
+        if is_complete(&root.join(&name.to_string())).await? {
+            newest = Some(*name);
+            break;
+        }
+    }
+    report.newest_s = newest.map(|name| name.id.at.as_second());
+    if report
+        .newest_s
+        .is_some_and(|at_s| job.now_s < at_s + job.due_after_s)
+    {
+        return Ok(());
+    }
+
+    let run = Run {
+        job,
+        root,
+        transfer,
+    };
+    // Before the backup, so that a full store recovers.
+    if let Err(error) = run.clean_up(&names, newest).await {
+        report.warning = Some(format!("old backups cannot be deleted: {error}"));
+    }
+    let previous = newest.filter(|newest| {
+        let length = names
+            .iter()
+            .filter(|name| name.chain == newest.chain)
+            .count();
+        let age_s = job.now_s - newest.chain.at.as_second();
+        age_s < i64::from(job.settings.full_every_s) && length < CHAIN_LENGTH_MAX
+    });
+    let (name, created) = run.take(previous).await?;
+    report.newest_s = Some(job.now_s);
+    report.taken = Some(name.to_string());
+    report.full_because = created.full_because;
+    Ok(())
+}
+
+struct Run<'a> {
+    job: &'a Job,
+    root: Location,
+    transfer: Transfer,
+}
+
+impl Run<'_> {
+    fn location(&self, name: ScheduledName) -> Location {
+        self.root.join(&name.to_string())
+    }
+
+    /// Deletes this node's failed attempts since the newest backup, and expired chains. Other nodes may still be writing theirs.
+    async fn clean_up(
+        &self,
+        names: &[ScheduledName],
+        newest: Option<ScheduledName>,
+    ) -> Result<(), BackupError> {
+        let keep_s = i64::from(self.job.settings.keep_days) * DAY_S;
+        if keep_s == 0 {
+            return Ok(());
+        }
+        let incomplete = names.iter().take_while(|name| Some(**name) != newest);
+        for name in incomplete.filter(|name| name.id.node == self.job.node) {
+            prune::delete(&self.location(*name)).await?;
+        }
+        prune::prune(&self.root, names, self.job.now_s - keep_s).await
+    }
+
+    async fn take(
+        &self,
+        previous: Option<ScheduledName>,
+    ) -> Result<(ScheduledName, Created), BackupError> {
+        let Self {
+            job,
+            root,
+            transfer,
+        } = self;
+        let staging = temporary_dir()?;
+        let staging = staging.path();
+        // First, because it is small: a store that refuses writes then costs no replay.
+        let erased = erased_file(job.lineage, job.cluster);
+        ErasedPeople::fetch(&job.source)
+            .await?
+            .write(&staging.join(&erased))?;
+        transfer.put(staging, &erased, root).await?;
+
+        let dir = staging.join("new");
+        let created = self.create(staging, &dir, previous).await?;
+        let at = Timestamp::from_second(job.now_s);
+        let at = at.map_err(|error| BackupError::Invalid(error.to_string()))?;
+        let id = BackupId { at, node: job.node };
+        let continued = previous.filter(|_| created.manifest.previous.is_some());
+        let name = ScheduledName {
+            cluster: job.cluster,
+            id,
+            chain: continued.map_or(id, |previous| previous.chain),
+        };
+
+        let to = self.location(name);
+        let files = transfer.upload_incomplete(&dir, &to).await?;
+        for path in files.iter().map(|file| dir.join(file)) {
+            fs::remove_file(&path).map_err(BackupError::file(&path))?;
+        }
+        transfer.get_all(&to, &files, &dir).await?;
+        Backup::open(&dir)?;
+        Chain::open_state(&dir)?.load()?;
+        transfer.put(&dir, HASH_FILE, &to).await?;
+        Ok((name, created))
+    }
+
+    /// Continues the chain as it is stored. A chain that is damaged, or that this key or release cannot read, is followed by a
+    /// full backup.
+    async fn create(
+        &self,
+        staging: &Path,
+        dir: &Path,
+        previous: Option<ScheduledName>,
+    ) -> Result<Created, BackupError> {
+        let source = std::slice::from_ref(&self.job.source);
+        let Some(previous) = previous.map(|name| self.location(name)) else {
+            return create(dir, source, None).await;
+        };
+        let incremental = async {
+            let since = self
+                .transfer
+                .download_chain(&previous, staging, is_state)
+                .await?;
+            create(dir, source, Some(&since)).await
+        };
+        match incremental.await {
+            Ok(created) => Ok(created),
+            Err(error) => Ok(Created {
+                full_because: Some(format!("the previous backup cannot be continued: {error}")),
+                ..create(dir, source, None).await?
+            }),
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Protection of a node's processor time, memory and disk space from its backup worker.
+
+use std::path::Path;
+use std::time::Duration;
+use std::{fs, io};
+
+use server::config::Config;
+
+/// A tenth of a busy thread's share. With the lowest priority, no backup would finish during a sale.
+const NICENESS: i32 = 10;
+const CHECK_INTERVAL: Duration = Duration::from_millis(100);
+const MEMORY_PERCENT_MAX: u64 = 85;
+
+/// Makes the calling thread yield to the node, and this process the first that the kernel ends for lack of memory.
+pub(super) fn lower_priority() -> io::Result<()> {
+    let niceness = rustix::process::getpriority_process(None)? + NICENESS;
+    rustix::process::setpriority_process(None, niceness)?;
+    if cfg!(target_os = "linux") {
+        fs::write("/proc/self/oom_score_adj", "1000")?;
+    }
+    Ok(())
+}
+
+/// Resolves when the worker has to be stopped.
+pub(super) async fn shortage(config: &Config) -> io::Error {
+    loop {
+        let (dir, keep_free_bytes) = (config.data_dir.clone(), config.health.keep_free_mib << 20);
+        let check = move || check_disk(&dir, keep_free_bytes).and_then(|()| check_memory());
+        match tokio::task::spawn_blocking(check).await {
+            Ok(Ok(())) => tokio::time::sleep(CHECK_INTERVAL).await,
+            Ok(Err(error)) => return error,
+            Err(error) => return io::Error::other(error),
+        }
+    }
+}
+
+/// Keeps twice the space below which the node refuses orders.
+fn check_disk(data_dir: &Path, keep_free_bytes: u64) -> io::Result<()> {
+    let disk = rustix::fs::statvfs(data_dir)?;
+    let (free, total) = (disk.f_bavail * disk.f_frsize, disk.f_blocks * disk.f_frsize);
+    if free >= 2 * keep_free_bytes.min(total / 50) {
+        return Ok(());
+    }
+    Err(io::Error::other(format!(
+        "only {} MiB are left on the disk of the data directory. Add space, or set backup.work_dir",
+        free >> 20
+    )))
+}
+
+/// At a container's memory limit, Kubernetes ends all of its processes, not only the worker.
+fn check_memory() -> io::Result<()> {
+    match cgroup_memory_percent() {
+        Some(percent) if percent > MEMORY_PERCENT_MAX => Err(io::Error::other(format!(
+            "the node and the backup used {percent} % of the memory limit. Raise the limit"
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// `None` without cgroup v2, or without a limit.
+fn cgroup_memory_percent() -> Option<u64> {
+    let groups = fs::read_to_string("/proc/self/cgroup").ok()?;
+    let group = groups.lines().find_map(|line| line.strip_prefix("0::"))?;
+    let read = |file| fs::read_to_string(format!("/sys/fs/cgroup{group}/{file}")).ok();
+    memory_percent(&read("memory.max")?, &read("memory.stat")?)
+}
+
+/// Leaves out the page cache, which the kernel can reclaim.
+fn memory_percent(max: &str, stat: &str) -> Option<u64> {
+    let counters = stat.lines().filter_map(|line| line.split_once(' '));
+    let used = counters.filter(|(name, _)| matches!(*name, "anon" | "shmem" | "sock"));
+    let used: u64 = used
+        .filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
+        .sum();
+    (used * 100).checked_div(max.trim().parse().ok()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_page_cache_does_not_count_towards_the_memory_limit() {
+        let stat = "anon 500\nfile 400\nshmem 100\nanon_thp 200\n";
+        assert_eq!(memory_percent("1000\n", stat), Some(60));
+        assert_eq!(memory_percent("max\n", stat), None);
+    }
+}

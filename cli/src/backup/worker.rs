@@ -1,0 +1,123 @@
+//! The child process that takes one scheduled backup, and its supervision by the node.
+//!
+//! A backup replays the whole state. In a process of its own, a panic, a hanging mount or a lack of memory ends only the backup.
+//! The job and a token for the node's private listener arrive on standard input, and the report leaves on standard output.
+
+use std::io;
+use std::net::Ipv4Addr;
+use std::path::{Path, PathBuf};
+use std::process::{Output, Stdio};
+use std::sync::Arc;
+use std::time::Duration;
+
+use ops::admin_client::Identity;
+use ops::backup::scheduled::{self, Job, Report};
+use server::admin::{Admin, backup_source};
+use tokio::io::AsyncWriteExt;
+use tokio::net::TcpListener;
+use tokio::process::Command;
+use workload::local_cluster::exit_with_parent::parent_exited;
+
+use super::resources;
+use crate::{CliError, failed, print_line};
+
+/// `usher backup worker`.
+pub(super) async fn run() -> Result<(), CliError> {
+    if let Err(error) = resources::lower_priority() {
+        tracing::warn!(%error, "cannot lower the priority of the backup");
+    }
+    let mut line = String::new();
+    io::stdin().read_line(&mut line).map_err(failed)?;
+    let (job, token): (Job, String) = serde_json::from_str(&line).map_err(failed)?;
+    Identity {
+        tls: None,
+        api_key: Some(token),
+    }
+    .set();
+    tokio::spawn(async {
+        parent_exited().await;
+        std::process::exit(1);
+    });
+    let report = scheduled::run(&job).await;
+    print_line(&serde_json::to_string(&report).expect("a report is plain data"));
+    Ok(())
+}
+
+/// Runs a worker, and stops it if it takes too long or endangers the node.
+pub(super) async fn supervise(
+    admin: &Arc<Admin>,
+    now_s: i64,
+    due_after_s: i64,
+) -> io::Result<Report> {
+    let (config, settings) = (&admin.config, &admin.config.backup);
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+    let mut token = [0; 16];
+    getrandom::fill(&mut token).map_err(|error| io::Error::other(error.to_string()))?;
+    let token = format!("{:032x}", u128::from_be_bytes(token));
+    let job = Job {
+        settings: settings.clone(),
+        cluster: config.cluster_id,
+        lineage: config.origin_cluster_id(),
+        node: config.node_id,
+        source: listener.local_addr()?.to_string(),
+        now_s,
+        due_after_s,
+    };
+    let work_dir = match &settings.work_dir {
+        Some(dir) => dir.join(format!("backup-work-{}-{}", job.cluster, job.node)),
+        None => config.data_dir.join("backup-work"),
+    };
+    clear(&work_dir).await?;
+    let timeout_s = settings.timeout_s;
+    let report = tokio::select! {
+        biased;
+        report = run_child(&job, &token, &work_dir) => report,
+        Err(error) = backup_source::serve(admin.clone(), listener, &token) => Err(error),
+        error = resources::shortage(config) => Err(error),
+        () = tokio::time::sleep(Duration::from_secs(timeout_s.into())) => {
+            Err(io::Error::other(format!("it took more than {timeout_s} s (backup.timeout_s)")))
+        }
+    };
+    let cleared = clear(&work_dir).await;
+    report.and_then(|report| cleared.map(|()| report))
+}
+
+/// Leaves an empty directory, without the files of a worker that was killed.
+async fn clear(dir: &Path) -> io::Result<()> {
+    let cleared = match tokio::fs::remove_dir_all(dir).await {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+        _ => tokio::fs::create_dir_all(dir).await,
+    };
+    cleared.map_err(|error| io::Error::other(format!("{}: {error}", dir.display())))
+}
+
+/// The running program, even if an upgrade has replaced its file.
+fn this_program() -> io::Result<PathBuf> {
+    match cfg!(target_os = "linux") {
+        true => Ok("/proc/self/exe".into()),
+        false => std::env::current_exe(),
+    }
+}
+
+/// Dropping the future kills the process.
+async fn run_child(job: &Job, token: &str, work_dir: &Path) -> io::Result<Report> {
+    let mut child = Command::new(this_program()?)
+        .arg0("usher")
+        .args(["backup", "worker"])
+        .env("TMPDIR", work_dir)
+        .env("TOKIO_WORKER_THREADS", "1")
+        .env("RUST_LOG", "warn")
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .kill_on_drop(true)
+        .spawn()?;
+    // Stays open: the worker exits when it is closed.
+    let mut input = child.stdin.take().expect("standard input is a pipe");
+    let line = serde_json::to_string(&(job, token))? + "\n";
+    input.write_all(line.as_bytes()).await?;
+    let Output { status, stdout, .. } = child.wait_with_output().await?;
+    match status.success() {
+        true => Ok(serde_json::from_slice(&stdout)?),
+        false => Err(io::Error::other(format!("its process ended with {status}"))),
+    }
+}
