@@ -141,6 +141,8 @@ impl Bucket {
     }
 
     fn failed(&self, error: object_store::Error) -> BackupError {
+        // The store's answer has line breaks, and the error becomes one line of a node's log.
+        let error = error.to_string().replace(['\r', '\n'], " ");
         BackupError::Cluster(format!("{self}: {error}{}", remedy()))
     }
 
