@@ -1,6 +1,6 @@
 //! `usher verify`: verifies the promises for running nodes or for the data directories of stopped nodes.
 
-use std::net::SocketAddr;
+use std::net::{SocketAddr, ToSocketAddrs};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -21,8 +21,8 @@ use super::print_line;
 /// Exit codes: 0 no violation was found; 1 a promise or an invariant of a ledger was broken.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
-    /// Data directories of stopped nodes of one cluster, or admin listeners of running nodes (http://IP:PORT
-    /// or IP:PORT).
+    /// Data directories of stopped nodes of one cluster, or admin listeners of running nodes (http://HOST:PORT
+    /// or HOST:PORT).
     #[arg(required = true, value_name = "DIR|URL")]
     pub targets: Vec<String>,
     /// URL of the sandbox payment provider, to compare its payments with the orders.
@@ -46,22 +46,32 @@ pub enum Error {
     },
 }
 
-/// Parses `IP:PORT`, with or without `http://` or `https://` and a slash at the end. The scheme has no
+/// Parses `HOST:PORT`, with or without `http://` or `https://` and a slash at the end. The scheme has no
 /// effect: TLS is used if the command line has certificates.
 pub fn parse_address(text: &str) -> Result<SocketAddr, String> {
+    resolve(text).map(|(address, _)| address)
+}
+
+/// As [`parse_address`], and the host.
+fn resolve(text: &str) -> Result<(SocketAddr, &str), String> {
     let address = text.strip_prefix("http://").unwrap_or(text);
     let address = address.strip_prefix("https://").unwrap_or(address);
     let address = address.strip_suffix('/').unwrap_or(address);
-    address
-        .parse()
-        .map_err(|_| format!("{text:?} is not of the form http://IP:PORT"))
+    let found = address
+        .to_socket_addrs()
+        .ok()
+        .and_then(|found| found.min_by_key(SocketAddr::is_ipv6));
+    let host = address.rsplit_once(':').map(|(host, _)| host);
+    found.zip(host).ok_or_else(|| {
+        format!("{text:?} is not of the form http://HOST:PORT, or its host is unknown")
+    })
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let (mut nodes, mut dirs, mut is_broken) = (Vec::new(), Vec::new(), false);
     for target in &args.targets {
-        match parse_address(target) {
-            Ok(address) => nodes.push(admin_target(address, &address.ip().to_string())),
+        match resolve(target) {
+            Ok((address, host)) => nodes.push(admin_target(address, host)),
             Err(_) => dirs.push(PathBuf::from(target)),
         }
     }

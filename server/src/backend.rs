@@ -112,7 +112,16 @@ impl NodeBackend {
         decode: fn(&[u8]) -> Result<T, proto::DecodeError>,
     ) -> Result<Committed<T>, BackendError> {
         let committed = self.client.propose(u32::from(shard.0), command, deadline);
-        decode_committed(shard, committed.await, decode)
+        let committed = committed.await.map_err(|error| match error {
+            // A leader without a majority does not empty its queue.
+            ProposeError::Overloaded | ProposeError::Expired
+                if self.node.health().connectivity().is_cut_off =>
+            {
+                ProposeError::NoLeader
+            }
+            error => error,
+        });
+        decode_committed(shard, committed, decode)
     }
 }
 

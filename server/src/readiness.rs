@@ -9,7 +9,7 @@ use std::sync::Arc;
 use catalogue::backend::Missing;
 use cluster::SYSTEM_GROUP;
 use cluster::members::{NodeRole, NodeState};
-use raft_node::health::{Health, LinkProblem, Service, Unfit};
+use raft_node::health::{Health, Service, Unfit};
 use raft_node::platform::tls::Tls;
 use raft_node::storage::SpaceLevel;
 use raft_node::{GroupStatus, Node, watch};
@@ -195,7 +195,7 @@ fn partition(health: &Health, groups: &[GroupStatus]) -> Option<String> {
     }
     groups.iter().find_map(|group| {
         let leader = connectivity.members.get(&group.leader?)?;
-        matches!(leader.problem, Some(LinkProblem::Outbound(_))).then(|| {
+        (!leader.answers() && connectivity.broken.contains(&leader.node)).then(|| {
             format!(
                 "this node cannot reach node {}, which leads group {}",
                 leader.node, group.group

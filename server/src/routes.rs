@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::Duration;
 
 use api::{AppState, DirectRoutes};
 use api_types::problem::{Code, Problem};
@@ -9,8 +10,8 @@ use axum::Router;
 use axum::extract::Request;
 use axum::http::{HeaderName, StatusCode};
 use axum::response::Response;
-use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
+use futures::{FutureExt, StreamExt};
 use tokio::time::Instant;
 use tower::ServiceExt;
 use web::shop::ShopConfig;
@@ -23,6 +24,7 @@ const IF_READY: HeaderName = HeaderName::from_static("usher-if-ready");
 const NOT_READY: HeaderName = HeaderName::from_static("usher-not-ready");
 /// For this time a check of the readiness is used again.
 const READINESS_KEPT_MS: u64 = 100;
+const DISCARD_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Cheap to clone.
 #[derive(Clone)]
@@ -75,7 +77,8 @@ impl Routes {
         if let Some(public) = &self.public {
             // Removed, so that a front does not forward it.
             if request.headers_mut().remove(IF_READY).is_some() && !public.is_ready() {
-                return ready(public.not_ready(&request)).boxed();
+                let refusal = public.not_ready(&request);
+                return discard_body(request).map(|()| refusal).boxed();
             }
             if let Some(refusal) = public.refusal(&request) {
                 return ready(refusal).boxed();
@@ -126,5 +129,17 @@ impl Public {
             let problem = Problem::new(Code::NOT_READY, "this node is rebuilding its state");
             problem.render(&self.api.request_id(request.headers()))
         })
+    }
+}
+
+/// A proxy that cannot finish sending a request does not read the answer, and cannot repeat the request.
+async fn discard_body(request: Request) {
+    let mut body = request.into_body().into_data_stream();
+    let reading = async { while let Some(Ok(_)) = body.next().await {} };
+    if tokio::time::timeout(DISCARD_TIMEOUT, reading)
+        .await
+        .is_err()
+    {
+        tracing::debug!("the body of a refused request was not read to its end");
     }
 }

@@ -42,6 +42,8 @@ pub enum SpaceLevel {
 pub struct DiskSpace {
     last_check: watch::Sender<Check>,
     waiting_writes: AtomicUsize,
+    /// Waiting writes were logged, and the disk has not had ample space since.
+    is_logged: AtomicBool,
     spare_segment_missing: AtomicBool,
 }
 
@@ -50,6 +52,7 @@ impl Default for DiskSpace {
         Self {
             last_check: watch::channel(Check::default()).0,
             waiting_writes: AtomicUsize::new(0),
+            is_logged: AtomicBool::new(false),
             spare_segment_missing: AtomicBool::new(false),
         }
     }
@@ -108,11 +111,15 @@ impl DiskSpace {
         if !self.last_check.borrow().monitored {
             return false;
         }
-        if self.waiting_writes.fetch_add(1, Ordering::Relaxed) == 0 {
+        self.waiting_writes.fetch_add(1, Ordering::Relaxed);
+        if !self.is_logged.swap(true, Ordering::Relaxed) {
             tracing::warn!(%error, "the disk is full: writes wait for free space");
         }
         let _waiting = WaitingWrite(&self.waiting_writes);
-        checks.next_change().await.is_ok() && self.last_check.borrow().monitored
+        let is_checked = checks.next_change().await.is_ok();
+        self.is_logged
+            .fetch_and(self.level() > SpaceLevel::Ample, Ordering::Relaxed);
+        is_checked && self.last_check.borrow().monitored
     }
 
     /// Returns after the next check of the disk; never when the disk is not monitored.

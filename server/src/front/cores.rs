@@ -183,7 +183,11 @@ impl Cores {
         let answer = self
             .client
             .query(node, wire::bytes(&v1::FrontQuery { kind }), TIMEOUT);
-        let answer = answer.await.map_err(|error| error.to_string())?;
+        let answer = tokio::select! {
+            biased;
+            answer = answer => answer.map_err(|error| error.to_string())?,
+            () = self.client.silenced(node) => return Err("it does not answer".to_owned()),
+        };
         let mut status = v1::CoreStatus::decode(answer).map_err(|error| error.to_string())?;
         if status.key_fingerprint != self.key_fingerprint {
             return Err("it has another `secret` or `lineage` than this front".to_owned());

@@ -21,6 +21,8 @@ use crate::machines::Replicas;
 const STEP_TIMEOUT: Duration = Duration::from_secs(5);
 /// Limits the wait for a transfer target to win its election.
 const LEADER_TRANSFER_TIMEOUT: Duration = Duration::from_secs(2);
+/// Entries that the target of a transfer may still have to apply.
+const UNAPPLIED_ENTRIES_MAX: u64 = 64;
 
 /// Applies a step that was planned from `observed`.
 ///
@@ -108,6 +110,7 @@ pub async fn apply_step(
             changed.map(|_| ())
         }
         Step::TransferLeader { group, to } => {
+            confirm_applied(client, observed, *group, *to).await?;
             let requested = client.transfer_leadership(*group, *to, STEP_TIMEOUT).await;
             if requested.is_ok() {
                 wait_for_leader(client, *group, *to).await;
@@ -120,6 +123,28 @@ pub async fn apply_step(
         }
     };
     done.map_err(|error| error.to_string())
+}
+
+/// Checks that a node has applied the log, not only stored it. As the leader it would accept no command until then.
+async fn confirm_applied(
+    client: &Client,
+    observed: &ClusterObservation,
+    group: u32,
+    node: u64,
+) -> Result<(), String> {
+    let last_log = observed
+        .groups
+        .get(&group)
+        .and_then(Option::as_ref)
+        .map_or(0, |it| it.last_log);
+    let replica = client
+        .describe_replica(node, group, LEADER_TRANSFER_TIMEOUT)
+        .await;
+    let replica = replica.map_err(|error| error.to_string())?;
+    match replica.halted_at.is_some() || replica.applied + UNAPPLIED_ENTRIES_MAX >= last_log {
+        true => Ok(()),
+        false => Err(format!("node {node} is still applying the log")),
+    }
 }
 
 /// Checks that the observed placement is the present one. By a later one, a shard node may be about to close the replica that would
