@@ -197,7 +197,10 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
     cluster.check_running().expect("all nodes run");
     for (buyer, &api) in buyers.iter_mut().zip(&apis) {
         assert!(held(buyer).await >= 20, "reads are served");
-        assert!(missing(api).await.contains("disk"));
+        await_condition("no node is better off, so all stay in use", async || {
+            !missing(api).await.contains("disk")
+        })
+        .await;
     }
 
     (0..3).for_each(|index| free_disk(&cluster, index));
@@ -209,7 +212,7 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
         ready == 3
     })
     .await;
-    // The nodes learn of each other's free space once a second.
+    // The nodes learn of each other's free space a little later.
     reserve_successfully(&mut buyers[0]).await;
     granted += 1;
     // Requests without a response may have been granted as well.

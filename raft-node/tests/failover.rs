@@ -96,6 +96,7 @@ async fn the_death_of_a_follower_starts_no_election() {
 const APPEND: u32 = 1;
 const VOTE: u32 = 2;
 const PRE_VOTE: u32 = 3;
+const HEALTH: u32 = 9;
 const ANSWER: u32 = 1 << 31;
 
 /// Records the messages of elections. Can keep the appends of node 1 from node 3.
@@ -116,6 +117,10 @@ impl Elections {
 
 impl LinkFaults for Elections {
     fn judge(&self, frame: FrameInfo) -> Verdict {
+        // The leader would give way by itself if it learned that node 2 cannot reach it.
+        if (frame.from, frame.to, frame.kind) == (2, 1, HEALTH | ANSWER) {
+            return Verdict::Drop;
+        }
         if frame.kind == APPEND {
             let lost = self.silent.load(Ordering::Relaxed) && (frame.from, frame.to) == (1, 3);
             return if lost {

@@ -77,7 +77,9 @@ async fn damage_before_valid_records_is_refused_and_reported_with_file_offset_an
     assert_error!(error, StorageError::Damaged { path: at, offset: reported, group: Some(1), .. }
         if *at == path && *reported == offset as u64);
     assert!(
-        message.contains(&path) && message.contains("group 1") && message.contains("wipe"),
+        message.contains(&path)
+            && message.contains("group 1")
+            && message.contains("usher start --replace"),
         "{message}"
     );
 

@@ -67,9 +67,9 @@ pub struct Config {
     pub zone: String,
     #[serde(default)]
     pub join: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default)]
     pub bootstrap: bool,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default)]
     pub replace: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub host_name: Option<String>,

@@ -425,6 +425,7 @@ mod tests {
             let status = LedgerStatus::of(&Ledger::new(ShardId(1)), Timestamp(0));
             ledger_metrics(&[(ShardId(1), status)].into(), registry);
             reconciliation(true, registry);
+            crate::backup_status::BackupStatus::default().register(300, registry);
             caps::cap_metrics(&[people::caps::Cap::new("events", 1, 2)], registry);
             read_model_metrics(true, registry);
             let feed = raft_node::feed::FeedStatus {

@@ -220,6 +220,7 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
             key.name(),
             "secret"
                 | "lineage"
+                | "host_name"
                 | "trusted_proxies"
                 | "public_url"
                 | "texts_dir"
@@ -256,7 +257,7 @@ fn the_defaults_file_describes_exactly_the_fields_of_a_configuration() {
     let more = "secret_key_file = \"a\"\npublishable_key = \"b\"\nmethods = [\"card\"]\nwebhook_secret_file = \"c\"\norders_per_minute = 1\n[raft]";
     let file = FILE.replace("[raft]", more);
     let text = format!(
-        "lineage = \"0190b1a0-0000-7000-8000-000000000009\"\ntrusted_proxies = []\ntexts_dir = \"a\"\npublic_url = \"https://a.example\"\n{file}\n\
+        "lineage = \"0190b1a0-0000-7000-8000-000000000009\"\ntrusted_proxies = []\nhost_name = \"a\"\ntexts_dir = \"a\"\npublic_url = \"https://a.example\"\n{file}\n\
          [tls]\nca = \"a\"\ncert = \"b\"\nkey = \"c\"\n\
          [backup]\nto = \"a\"\nkey_file = \"b\"\nwork_dir = \"c\"\n\
          [archive]\nafter_days = 1\n\
