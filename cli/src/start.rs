@@ -107,10 +107,11 @@ pub async fn run_on(
 
 async fn serve(
     args: &Args,
-    config: Config,
+    mut config: Config,
     adapt: impl FnOnce(Platform) -> Platform,
 ) -> Result<ExitCode, CliError> {
     crate::backup::schedule::check(&config)?;
+    crate::backup::schedule::guard_bootstrap(&mut config).await;
     let providers = Providers::new(&config)?;
     let server = match config.role {
         Role::Front => None,

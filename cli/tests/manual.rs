@@ -107,8 +107,12 @@ fn commands_of_the_manual_exist_with_their_flags() {
                 .match_indices("usher ")
                 .map(|(at, name)| (at, &line[at + name.len()..]))
                 .filter(|(at, _)| {
-                    // Not a folder, an address or the name of a package.
-                    line[..*at].is_empty() || line[..*at].ends_with([' ', '(', '/'])
+                    // Not a folder, an address, a user, or the name of a package or a release.
+                    let before = &line[..*at];
+                    let is_argument = [" -u ", " -o ", " -g ", "uninstall "]
+                        .iter()
+                        .any(|word| before.ends_with(word));
+                    before.is_empty() || (before.ends_with([' ', '(', '/']) && !is_argument)
                 })
             {
                 if let Some(wrong) = wrong_word(&program, words) {

@@ -144,8 +144,9 @@ impl AdminClient {
         let request = request.with_headers(&self.headers);
         let answer = self.pool.call(&request, DEADLINE).await;
         answer.map_err(|error| AdminError::Unreachable {
-            node: self.name.clone(),
-            reason: error.to_string(),
+            node: self.name.clone(), reason: match error.to_string() {
+ reason if reason.contains("not valid HTTP") => format!("{reason}. If the node has [tls], set USHER_TLS_CA, USHER_TLS_CERT and USHER_TLS_KEY"),
+ reason => reason },
         })
     }
 

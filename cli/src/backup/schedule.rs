@@ -21,6 +21,7 @@ use crate::CliError;
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// Pause after a failure. It doubles with each further one, up to the interval.
 const RETRY_PAUSE_MIN: Duration = Duration::from_secs(15);
+const LIST_TIMEOUT: Duration = Duration::from_secs(15);
 
 fn is_enabled(config: &Config) -> bool {
     config.role == Role::Core && config.backup.to.is_some()
@@ -32,6 +33,30 @@ pub(crate) fn check(config: &Config) -> Result<(), CliError> {
         scheduled::open(&config.backup)?;
     }
     Ok(())
+}
+
+/// Keeps an empty node from forming a cluster that has existed before. Its empty backups would displace the real ones.
+pub(crate) async fn guard_bootstrap(config: &mut Config) {
+    // A restored node has only the second.
+    let has_data = config.data_dir.join("admitted").exists()
+        || config
+            .data_dir
+            .join("snapshots")
+            .read_dir()
+            .is_ok_and(|mut files| files.next().is_some());
+    if !config.bootstrap || !is_enabled(config) || has_data {
+        return;
+    }
+    let reason = match tokio::time::timeout(LIST_TIMEOUT, scheduled::has_backups(&config.backup, config.cluster_id)).await {
+  Ok(Ok(false)) => return,
+  Ok(Ok(true)) => "has backups of this cluster. If all nodes have lost their data, run `usher backup restore`".to_owned(),
+  Ok(Err(error)) => format!("cannot be read ({error}). For a new cluster, correct that and start this node again"),
+  Err(_) => "does not answer. For a new cluster, correct that and start this node again".to_owned(),
+ };
+    tracing::warn!(
+        "this empty node can join its cluster but does not form it, because backup.to {reason}"
+    );
+    (config.bootstrap, config.replace) = (false, config.peers.len() > 1);
 }
 
 /// Takes backups until the result is dropped.
@@ -92,6 +117,29 @@ async fn run(admin: Arc<Admin>) {
             retry_pause = retry_pause.saturating_mul(2);
         } else {
             retry_pause = RETRY_PAUSE_MIN;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_cluster_that_has_backups_is_not_formed_again() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = dir.path().join("backups");
+        let mut config: Config =
+            toml::from_str(server::settings::DEFAULTS).expect("valid settings");
+        (config.bootstrap, config.data_dir) = (true, dir.path().join("data"));
+        config.backup.to = Some(store.display().to_string());
+        guard_bootstrap(&mut config).await;
+        assert!(config.bootstrap, "the store does not exist yet");
+        for (cluster, forms) in [(uuid::Uuid::max(), true), (config.cluster_id, false)] {
+            std::fs::create_dir_all(store.join(format!("{cluster}_20260101T000000Z-n1_full")))
+                .expect("created");
+            guard_bootstrap(&mut config).await;
+            assert_eq!(config.bootstrap, forms);
         }
     }
 }

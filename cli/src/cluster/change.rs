@@ -284,7 +284,8 @@ async fn finish(
         print_line(answer);
     } else {
         match (change.done, change.steps.len()) {
-            (_, 0) => print_line("no steps are necessary"),
+            (true, 0) => print_line("recorded; no steps are necessary"),
+            (false, 0) => print_line("no steps are necessary"),
             (true, count) => print_line(&format!("{count} steps:")),
             (false, count) => print_line(&format!("{count} steps would be necessary:")),
         }

@@ -76,7 +76,7 @@ fn every_alert_is_documented_and_every_documented_alert_exists() {
     let rows = DOCUMENT.lines().filter(|line| line.starts_with('|'));
     let documented = rows.filter_map(|row| row.split('`').nth(1));
     let documented: BTreeSet<&str> = documented
-        .filter(|name| name.starts_with("Usher"))
+        .filter(|name| name.starts_with("Usher") && !name.starts_with("Usher-"))
         .collect();
     assert!(alerts.len() > 15);
     assert_eq!(documented, alerts);

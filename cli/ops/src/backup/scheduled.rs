@@ -85,6 +85,13 @@ pub fn open(settings: &BackupSettings) -> Result<(Location, Transfer), BackupErr
     ))
 }
 
+/// Whether the store has a scheduled backup of this cluster, complete or not.
+pub async fn has_backups(settings: &BackupSettings, cluster: Uuid) -> Result<bool, BackupError> {
+    let folders = open(settings)?.0.list().await?.folders;
+    let mut names = folders.iter().filter_map(|name| ScheduledName::parse(name));
+    Ok(names.any(|name| name.cluster == cluster))
+}
+
 async fn try_run(job: &Job, report: &mut Report) -> Result<(), BackupError> {
     let (root, transfer) = open(&job.settings)?;
     let folders = root.list().await?.folders;
