@@ -1,4 +1,4 @@
-//! Whether this node reaches the payment provider and the mail server (ADR 0107).
+//! Probes of the payment provider and the mail server (ADR 0107).
 //!
 //! A call without an answer may only be slow, so it leads to a probe: a new connection without a request. The result is part of the
 //! node's health, by which its leaderships move to a node that reaches the service.

@@ -1,4 +1,4 @@
-//! What makes a node a bad leader, and which of two nodes is better off (ADR 0107).
+//! The ranking of problems that make a node a bad leader (ADR 0107).
 
 use std::fmt;
 use std::sync::atomic::Ordering;
