@@ -252,15 +252,15 @@ impl NodeConfig {
             install_snapshot_timeout: self.snapshot_timeout_ms,
             max_payload_entries: self.append_entries_max,
             max_append_entries: Some(4_096),
-            // Above the snapshot interval: otherwise a snapshot might leave a lag for which the next one is
-            // sent.
+            // The lag at which a new learner counts as caught up, for callers that wait for it.
             replication_lag_threshold: self.snapshot_every_entries + self.keep_log_entries + 1_000,
             // See `log_limit`.
             snapshot_policy: SnapshotPolicy::Never,
-            max_in_snapshot_log_to_keep: u64::MAX,
+            max_in_snapshot_log_to_keep: self.keep_log_entries,
+            purge_batch_size: 1,
             api_channel_size: Some(4_096),
-            api_batch_capacity: 256,
-            api_batch_linger_ms: 0,
+            api_batch_capacity: Some(256),
+            api_batch_linger_ms: Some(0),
             notification_channel_size: Some(4_096),
             state_machine_channel_size: Some(1_024),
             removed_leader_step_down: StepDownPolicy::After(self.heartbeat_ms),
@@ -268,9 +268,8 @@ impl NodeConfig {
             // quorum (see openraft #2080). The lease is election_timeout_max.
             quorum_loss_probe_interval: Some(3 * self.election_max_ms),
             enable_pre_vote: Some(true),
-            backoff: "50ms 100ms 200ms ..1000ms".into(),
-            // A restarted leader must be elected again, so that every leadership begins with the state
-            // machine's first command in a new term.
+            backoff: Some("50ms 100ms 200ms ..1000ms".into()),
+            // A restarted leader would start an election without a pre-vote, and depose its successor.
             enable_leader_restore: Some(false),
             allow_log_reversion: Some(false),
             ..Config::default()

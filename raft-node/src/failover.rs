@@ -76,7 +76,7 @@ pub(crate) fn refuse_candidate(
     request: &VoteRequest<TypeConfig>,
 ) -> Option<VoteResponse<TypeConfig>> {
     // The leader itself has asked for this election.
-    if request.leadership_transfer {
+    if request.leadership_transfer_from.is_some() {
         return None;
     }
     let vote = group.raft.metrics().borrow().vote;

@@ -64,7 +64,6 @@ impl GroupHost {
             Task::spawn(freshness::run(client.clone(), group.clone())),
             Task::spawn(failover::watch_leader(client.clone(), group.clone())),
             Task::spawn(log_limit::run(group.clone())),
-            Task::spawn(log_limit::purge_after_snapshots(group.clone())),
             Task::spawn(halt_survey::run(client.clone(), group.clone())),
         ];
         self.tasks().insert(group.id, tasks);

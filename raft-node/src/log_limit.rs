@@ -1,8 +1,8 @@
 //! Limits a group's log, and with it memory and the time of a restart: decides when a snapshot is built and
 //! the log is purged (ADR 0095).
 //!
-//! The groups of a node take turns, so that only one copy of a state is in memory. openraft's own policies for
-//! snapshots and purges are off (ADR 0003).
+//! The groups of a node take turns, so that only one copy of a state is in memory. openraft's own policy for
+//! snapshots is off. After each snapshot it purges all but [`NodeConfig::keep_log_entries`] of the entries in it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -108,22 +108,6 @@ pub(crate) async fn run(group: Arc<Group>) {
         }
         if !is_built || purge.is_some() {
             tokio::time::sleep(PAUSE).await;
-        }
-    }
-}
-
-/// After each snapshot, purges all but [`NodeConfig::keep_log_entries`] of the entries in it, until the task is dropped.
-pub(crate) async fn purge_after_snapshots(group: Arc<Group>) {
-    let (mut newest, mut metrics) = (group.snapshots.watch_newest(), group.raft.data_metrics());
-    let keep = group.config.keep_log_entries;
-    let mut index = keep;
-    loop {
-        index = newest.eventually(|now| now.index() > index).await.index();
-        let known = metrics.eventually(|now| index_of(&now.snapshot) >= index);
-        known.await;
-        // An error means that consensus has stopped; the group's supervisor reports it.
-        if group.raft.trigger().purge_log(index - keep).await.is_err() {
-            return;
         }
     }
 }

@@ -343,7 +343,8 @@ async fn answer(
             wire::append_reply_to_wire(&raft.append_entries(request).await.map_err(stopped)?)
         }
         Kind::Vote | Kind::PreVote => {
-            let request = wire::vote_request_from_wire(payload)?;
+            let own = raft.metrics().borrow().vote;
+            let request = wire::vote_request_from_wire(payload, own)?;
             let reply = match failover::refuse_candidate(group, &request) {
                 Some(refusal) => refusal,
                 None if kind == Kind::Vote => raft.vote(request).await.map_err(stopped)?,
@@ -392,16 +393,8 @@ async fn install_snapshot(
         snapshot: received.await?,
         meta,
     };
-    let unavailable = |error: &dyn std::fmt::Display| Status::unavailable(error.to_string());
-    let reply = group
-        .raft
-        .install_full_snapshot(vote, snapshot)
-        .await
-        .map_err(|error| unavailable(&error))?;
-    // If the log already holds all of the snapshot's entries, openraft installs nothing and does not wait for
-    // their sync. The leader takes the answer as a proof that they are durable (seed 628).
-    let synced = group.log.sync().await;
-    synced.map_err(|error| unavailable(&error))?;
+    let installed = group.raft.install_full_snapshot(vote, snapshot).await;
+    let reply = installed.map_err(|error| Status::unavailable(error.to_string()))?;
     Ok(SnapshotReply {
         vote: Some(wire::vote_to_wire(&reply.vote)),
     })

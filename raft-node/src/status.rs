@@ -73,7 +73,7 @@ impl GroupStatus {
             applied: group.applied.borrow().index,
             snapshot_index: index_of(&metrics.snapshot),
             voters: membership.voter_ids().collect(),
-            learners: membership.learner_ids().collect(),
+            learners: membership.non_write_voter_ids().collect(),
             digest: None,
             stopped,
             halt: group.halted(),

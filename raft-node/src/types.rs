@@ -22,7 +22,9 @@ impl RaftTypeConfig for TypeConfig {
     type Term = u64;
     type LeaderId = openraft::impls::leader_id_std::LeaderId<u64, u64>;
     type Vote = openraft::impls::Vote<Self::LeaderId>;
-    type Payload = openraft::EntryPayload<Batch, u64, Peer>;
+    type Membership = Membership;
+    type MembershipEdit = openraft::ChangeMembers<u64, Peer>;
+    type Payload = openraft::EntryPayload<Batch, Membership>;
     type Entry = openraft::Entry<CommittedLeaderId, Self::Payload>;
     type AsyncRuntime = UsherRuntime;
     type Responder<T>

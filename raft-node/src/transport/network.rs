@@ -25,16 +25,17 @@ use openraft::error::{
 };
 use openraft::network::{Backoff, RPCOption, RPCTypes};
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendError,
-    StreamAppendResult, TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, TransferLeaderRequest,
+    TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::{OptionalSend, RaftNetworkFactory, RaftNetworkV2};
 use tokio::time::Instant;
 
 use super::append_pacing::AppendPacer;
-use super::link::{Call, CallError, Link, LinkState, Links};
+use super::link::{Call, CallError, Link, Links};
 use super::snapshot::{self, SNAPSHOT_KIND};
-use super::wire::{self, DecodeError, Kind};
+use super::wire::{self, AppendRange, DecodeError, Kind};
+use crate::applier::index_of;
 use crate::config::NodeConfig;
 use crate::link_faults::{FrameInfo, Verdict};
 use crate::snapshot_transfers::Transfers;
@@ -48,7 +49,7 @@ const PIPELINE_MAX: usize = 32;
 const APPEND_BYTES_SOFT_MAX: usize = 1 << 20;
 
 type RpcError = RPCError<TypeConfig>;
-type Appended = Result<AppendEntriesResponse<TypeConfig>, RpcError>;
+type Appended = Result<AppendResult<TypeConfig>, RpcError>;
 
 /// Makes the clients of one group.
 pub(crate) struct Factory {
@@ -125,10 +126,6 @@ impl Network {
 
     /// Sends an append as one message, or as several when it is large.
     fn start_append(&self, request: AppendEntriesRequest<TypeConfig>, time: Duration) -> Sent {
-        // A leader that receives nothing pauses its heartbeats. Repeated entries would still renew its lease, and prevent elections.
-        if !request.entries.is_empty() && matches!(self.link.state(), LinkState::Down(_)) {
-            return vec![Err(CallError::Unreachable(self.target))];
-        }
         let AppendEntriesRequest {
             vote,
             mut prev_log_id,
@@ -139,14 +136,15 @@ impl Network {
         let mut slice = Vec::with_capacity(entries.len());
         let mut bytes = 0;
         let mut last = prev_log_id;
-        let mut send = |previous: &_, slice: Vec<_>| {
-            let payload = wire::append_to_wire(&vote, previous, &leader_commit, slice);
-            calls.push(self.link.start(self.group, Kind::Append, payload, time));
+        let mut send = |previous, last, slice: Vec<_>| {
+            let payload = wire::append_to_wire(&vote, &previous, &leader_commit, slice);
+            let call = self.link.start(self.group, Kind::Append, payload, time);
+            calls.push((call, AppendRange { previous, last }));
         };
         for entry in entries {
             let encoded = wire::entry_to_wire(&entry);
             if !slice.is_empty() && bytes + encoded.payload.len() > APPEND_BYTES_SOFT_MAX {
-                send(&prev_log_id, std::mem::take(&mut slice));
+                send(prev_log_id, last, std::mem::take(&mut slice));
                 prev_log_id = last;
                 bytes = 0;
             }
@@ -154,26 +152,26 @@ impl Network {
             last = Some(entry.log_id);
             slice.push(encoded);
         }
-        send(&prev_log_id, slice);
+        send(prev_log_id, last, slice);
         calls
     }
 
-    /// Waits for the answers to the messages of one append. Returns the first that is not a success, or
-    /// success.
+    /// Waits for the answers to the messages of one append. Returns the first that is not a complete success, or the last.
     async fn finish_append(&self, sent: Sent, time: Duration) -> Appended {
-        for (number, call) in sent.into_iter().enumerate() {
+        let mut reply = Ok(None);
+        for (number, (call, range)) in sent.into_iter().enumerate() {
             let failed = |error| self.failed(error, RPCTypes::AppendEntries, time);
             let answer = call.map_err(failed)?.answer(time).await.map_err(failed)?;
-            let reply = wire::append_reply_from_wire(answer)
+            reply = wire::append_reply_from_wire(answer, range)
                 .map_err(|error| RPCError::Network(NetworkError::new(&error)))?;
-            if number > 0 && reply.is_conflict() {
+            if number > 0 && matches!(reply, Err(AppendError::Conflict { .. })) {
                 return Err(reordered());
             }
-            if !reply.is_success() {
-                return Ok(reply);
+            if reply != Ok(range.last) {
+                break;
             }
         }
-        Ok(AppendEntriesResponse::Success)
+        Ok(reply)
     }
 
     /// Entries may wait for a slow disk; a late heartbeat has no use.
@@ -190,7 +188,7 @@ impl Network {
     }
 }
 
-type Sent = Vec<Result<Call, CallError>>;
+type Sent = Vec<(Result<Call, CallError>, AppendRange)>;
 
 impl RaftNetworkV2<TypeConfig> for Network {
     type SnapshotData = SnapshotData;
@@ -209,10 +207,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
         &'s mut self,
         input: S,
         option: RPCOption,
-    ) -> BoxFuture<
-        's,
-        Result<BoxStream<'s, Result<StreamAppendResult<TypeConfig>, RpcError>>, RpcError>,
-    >
+    ) -> BoxFuture<'s, Result<BoxStream<'s, Appended>, RpcError>>
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
@@ -256,7 +251,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let payload = wire::vote_request_to_wire(&request);
         let (kind, read) = (Kind::PreVote, wire::vote_reply_from_wire);
-        self.ask(kind, RPCTypes::Vote, payload, option.soft_ttl(), read)
+        self.ask(kind, RPCTypes::PreVote, payload, option.soft_ttl(), read)
             .await
     }
 
@@ -328,7 +323,7 @@ struct Pipeline<'s, S> {
     option: RPCOption,
     /// `None` after its end.
     input: Option<S>,
-    in_progress: VecDeque<BoxFuture<'s, Result<StreamAppendResult<TypeConfig>, RpcError>>>,
+    in_progress: VecDeque<BoxFuture<'s, Appended>>,
     /// Whether an append of this session was acknowledged.
     succeeded: bool,
     pacer: AppendPacer,
@@ -345,7 +340,7 @@ where
     S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
 {
     /// Returns the next answer, in the order of the requests. Sends further requests meanwhile.
-    async fn next(&mut self) -> Option<Result<StreamAppendResult<TypeConfig>, RpcError>> {
+    async fn next(&mut self) -> Option<Appended> {
         loop {
             let may_send = self.in_progress.len() < PIPELINE_MAX && self.input.is_some();
             if !may_send && self.in_progress.is_empty() {
@@ -377,11 +372,7 @@ where
                 answer = next_answer => {
                     self.in_progress.pop_front();
                     return Some(match answer {
-                        Ok(Err(StreamAppendError::Conflict(_)))
-                            if self.succeeded =>
-                        {
-                            Err(reordered())
-                        }
+                        Ok(Err(AppendError::Conflict { .. })) if self.succeeded => Err(reordered()),
                         answer => {
                             self.succeeded |= matches!(answer, Ok(Ok(_)));
                             answer
@@ -395,21 +386,10 @@ where
     fn send(&mut self, request: AppendEntriesRequest<TypeConfig>) {
         let network = self.network;
         let time = network.append_time(&request, &self.option);
-        let previous = request.prev_log_id;
-        let last = request
-            .entries
-            .last()
-            .map(|entry| entry.log_id)
-            .or(previous);
-        self.pacer.sent(last.map_or(0, |last| last.index()));
+        let last = request.entries.last().map(|entry| entry.log_id);
+        self.pacer.sent(index_of(&last.or(request.prev_log_id)));
         let sent = network.start_append(request, time);
-        self.in_progress.push_back(Box::pin(async move {
-            let reply = network.finish_append(sent, time).await?;
-            if reply.is_conflict() && previous.is_none() {
-                let reason = "a follower found a conflict before the first entry";
-                return Err(RPCError::Network(NetworkError::from_string(reason)));
-            }
-            Ok(reply.into_stream_result(previous, last))
-        }));
+        let answer = network.finish_append(sent, time);
+        self.in_progress.push_back(Box::pin(answer));
     }
 }

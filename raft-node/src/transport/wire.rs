@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
+    AppendEntriesRequest, AppendError, AppendResult, TransferLeaderError, TransferLeaderRequest,
     TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use prost::Message;
@@ -289,33 +289,42 @@ fn entry_from_wire(entry: peer::Entry) -> Result<Entry, DecodeError> {
     })
 }
 
-pub(crate) fn append_reply_to_wire(reply: &AppendEntriesResponse<TypeConfig>) -> Bytes {
+pub(crate) fn append_reply_to_wire(reply: &AppendResult<TypeConfig>) -> Bytes {
     use peer::append_reply::Result as Wire;
     let result = match reply {
-        AppendEntriesResponse::Success => Wire::Success(true),
-        AppendEntriesResponse::PartialSuccess(matching) => Wire::Partial(peer::PartialSuccess {
-            matching: option_to_wire(matching),
-        }),
-        AppendEntriesResponse::Conflict => Wire::Conflict(true),
-        AppendEntriesResponse::HigherVote(vote) => Wire::Higher(vote_to_wire(vote)),
+        Ok(_) => Wire::Success(true),
+        Err(AppendError::Conflict { .. }) => Wire::Conflict(true),
+        Err(AppendError::HigherVote(vote)) => Wire::Higher(vote_to_wire(vote)),
     };
     encode(&peer::AppendReply {
         result: Some(result),
     })
 }
 
+/// The log ids of a request that its reply refers to, and does not repeat.
+#[derive(Clone, Copy)]
+pub(crate) struct AppendRange {
+    pub(crate) previous: Option<LogId>,
+    /// Equal to `previous` in a request without entries.
+    pub(crate) last: Option<LogId>,
+}
+
 pub(crate) fn append_reply_from_wire(
     bytes: Bytes,
-) -> Result<AppendEntriesResponse<TypeConfig>, DecodeError> {
+    range: AppendRange,
+) -> Result<AppendResult<TypeConfig>, DecodeError> {
     use peer::append_reply::Result as Wire;
     let result = peer::AppendReply::decode(bytes)?.result;
     Ok(match result.ok_or(DecodeError::Missing("result"))? {
-        Wire::Success(_) => AppendEntriesResponse::Success,
-        Wire::Partial(partial) => {
-            AppendEntriesResponse::PartialSuccess(partial.matching.map(log_id_from_wire))
-        }
-        Wire::Conflict(_) => AppendEntriesResponse::Conflict,
-        Wire::Higher(vote) => AppendEntriesResponse::HigherVote(vote_from_wire(Some(vote))?),
+        Wire::Success(_) => Ok(range.last),
+        Wire::Partial(partial) => Ok(partial.matching.map(log_id_from_wire)),
+        Wire::Conflict(_) => Err(AppendError::Conflict {
+            log_id: range
+                .previous
+                .ok_or(DecodeError::Missing("the conflicting entry"))?,
+            hint: None,
+        }),
+        Wire::Higher(vote) => Err(AppendError::HigherVote(vote_from_wire(Some(vote))?)),
     })
 }
 
@@ -323,15 +332,22 @@ pub(crate) fn vote_request_to_wire(request: &VoteRequest<TypeConfig>) -> Bytes {
     encode(&peer::VoteRequest {
         vote: Some(vote_to_wire(&request.vote)),
         last: option_to_wire(&request.last_log_id),
-        leadership_transfer: request.leadership_transfer,
+        leadership_transfer: request.leadership_transfer_from.is_some(),
     })
 }
 
-pub(crate) fn vote_request_from_wire(bytes: Bytes) -> Result<VoteRequest<TypeConfig>, DecodeError> {
+/// `own` is the receiver's vote. The frame does not name the leader that has authorized a transfer: it is the only leader of
+/// the term before the candidate's.
+pub(crate) fn vote_request_from_wire(
+    bytes: Bytes,
+    own: Vote,
+) -> Result<VoteRequest<TypeConfig>, DecodeError> {
     let message = peer::VoteRequest::decode(bytes)?;
     let last = message.last.map(log_id_from_wire);
-    let mut request = VoteRequest::new(vote_from_wire(message.vote)?, last);
-    request.leadership_transfer = message.leadership_transfer;
+    let mut request = VoteRequest::<TypeConfig>::new(vote_from_wire(message.vote)?, last);
+    let term_before = request.vote.leader_id.term.checked_sub(1);
+    let follows_it = own.committed && Some(own.leader_id.term) == term_before;
+    request.leadership_transfer_from = (message.leadership_transfer && follows_it).then_some(own);
     Ok(request)
 }
 
@@ -417,6 +433,24 @@ mod tests {
 
     use super::*;
 
+    #[test]
+    fn a_transfer_ends_only_the_lease_of_the_leader_of_the_term_before() {
+        let authorized_by = |leadership_transfer, own| {
+            let frame = encode(&peer::VoteRequest {
+                vote: Some(vote_to_wire(&Vote::new(5, 2))),
+                last: None,
+                leadership_transfer,
+            });
+            let request = vote_request_from_wire(frame, own).unwrap();
+            request.leadership_transfer_from
+        };
+        let leader = Vote::new_committed(4, 1);
+        assert_eq!(authorized_by(true, leader), Some(leader));
+        assert_eq!(authorized_by(false, leader), None);
+        assert_eq!(authorized_by(true, Vote::new_committed(3, 1)), None);
+        assert_eq!(authorized_by(true, Vote::new_committed(5, 3)), None);
+    }
+
     /// A frame may come from a node whose memory or network card is broken.
     #[test]
     fn changed_frames_are_refused_or_understood() {
@@ -442,13 +476,15 @@ mod tests {
             leadership_transfer: false,
         });
         assert!(append_from_wire(append.clone()).is_ok());
-        assert!(vote_request_from_wire(asked.clone()).is_ok());
+        let (own, last) = (Vote::new_committed(2, 1), id.map(log_id_from_wire));
+        let previous = last;
+        assert!(vote_request_from_wire(asked.clone(), own).is_ok());
         let valid = [append, asked].map(|bytes| bytes.to_vec());
         try_changed("frames", &valid, |bytes| {
             let bytes = Bytes::from(bytes);
             let _ = append_from_wire(bytes.clone());
-            let _ = append_reply_from_wire(bytes.clone());
-            let _ = vote_request_from_wire(bytes.clone());
+            let _ = append_reply_from_wire(bytes.clone(), AppendRange { previous, last });
+            let _ = vote_request_from_wire(bytes.clone(), own);
             let _ = vote_reply_from_wire(bytes.clone());
             let _ = transfer_from_wire(bytes.clone());
             let _ = transfer_reply_from_wire(bytes.clone());
