@@ -20,8 +20,8 @@ pub enum Args {
 
 #[derive(clap::Args)]
 pub struct PostgresArgs {
-    /// The database: postgres://USER:PASSWORD@HOST/DATABASE?sslmode=verify-full. Other users of the machine can see a command line, so
-    /// give a password through the variable or --url-file.
+    /// The database: postgres://USER:PASSWORD@HOST/DATABASE?sslmode=verify-full, or keyword=value pairs. The PG variables of libpq are its
+    /// defaults. Other users of the machine can see a command line, so give a password through the variable or --url-file.
     #[arg(long, env = "USHER_POSTGRES_URL", hide_env_values = true)]
     url: Option<String>,
     /// A file with the URL. It takes precedence over --url.

@@ -1,14 +1,15 @@
-//! The database's URL, and connections to it.
+//! Connections to the database, with libpq's meaning of `sslmode`.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use percent_encoding::percent_decode_str;
 use tokio_postgres::config::{Host, SslMode};
+use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Config};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
 use crate::error::{Error, with_cause};
+use crate::parameters::Parameters;
 use crate::tls::{self, Verification};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -22,82 +23,59 @@ pub struct Database {
     tls: MakeRustlsConnect,
 }
 
-/// The parameters that `tokio_postgres` does not know, and the URL without them.
-#[derive(Debug, Default, PartialEq, Eq)]
-struct TlsParameters {
-    mode: Option<String>,
-    root: Option<PathBuf>,
-    rest: String,
-}
-
 impl Database {
-    /// Reads a URL as libpq does. `root_cert` replaces its `sslrootcert`.
+    /// Reads a connection string and the `PG` variables as libpq does. `root_cert` replaces their `sslrootcert`.
     ///
     /// # Errors
-    /// [`Error::Invalid`], without a part of the URL that could be the password.
+    /// [`Error::Invalid`], without a part of the text that could be the password.
     pub fn new(url: &str, root_cert: Option<&Path>) -> Result<Self, Error> {
-        let invalid = |why: &str| Error::Invalid(format!("the database's URL: {why}"));
-        if !url.starts_with("postgres://") && !url.starts_with("postgresql://") {
-            return Err(invalid("expected postgres://USER:PASSWORD@HOST/DATABASE"));
-        }
-        let TlsParameters { mode, root, rest } = TlsParameters::take_from(url);
-        let config = rest.parse::<Config>();
-        let mut config = config.map_err(|error| invalid(&with_cause(&error)))?;
-        let has_at = |host: &Host| matches!(host, Host::Tcp(name) if name.contains('@'));
-        if config.get_hosts().iter().any(has_at) {
-            return Err(invalid("write @ in a password as %40"));
-        }
-        if config.get_hosts().is_empty() && config.get_hostaddrs().is_empty() {
-            return Err(invalid("it names no host"));
-        }
-        let root = root_cert.or(root.as_deref());
-        let file = root.filter(|path| *path != Path::new("system"));
-        let wants_system = root.is_some() && file.is_none();
-        let default = if wants_system {
-            "verify-full"
-        } else {
-            "prefer"
-        };
-        let (ssl_mode, verification) = match (mode.as_deref().unwrap_or(default), file) {
-            ("verify-full", file) => (SslMode::Require, Verification::Name(file)),
-            // Anyone can get a certificate from a public authority.
-            _ if wants_system => {
-                return Err(invalid("sslrootcert=system needs sslmode=verify-full"));
-            }
-            ("disable", _) => (SslMode::Disable, Verification::None),
-            ("allow" | "prefer", None) => (SslMode::Prefer, Verification::None),
-            ("allow" | "prefer", Some(file)) => (SslMode::Prefer, Verification::Authority(file)),
-            ("require", None) => (SslMode::Require, Verification::None),
-            ("require" | "verify-ca", Some(file)) => {
-                (SslMode::Require, Verification::Authority(file))
-            }
-            ("verify-ca", None) => return Err(invalid("sslmode=verify-ca needs --root-cert")),
-            _ => {
-                let modes = "disable, allow, prefer, require, verify-ca or verify-full";
-                return Err(invalid(&format!("sslmode must be {modes}")));
-            }
-        };
-        config.ssl_mode(ssl_mode).tcp_user_timeout(SILENCE_MAX);
-        config.keepalives_idle(SILENCE_MAX / 2);
-        config.keepalives_interval(SILENCE_MAX / 6);
-        if config.get_connect_timeout().is_none() {
-            config.connect_timeout(CONNECT_TIMEOUT);
-        }
-        if config.get_application_name().is_none() {
-            config.application_name("usher export");
-        }
-        if let (None, Ok(password)) = (config.get_password(), std::env::var("PGPASSWORD")) {
-            config.password(password);
-        }
+        Self::with_environment(url, root_cert, |name| std::env::var(name).ok())
+    }
+
+    fn with_environment(
+        url: &str,
+        root_cert: Option<&Path>,
+        variable: impl Fn(&str) -> Option<String>,
+    ) -> Result<Self, Error> {
+        let invalid =
+            |why: String| Error::Invalid(format!("the connection to the database: {why}"));
+        let parameters = Parameters::read(url, &variable).map_err(invalid)?;
+        let mut config = config_with_defaults(&parameters).map_err(invalid)?;
+        let in_home = variable("HOME").map(|home| PathBuf::from(home).join(".postgresql/root.crt"));
+        let root = root_cert.or(parameters.get("sslrootcert").map(Path::new));
+        let root = root.or(in_home.as_deref().filter(|file| file.exists()));
+        let is_socket = |host: &Host| !matches!(host, Host::Tcp(_));
+        let (ssl_mode, verification) =
+            match config.get_hosts().iter().all(is_socket) && config.get_hostaddrs().is_empty() {
+                true => (SslMode::Disable, Verification::None),
+                false => tls_level(&parameters, root).map_err(|why| invalid(why.to_owned()))?,
+            };
+        config.ssl_mode(ssl_mode);
         let tls = MakeRustlsConnect::new(tls::client_config(verification)?);
         Ok(Self { config, tls })
     }
 
     /// The connection ends, and its transaction is rolled back, when the client is dropped.
     pub(crate) async fn connect(&self) -> Result<Client, Error> {
-        let login = tokio::time::timeout(LOGIN_TIMEOUT, self.config.connect(self.tls.clone()));
+        let login = async {
+            let first = self.config.connect(self.tls.clone()).await;
+            // `pg_hba.conf` can allow a user only without TLS.
+            let is_rejected = |error: &tokio_postgres::Error| {
+                error.code() == Some(&SqlState::INVALID_AUTHORIZATION_SPECIFICATION)
+            };
+            if self.config.get_ssl_mode() != SslMode::Prefer
+                || !first.as_ref().is_err_and(is_rejected)
+            {
+                return first;
+            }
+            let mut plain = self.config.clone();
+            plain.ssl_mode(SslMode::Disable);
+            plain.connect(self.tls.clone()).await.or(first)
+        };
         let silent = |_| Error::Unavailable("it does not answer".to_owned());
-        let (client, connection) = login.await.map_err(silent)??;
+        let (client, connection) = tokio::time::timeout(LOGIN_TIMEOUT, login)
+            .await
+            .map_err(silent)??;
         tokio::spawn(async move {
             if let Err(error) = connection.await {
                 let error = with_cause(&error);
@@ -108,62 +86,188 @@ impl Database {
     }
 }
 
-impl TlsParameters {
-    fn take_from(url: &str) -> Self {
-        // A password can contain a question mark.
-        let host = url.find('@').unwrap_or(0);
-        let query = url[host..].find('?').map_or(url.len(), |at| host + at);
-        let (mut found, mut others) = (Self::default(), Vec::new());
-        let decoded = |value| percent_decode_str(value).decode_utf8_lossy().into_owned();
-        for parameter in url.get(query + 1..).unwrap_or("").split_terminator('&') {
-            match parameter.split_once('=') {
-                Some(("sslmode", value)) => found.mode = Some(decoded(value)),
-                Some(("sslrootcert", value)) => found.root = Some(decoded(value).into()),
-                _ => others.push(parameter),
-            }
-        }
-        found.rest = format!("{}?{}", &url[..query], others.join("&"));
-        found
+fn config_with_defaults(parameters: &Parameters) -> Result<Config, String> {
+    let mut config = parameters.driver_config()?;
+    if config.get_hosts().is_empty() {
+        return Err("it names no host, or directory of a Unix socket".to_owned());
     }
+    // libpq counts milliseconds, and the driver would read seconds.
+    let silence_ms = parameters
+        .get("tcp_user_timeout")
+        .map(str::parse::<u64>)
+        .transpose();
+    match silence_ms.map_err(|_| "tcp_user_timeout must be a number of milliseconds")? {
+        None | Some(0) => config.tcp_user_timeout(SILENCE_MAX),
+        Some(ms) => config.tcp_user_timeout(Duration::from_millis(ms)),
+    };
+    if parameters.get("keepalives_idle").is_none() {
+        config.keepalives_idle(SILENCE_MAX / 2);
+    }
+    if config.get_keepalives_interval().is_none() {
+        config.keepalives_interval(SILENCE_MAX / 6);
+    }
+    if config.get_connect_timeout().is_none() {
+        config.connect_timeout(CONNECT_TIMEOUT);
+    }
+    if config.get_application_name().is_none() {
+        config.application_name(
+            parameters
+                .get("fallback_application_name")
+                .unwrap_or("usher export"),
+        );
+    }
+    Ok(config)
+}
+
+fn tls_level<'a>(
+    parameters: &Parameters,
+    root: Option<&'a Path>,
+) -> Result<(SslMode, Verification<'a>), &'static str> {
+    let file = root.filter(|path| *path != Path::new("system"));
+    let wants_system = root.is_some() && file.is_none();
+    let default = match parameters.get("requiressl") {
+        Some("1") => "require",
+        _ if wants_system => "verify-full",
+        _ => "prefer",
+    };
+    Ok(match (parameters.get("sslmode").unwrap_or(default), file) {
+        ("verify-full", file) => (SslMode::Require, Verification::Name(file)),
+        // Anyone can get a certificate from a public authority.
+        _ if wants_system => return Err("sslrootcert=system needs sslmode=verify-full"),
+        ("disable", _) => (SslMode::Disable, Verification::None),
+        ("allow" | "prefer", None) => (SslMode::Prefer, Verification::None),
+        ("allow" | "prefer", Some(file)) => (SslMode::Prefer, Verification::Authority(file)),
+        ("require", None) => (SslMode::Require, Verification::None),
+        ("require" | "verify-ca", Some(file)) => (SslMode::Require, Verification::Authority(file)),
+        ("verify-ca", None) => return Err("sslmode=verify-ca needs --root-cert"),
+        _ => {
+            return Err("sslmode must be disable, allow, prefer, require, verify-ca or verify-full");
+        }
+    })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn tls_parameters_are_taken_out_of_the_url() {
-        let url = "postgres://u:a?b@db/x?sslmode=verify-ca&connect_timeout=3&sslrootcert=%2Fca.pem";
-        let expected = TlsParameters {
-            mode: Some("verify-ca".to_owned()),
-            root: Some("/ca.pem".into()),
-            rest: "postgres://u:a?b@db/x?connect_timeout=3".to_owned(),
+    /// `environment` is `NAME=value` pairs, separated by spaces.
+    fn open(url: &str, environment: &str) -> Result<Config, String> {
+        let variable = |name: &str| {
+            let mut pairs = environment
+                .split(' ')
+                .filter_map(|pair| pair.split_once('='));
+            Some(pairs.find(|pair| pair.0 == name)?.1.to_owned())
         };
-        assert_eq!(TlsParameters::take_from(url), expected);
-        let plain = Database::new("postgres://u:p@db/x", None).expect("it is valid");
-        assert_eq!(plain.config.get_ssl_mode(), SslMode::Prefer);
-        assert_eq!(plain.config.get_dbname(), Some("x"));
+        let database = Database::with_environment(url, None, variable);
+        database
+            .map(|database| database.config)
+            .map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn variables_are_the_defaults_of_the_connection_string() {
+        let environment =
+            r"PGHOST=other PGPORT=1 PGPASSWORD=a'\ PGSSLMODE=require PGSSLCERT=ignored";
+        let config = open(
+            "postgres://u@db/x?tcp_user_timeout=1500&keepalives_count=2",
+            environment,
+        )
+        .expect("it is valid");
+        assert_eq!(config.get_hosts(), [Host::Tcp("db".to_owned())]);
+        assert_eq!(
+            (config.get_ports(), config.get_dbname()),
+            (&[1][..], Some("x"))
+        );
+        assert_eq!(config.get_password(), Some(&br"a'\"[..]));
+        assert_eq!(
+            config.get_tcp_user_timeout(),
+            Some(&Duration::from_millis(1_500))
+        );
+        assert_eq!(config.get_keepalives_retries(), Some(2));
+        for (url, environment, expected) in [
+            ("postgres://db", "", SslMode::Prefer),
+            ("postgres://db", environment, SslMode::Require),
+            ("host=db sslmode=disable", environment, SslMode::Disable),
+            (
+                "postgres://db?ssl=true",
+                "PGSSLMODE=disable",
+                SslMode::Require,
+            ),
+            ("postgres://db", "PGREQUIRESSL=1", SslMode::Require),
+            (
+                "postgres://db",
+                "PGREQUIRESSL=1 PGSSLMODE=prefer",
+                SslMode::Prefer,
+            ),
+            ("host=/run/postgresql", environment, SslMode::Disable),
+            (
+                "hostaddr=127.0.0.1 gssencmode=disable",
+                "PGSSLMODE=require",
+                SslMode::Require,
+            ),
+        ] {
+            assert_eq!(
+                open(url, environment).expect(url).get_ssl_mode(),
+                expected,
+                "{url} {environment}"
+            );
+        }
     }
 
     #[test]
     fn an_invalid_url_is_explained_without_its_password() {
-        for (url, expected) in [
-            ("mysql://u:hunter2@db/x", "expected postgres://"),
-            ("postgres://u:a@hunter2@db/x", "%40"),
-            ("postgres://u:hunter2@db:port/x", "port"),
-            ("postgres://u:hunter2@/x", "no host"),
-            ("postgres://u:hunter2@db/x?sslmode=yes", "sslmode must be"),
-            ("postgres://u:hunter2@db/x?sslmode=verify-ca", "--root-cert"),
+        for (url, environment, expected) in [
+            ("mysql://u:hunter2@db/x", "", "expected postgres://"),
+            ("postgres://u:a@hunter2@db/x", "", "%40"),
+            ("postgres://u:hunter2@db:port/x", "", "port"),
+            ("postgres://u:hunter2@/x", "", "no host"),
+            (
+                "postgres://u:hunter2@db/x?sslmode=yes",
+                "",
+                "sslmode must be",
+            ),
+            (
+                "postgres://u:hunter2@db/x?sslmode=verify-ca",
+                "",
+                "--root-cert",
+            ),
             (
                 "postgres://u:hunter2@db/x?sslmode=require&sslrootcert=system",
+                "",
                 "verify-full",
             ),
             (
                 "postgres://u:hunter2@db/x?sslrootcert=/no/such.pem",
+                "",
                 "/no/such.pem",
             ),
+            (
+                "postgres://u:hunter2@db/x",
+                "PGSSLROOTCERT=/no/such.pem",
+                "/no/such.pem",
+            ),
+            (
+                "postgres://u:hunter2@db/x?sslcert=a",
+                "",
+                "sslcert is not supported",
+            ),
+            (
+                "host=db sslpassword=hunter2",
+                "",
+                "sslpassword is not supported",
+            ),
+            (
+                "postgres://u:hunter2@db/x",
+                "PGSSLCRL=a",
+                "PGSSLCRL is not supported",
+            ),
+            (
+                "postgres://u:hunter2@db/x",
+                "PGGSSENCMODE=require",
+                "disable or prefer",
+            ),
         ] {
-            let error = Database::new(url, None).err().expect(url).to_string();
+            let error = open(url, environment).expect_err(url);
             assert!(
                 error.contains(expected) && !error.contains("hunter2"),
                 "{url}: {error}"

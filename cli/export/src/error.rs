@@ -32,6 +32,10 @@ pub enum Error {
         "the database is read-only: connect to the primary, and check default_transaction_read_only"
     )]
     ReadOnly,
+    #[error(
+        "the URL leads to a pooler in transaction or statement mode, and the exporter needs a session of its own: connect to the database directly, or through a pooler in session mode"
+    )]
+    Pooler,
     #[error("the database is full: {0}")]
     Full(String),
     #[error("another session has locked a table or a row of the schema (see pg_locks): {0}")]

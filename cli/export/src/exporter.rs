@@ -12,7 +12,7 @@ use crate::metrics::Metrics;
 use crate::nodes::Nodes;
 use crate::people::{self, People};
 use crate::schema::Schema;
-use crate::{Database, Error, changes, copy, state};
+use crate::{Database, Error, changes, copy, pooler, state};
 
 /// Pause after the record has caught up, and between a standby's attempts to take the lock.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
@@ -87,6 +87,7 @@ impl Exporter {
 
     async fn session(&mut self) -> Result<(), Error> {
         let client = self.database.connect().await?;
+        pooler::check(&self.database, &client).await?;
         self.schema.enter(&client).await?;
         self.take_lock(&client).await?;
         self.metrics.update(|values| values.is_active = true);

@@ -7,7 +7,8 @@
 //! |---|---|
 //! | `exporter` | the main loop: connect, copy if needed, follow the changes |
 //! | `nodes` | requests to the cluster, with failover |
-//! | `database`, `tls` | the URL and the connection |
+//! | `connection_string`, `parameters` | the URL and the environment, as libpq reads them |
+//! | `database`, `tls`, `pooler` | the connection |
 //! | `schema`, `state` | migrations and the lock; the cursor |
 //! | `copy`, `changes`, `people` | the three ways in which rows are written |
 //! | `tables`, `sections` | the statements that write them; sections whose seats are requested |
@@ -15,13 +16,16 @@
 
 mod backoff;
 mod changes;
+mod connection_string;
 mod copy;
 mod database;
 mod error;
 mod exporter;
 mod metrics;
 mod nodes;
+mod parameters;
 mod people;
+mod pooler;
 mod progress;
 mod schema;
 mod sections;

@@ -14,8 +14,8 @@ class Exporter {
   log = "";
   #seen = 0;
 
-  constructor(program, words, url) {
-    const env = { ...process.env, USHER_POSTGRES_URL: url, RUST_LOG: "info" };
+  constructor(program, words, url, variables) {
+    const env = { ...process.env, ...variables, USHER_POSTGRES_URL: url, RUST_LOG: "info" };
     this.child = spawn(program, ["export", "postgres", ...words], { env, stdio: ["ignore", "ignore", "pipe"] });
     this.child.stderr.setEncoding("utf8").on("data", (text) => (this.log += text));
     running.add(this.child);
@@ -44,13 +44,13 @@ export class Exporters {
     Object.assign(this, { program, postgres, admins });
   }
 
-  start(words = [], url = this.postgres.url) {
-    return new Exporter(this.program, ["--admin", this.admins.join(","), ...words], url);
+  start(words = [], url = this.postgres.url, variables = {}) {
+    return new Exporter(this.program, ["--admin", this.admins.join(","), ...words], url, variables);
   }
 
   /** Runs with `--once`, and checks the exit code and a text of the log. */
-  async once(words = [], { code = 0, text = "", url } = {}) {
-    const exporter = this.start(["--once", ...words], url);
+  async once(words = [], { code = 0, text = "", url, variables } = {}) {
+    const exporter = this.start(["--once", ...words], url, variables);
     assert.equal(await exporter.end(), code, exporter.log);
     assert.ok(exporter.log.includes(text), `"${text}" is not in the log:\n${exporter.log}`);
   }

@@ -70,15 +70,33 @@ export class Postgres {
     rmSync(this.dir, { recursive: true, force: true });
   }
 
-  /** From now on, the exporter can only connect with TLS. */
-  async requireTls(certificate, key) {
+  /** Runs `use` with the URL of a PgBouncer in this mode. */
+  async withPooler(program, mode, use) {
+    const port = (await freeAddresses(1))[0].split(":")[1];
+    writeFileSync(join(this.dir, "users"), `"exporter" "${PASSWORD}"\n`);
+    const settings = ["listen_addr = 127.0.0.1", `listen_port = ${port}`, "unix_socket_dir =", "auth_type = trust", "auth_file = users", `pool_mode = ${mode}`];
+    writeFileSync(join(this.dir, "pooler.ini"), ["[databases]", `tickets = host=127.0.0.1 port=${this.port}`, "[pgbouncer]", ...settings].join("\n"));
+    const pooler = spawn(program, ["pooler.ini"], { ...OWNER, cwd: this.dir, stdio: "ignore" });
+    const [url, ended] = [this.url.replace(`:${this.port}/`, `:${port}/`), once(pooler, "exit")];
+    const query = async (text) => (await run(this.program("psql"), ["--no-psqlrc", "-Atc", text, url])).stdout.trim();
+    try {
+      await poll(() => query("SELECT 1").catch(() => false), Boolean);
+      await use(url, query);
+    } finally {
+      pooler.kill("SIGKILL");
+      await ended;
+    }
+  }
+
+  /** Turns TLS on. With the `kind` "hostssl" the exporter can only connect with it, and with "hostnossl" only without. */
+  async useTls(certificate, key, kind) {
     for (const [from, name] of [[certificate, "server.crt"], [key, "server.key"]]) {
       copyFileSync(from, join(this.#data, name));
       chmodSync(join(this.#data, name), 0o600);
       this.#own(join(this.#data, name));
     }
     this.#configure(["ssl = on"]);
-    this.#allow("hostssl");
+    this.#allow(kind);
     await this.#end("SIGINT");
     await this.start();
   }

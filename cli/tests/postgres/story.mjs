@@ -1,6 +1,6 @@
 // One cluster and one database through a season, outages of the database, a second exporter, an erasure and a restore.
 //
-//     node cli/tests/postgres/story.mjs target/debug/usher /usr/lib/postgresql/15/bin
+//     node cli/tests/postgres/story.mjs target/debug/usher /usr/lib/postgresql/15/bin /usr/sbin/pgbouncer
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -15,7 +15,7 @@ import { Exporters } from "./exporter.mjs";
 import { PASSWORD, Postgres } from "./postgres.mjs";
 import { checkQueries } from "./queries.mjs";
 
-const [program, programs] = process.argv.slice(2);
+const [program, programs, pooler] = process.argv.slice(2);
 const [cluster, postgres] = [new Cluster(program), new Postgres(programs)];
 let season, exporters, evening;
 
@@ -213,6 +213,30 @@ async function copiesAgainAfterARestore() {
   assert.deepEqual(await exporters.differences(), []);
 }
 
+async function needsASessionOfItsOwn() {
+  await postgres.withPooler(pooler, "transaction", async (url, query) => {
+    await exporters.once([], { code: 1, text: "a pooler in transaction or statement mode", url });
+    assert.deepEqual([await query("SHOW search_path"), await count("pg_locks WHERE locktype = 'advisory'")], ['"$user", public', 0]);
+  });
+  await postgres.withPooler(pooler, "session", (url) => exporters.once([], { url }));
+}
+
+async function readsConnectionStrings() {
+  const variables = { PGUSER: "exporter", PGPASSWORD: PASSWORD };
+  await exporters.once([], { url: `postgres://127.0.0.1:${postgres.port}/tickets?application_name=export@shop`, variables });
+  await exporters.once([], { url: `host=127.0.0.1 port=${postgres.port} dbname='tickets'`, variables });
+  await exporters.once([], { code: 2, text: "PGSSLCRL is not supported", variables: { PGSSLCRL: "revoked.pem" } });
+
+  // The trigger sees the settings of the exporter's session. PostgreSQL has the second timeout from version 17 on.
+  const timeouts = "pg_settings WHERE name IN ('idle_session_timeout', 'transaction_timeout')";
+  for (const { name } of await postgres.rows(`SELECT name FROM ${timeouts}`)) await postgres.run(`ALTER ROLE exporter SET ${name} = '1h'`);
+  await postgres.run(`CREATE FUNCTION check_timeouts() RETURNS trigger LANGUAGE plpgsql AS
+      $$ BEGIN ASSERT NOT EXISTS (SELECT FROM ${timeouts} AND setting <> '0'); RETURN NULL; END $$;
+    CREATE TRIGGER has_timeouts BEFORE INSERT ON export_state EXECUTE FUNCTION check_timeouts()`);
+  await exporters.once();
+  await postgres.run("DROP TRIGGER has_timeouts ON export_state");
+}
+
 async function verifiesCertificates() {
   const file = (name) => join(cluster.dir, name);
   const issue = (name, ...more) => {
@@ -223,7 +247,7 @@ async function verifiesCertificates() {
   issue("other");
   issue("server", "-CA", file("root.pem"), "-CAkey", file("root.key"), "-addext", "subjectAltName=IP:127.0.0.1", "-addext", "basicConstraints=CA:FALSE");
   await exporters.once([], { code: 1, text: "TLS", url: `${postgres.url}?sslmode=require` });
-  await postgres.requireTls(file("server.pem"), file("server.key"));
+  await postgres.useTls(file("server.pem"), file("server.key"), "hostssl");
   const misnamed = `${postgres.url.replace("127.0.0.1", "db.invalid")}?hostaddr=127.0.0.1&`;
   for (const [url, root, code, text] of [
     [postgres.url, null, 0],
@@ -236,6 +260,20 @@ async function verifiesCertificates() {
     writeFileSync(file("url"), `${url}\n`);
     await exporters.once(["--url-file", file("url"), ...(root ? ["--root-cert", file(root)] : [])], { code, text });
   }
+  await exporters.once([], { code: 1, text: "certificate", variables: { PGSSLMODE: "verify-full", PGSSLROOTCERT: file("other.pem") } });
+
+  // As in PostgreSQL's manual. Before OpenSSL 3.2 the certificate has version 1.
+  const openssl = (...words) => execFileSync("openssl", words, { stdio: "pipe", encoding: "utf8" });
+  openssl("req", "-new", "-key", file("server.key"), "-subj", "/CN=localhost", "-out", file("plain.csr"));
+  openssl("x509", "-req", "-in", file("plain.csr"), "-CA", file("root.pem"), "-CAkey", file("root.key"), "-CAcreateserial", "-out", file("plain.pem"));
+  await postgres.useTls(file("plain.pem"), file("server.key"), "hostssl");
+  await exporters.once();
+  const text = openssl("x509", "-text", "-in", file("plain.pem")).includes("Version: 1") ? "version 3" : "subject alternative names";
+  await exporters.once(["--root-cert", file("root.pem")], { code: 1, text, url: `${postgres.url}?sslmode=verify-full` });
+
+  await postgres.useTls(file("server.pem"), file("server.key"), "hostnossl");
+  await exporters.once();
+  await exporters.once([], { code: 1, text: "pg_hba.conf", variables: { PGSSLMODE: "require" } });
 }
 
 let hasFailed = true;
@@ -246,7 +284,7 @@ try {
   for (const step of [
     followsASeason, hidesTheIdsOfImportedTickets, survivesOutagesAndHasAStandby, refusesWhatNeedsAnOperator, erasesWhileStopped,
     exportsUsableZonesAndContacts, keepsArchivedEvents, removesPeopleDespiteOtherFailures, reportsALock, copiesAgainAfterARestore,
-    verifiesCertificates,
+    needsASessionOfItsOwn, readsConnectionStrings, verifiesCertificates,
   ]) {
     await step();
     console.log(`${step.name}: ok`);
