@@ -1,21 +1,54 @@
 //! Goal: a backup in an object store can be created, verified and restored with the commands of the handbook. Method:
-//! the `usher` program, one node, and an S3 server on this machine (the Python package `moto`).
+//! the `usher` program, one node, and an S3 server on this machine (the Python package `moto`), behind a relay that stalls
+//! an upload and a download.
 
 use crate::support;
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::process::{Child, Command, Output, Stdio};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use http_client::Request;
 use support::in_process::{
     Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
 };
-use support::{USHER, call};
+use support::{USHER, call, read_head};
+use tokio::io::{AsyncReadExt, AsyncWriteExt, copy, copy_bidirectional, sink};
+use tokio::net::TcpStream;
+
+/// The beginnings of the requests that the relay has yet to stall.
+type Stalls = Arc<Mutex<Vec<&'static str>>>;
+
+/// Leaves a stalled upload without an answer, and a stalled download without most of its body. The store closes each connection after
+/// one request.
+async fn relay(mut client: TcpStream, store: SocketAddr, stalls: Stalls) -> std::io::Result<()> {
+    let head = read_head(&mut client).await.unwrap_or_default();
+    let stall = stalls
+        .lock()
+        .unwrap()
+        .pop_if(|next| head.starts_with(*next));
+    let mut store = TcpStream::connect(store).await?;
+    match stall {
+        None => {
+            store.write_all(head.as_bytes()).await?;
+            return copy_bidirectional(&mut client, &mut store).await.map(drop);
+        }
+        Some(request) if request.starts_with("GET") => {
+            store.write_all(head.as_bytes()).await?;
+            let answer = read_head(&mut store).await.unwrap_or_default();
+            client.write_all(answer.as_bytes()).await?;
+            client.write_u8(store.read_u8().await?).await?;
+        }
+        Some(_) => {}
+    }
+    copy(&mut client, &mut sink()).await.map(drop)
+}
 
 struct ObjectStore {
     address: SocketAddr,
     process: Child,
+    stalls: Stalls,
 }
 
 impl Drop for ObjectStore {
@@ -35,7 +68,23 @@ impl ObjectStore {
             .stderr(Stdio::null())
             .spawn();
         let process = process.expect("the object store starts");
-        let store = Self { address, process };
+        let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await;
+        let listener = listener.expect("a free port");
+        let stalls = vec![
+            "GET /backups/tuesday/manifest.json ",
+            "PUT /backups/tuesday/",
+        ];
+        let store = Self {
+            address: listener.local_addr().expect("an address"),
+            process,
+            stalls: Arc::new(Mutex::new(stalls)),
+        };
+        let stalls = store.stalls.clone();
+        tokio::spawn(async move {
+            while let Ok((client, _)) = listener.accept().await {
+                tokio::spawn(relay(client, address, stalls.clone()));
+            }
+        });
         let bucket = Request {
             method: "PUT",
             ..Request::get("/backups")
@@ -55,6 +104,7 @@ impl ObjectStore {
             .env("AWS_SECRET_ACCESS_KEY", "test")
             .env("AWS_REGION", "us-east-1")
             .env("AWS_ENDPOINT", format!("http://{}", self.address))
+            .env("AWS_READ_TIMEOUT", "2s")
             .env("AWS_ALLOW_HTTP", "true");
         let run = tokio::task::spawn_blocking(move || command.output());
         run.await.expect("no panic").expect("usher starts")
@@ -98,6 +148,7 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
         .await;
     old.stop().await;
     store.succeed(&["backup", "verify", url]).await;
+    assert_eq!(*store.stalls.lock().unwrap(), [""; 0]);
     store.succeed(&["backup", "show", url]).await;
     let listed = store.usher(&["backup", "list", "s3://backups"]).await;
     let listed = String::from_utf8_lossy(&listed.stdout);

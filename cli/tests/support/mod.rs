@@ -13,6 +13,8 @@ use std::time::{Duration, Instant};
 use http_client::{Connection, Request};
 use serde_json::Value;
 use server::metric_rates::Scrape;
+use tokio::io::AsyncReadExt;
+use tokio::net::TcpStream;
 
 /// The program under test.
 pub const USHER: &str = env!("CARGO_BIN_EXE_usher");
@@ -99,4 +101,13 @@ pub async fn call(address: SocketAddr, request: &Request<'_>) -> (u16, Value) {
         ),
         Err(error) => (0, Value::String(error.to_string())),
     }
+}
+
+/// The head of the next request, for servers of tests; `None` if the client has closed the connection.
+pub async fn read_head(client: &mut TcpStream) -> Option<String> {
+    let mut head = String::new();
+    while !head.ends_with("\r\n\r\n") {
+        head.push(client.read_u8().await.ok()?.into());
+    }
+    Some(head)
 }

@@ -13,9 +13,9 @@ use std::sync::Arc;
 use futures::StreamExt;
 use object_store::aws::AmazonS3Builder;
 use object_store::path::Path as Key;
-use object_store::{ObjectStore, ObjectStoreExt, WriteMultipart};
+use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt, WriteMultipart};
 
-use super::BackupError;
+use super::{BackupError, s3_transport};
 
 const UPLOAD_PART_BYTES: usize = 8 << 20;
 const PARTS_IN_FLIGHT_MAX: usize = 4;
@@ -57,7 +57,8 @@ impl Bucket {
             reason = "ring has no post-quantum key exchange, but needs no further build tools"
         )]
         let _ = rustls::crypto::ring::default_provider().install_default();
-        let store = AmazonS3Builder::from_env().with_url(url).build();
+        let store = AmazonS3Builder::from_env().with_url(url);
+        let store = store.with_http_connector(s3_transport::Connector).build();
         let store = store.map_err(|error| format!("{url}: {error}{}", remedy()))?;
         Ok(Self {
             bucket: bucket.to_owned(),
@@ -122,13 +123,33 @@ impl Bucket {
         Ok(())
     }
 
+    /// Continues a broken download as long as each attempt brings more bytes. The library does so only in the first three minutes.
     pub(super) async fn get(&self, into: &Path) -> Result<(), BackupError> {
         let response = self.store.get(&self.prefix).await;
-        let mut chunks = response.map_err(|error| self.failed(error))?.into_stream();
+        let response = response.map_err(|error| self.failed(error))?;
+        let (size, e_tag) = (response.meta.size, response.meta.e_tag.clone());
+        let mut chunks = response.into_stream();
         let mut file = File::create(into).map_err(BackupError::file(into))?;
+        let (mut received, mut resumed_at) = (0, 0);
         while let Some(chunk) = chunks.next().await {
-            let chunk = chunk.map_err(|error| self.failed(error))?;
-            file.write_all(&chunk).map_err(BackupError::file(into))?;
+            match chunk {
+                Ok(chunk) => {
+                    file.write_all(&chunk).map_err(BackupError::file(into))?;
+                    received += chunk.len() as u64;
+                }
+                Err(error) if e_tag.is_some() && resumed_at < received && received < size => {
+                    tracing::info!(%error, received, "continuing the download of {self}");
+                    resumed_at = received;
+                    let rest = GetOptions {
+                        if_match: e_tag.clone(),
+                        range: Some(GetRange::Offset(received)),
+                        ..GetOptions::default()
+                    };
+                    let response = self.store.get_opts(&self.prefix, rest).await;
+                    chunks = response.map_err(|error| self.failed(error))?.into_stream();
+                }
+                Err(error) => return Err(self.failed(error)),
+            }
         }
         Ok(())
     }

@@ -1,10 +1,8 @@
 //! Authenticated encryption of a backup's files, with AES-256-GCM in chunks.
 //!
-//! Persisted: `MAGIC`, a salt of 32 bytes, a key check of 32 bytes, and the chunks, each followed by its tag. The file's key and
-//! the key check are derived from the operator's key and the salt with HKDF-SHA-256. A chunk's nonce is its number (11 bytes, big
-//! endian) and a byte that is 1 in the last chunk, which is the only one shorter than `CHUNK_BYTES`. So chunks cannot be reordered
-//! or cut off (STREAM: Hoang, Reyhanitabar, Rogaway and Vizár, 2015). The file's name is the associated data, and the hashes in
-//! the manifest tie the files of a chain together.
+//! Persisted: `docs/reference/encrypted-backups.md` specifies the format. A chunk's nonce has its number and marks the last one, so
+//! chunks cannot be reordered or cut off (STREAM: Hoang, Reyhanitabar, Rogaway and Vizár, 2015). The file's name is the associated
+//! data, and the hashes in the manifest tie the files of a chain together.
 
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
@@ -169,7 +167,7 @@ mod tests {
         }
     }
 
-    /// The file was written with Python's `cryptography`, from the module's description.
+    /// The file was written with Python's `cryptography`, from the format's description.
     #[test]
     fn the_format_does_not_change() {
         let sealed = include_bytes!("../../tests/golden/encrypted-v1");

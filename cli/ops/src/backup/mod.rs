@@ -55,6 +55,8 @@ pub mod restore;
 #[cfg(not(madsim))]
 mod restore_point;
 #[cfg(not(madsim))]
+mod s3_transport;
+#[cfg(not(madsim))]
 pub mod scheduled;
 #[cfg(not(madsim))]
 mod scheduled_name;
