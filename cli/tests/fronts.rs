@@ -16,9 +16,16 @@ use workload::client::{Buyer, open_event, requests};
 use workload::local_cluster::{Cluster, Plan};
 
 use crate::support::front_process::FrontProcess;
-use crate::support::{USHER, call, eventually, metrics};
+use crate::support::{USHER, call, eventually, metrics, usher};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
+/// Settings whose files a front does not have.
+const SECRETS_OF_CORE_NODES: &str = "
+    payments = { gateway = 'stripe', secret_key_file = 'absent' }
+    mail = { smtp = 'smtps://user@localhost', from = 'a@example.org', password_file = 'absent' }
+    apple_wallet = { certificate = 'absent', key = 'absent', issuer = 'absent', push = true }
+    google_wallet = { issuer_id = '1', key_file = 'absent' }
+    backup = { to = 'absent', key_file = 'absent' }";
 
 /// Status and body.
 async fn get(node: SocketAddr, path: &str) -> (u16, String) {
@@ -83,7 +90,7 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let plan = Plan::new(3, 2, dir.path());
     let mut cluster = Cluster::start_program(&plan, USHER.into()).await.unwrap();
     let config = dir.path().join("node-1.toml");
-    let front = FrontProcess::start(&config, "");
+    let front = FrontProcess::start(&config, SECRETS_OF_CORE_NODES);
     let stranger = FrontProcess::start(&config, &format!("secret = '{}'", "7b".repeat(32)));
     front.await_readiness(200, "").await;
     stranger.await_readiness(503, "another `secret`").await;
@@ -175,4 +182,28 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     assert!(page.status == 503 && page.body.starts_with(b"<!doctype html>"));
     let (status, problem) = call(front.admin, &Request::get("/admin/members")).await;
     assert_eq!(problem["error"], "CORE_NODE_NEEDED", "{status}");
+}
+
+#[tokio::test]
+async fn only_a_front_accepts_an_identity_provider_without_its_secret() {
+    let dir = tempfile::tempdir().unwrap();
+    let file = dir.path().join("node.toml");
+    let settings = "
+        cluster_id = '0190b1a0-0000-7000-8000-000000000001'
+        http = '127.0.0.1:8080'
+        admin = '127.0.0.1:8091'
+        dev = true
+        public_url = 'https://tickets.example'
+        peers = [{ id = 1, addr = '127.0.0.1:8090' }]
+        payments = { gateway = 'sandbox', webhook_secret_file = 'absent' }
+        oidc = [{ id = 'a', name = 'A', issuer = 'https://localhost', client_id = 'u', secret_file = 'absent' }]";
+    let core = "node_id = 1\ndata_dir = 'data'\npeer = '127.0.0.1:8090'";
+    for (role, expected) in [
+        (core, "oidc.secret_file"),
+        ("role = 'front'", "valid (front)"),
+    ] {
+        std::fs::write(&file, format!("{role}{settings}")).unwrap();
+        let (_, said) = usher(&["config", "check", file.to_str().unwrap()]).await;
+        assert!(said.contains(expected), "{said}");
+    }
 }

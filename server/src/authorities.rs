@@ -8,7 +8,7 @@ use axum::http::Uri;
 use mail::{Encryption, ServerAddress};
 use service_client::{NO_AUTHORITIES, has_authorities};
 
-use super::config::{Config, ConfigError, default_beacon_urls};
+use super::config::{Config, ConfigError, Role, default_beacon_urls};
 
 const BEACON_URLS: &str = "beacon_urls";
 
@@ -79,6 +79,7 @@ impl Config {
         ]
         .into_iter()
         .filter_map(|(is_needed, field)| is_needed.then_some(field))
+        .filter(|field| self.role != Role::Front || ["oidc", "human_check"].contains(field))
         .collect()
     }
 }

@@ -60,6 +60,8 @@ pub struct Config {
     pub legal: LegalSettings,
     #[serde(default = "default_beacon_urls")]
     pub beacon_urls: Vec<String>,
+    #[serde(default)]
+    pub outgoing_proxy: bool,
     #[serde(default = "default_shards")]
     pub shards: u16,
     pub peers: Vec<Peer>,
@@ -582,7 +584,7 @@ impl Config {
             (self.backup.full_every_s > 0, "backup.full_every_s", "must not be 0"),
             (self.backup.keep_days <= 36_500, "backup.keep_days", "must be from 0 (for ever) to 36500"),
             (self.backup.timeout_s > 0, "backup.timeout_s", "must not be 0"),
-            (payments.webhook_secret.is_some() != payments.webhook_secret_file.is_some(), "payments.webhook_secret", "is required, or webhook_secret_file instead"),
+            (is_front || payments.webhook_secret.is_some() != payments.webhook_secret_file.is_some(), "payments.webhook_secret", "is required, or webhook_secret_file instead"),
             (payments.webhook_secret.as_ref().is_none_or(|secret| secret.len() >= 8), "payments.webhook_secret", "must have at least 8 characters"),
             ((1..=4_096).contains(&payments.calls_max), "payments.calls_max", "must be from 1 to 4096"),
             (payments.orders_per_minute != Some(0), "payments.orders_per_minute", "must not be 0"),

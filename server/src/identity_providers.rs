@@ -7,7 +7,7 @@ use std::sync::Arc;
 use oidc::{AppleKey, ClientSecret, Provider, Settings};
 use serde::{Deserialize, Serialize};
 
-use super::config::{Config, ConfigError, read_optional};
+use super::config::{Config, ConfigError, Role, read_optional};
 use super::service_url::is_protected;
 
 const ROLES: [&str; 3] = ["organizer", "operator", "gate"];
@@ -72,8 +72,10 @@ impl IdentityProvider {
             .map(|(_, why)| why)
     }
 
-    fn open(&self) -> Result<Provider, ConfigError> {
-        let secret = read_optional("oidc.secret_file", self.secret_file.as_deref())?;
+    fn open(&self, role: Role) -> Result<Provider, ConfigError> {
+        // A front only verifies tokens, with public keys. Signing in is forwarded.
+        let file = self.secret_file.as_deref().filter(|_| role != Role::Front);
+        let secret = read_optional("oidc.secret_file", file)?;
         let secret = secret.map(|bytes| match &self.apple {
             Some(AppleAccount { team, key }) => {
                 let key = AppleKey::new(team.clone(), key.clone(), &bytes);
@@ -125,7 +127,7 @@ impl Config {
                     });
             match fault {
                 Some(why) => Err(invalid(&provider.id, why)),
-                None => provider.open().map(Arc::new),
+                None => provider.open(self.role).map(Arc::new),
             }
         };
         self.oidc.iter().map(open).collect()

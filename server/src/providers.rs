@@ -19,7 +19,9 @@ use services::wallet::WalletKeys;
 #[cfg(not(madsim))]
 use crate::beacon_client::BeaconClient;
 #[cfg(not(madsim))]
-use crate::config::{Config, ConfigError, Mail, read_optional};
+use crate::config::{Config, ConfigError, Mail, Role, read_optional};
+#[cfg(not(madsim))]
+use crate::front::absent_gateway::AbsentGateway;
 #[cfg(not(madsim))]
 use crate::site_verify::SiteVerify;
 #[cfg(not(madsim))]
@@ -63,7 +65,7 @@ impl Providers {
     }
 
     /// The configured payment provider, the beacon's servers, and if there are any, the mail server, the service that recognizes
-    /// people, and what signs tickets for wallets.
+    /// people, and what signs tickets for wallets. A front gets only the service that recognizes people, and reads no secret of the others.
     ///
     /// # Errors
     /// The setting that cannot be used.
@@ -71,20 +73,38 @@ impl Providers {
     pub fn new(config: &Config) -> Result<Self, ConfigError> {
         let transport =
             |mail: &Mail| Ok::<_, ConfigError>(Arc::new(smtp(mail)?) as Arc<dyn MailTransport>);
+        enable_outgoing_proxy(config)?;
         let human_check = config.human_check.as_ref().map(SiteVerify::new);
         let human_check = human_check.transpose()?;
+        let human_check = human_check.map(|service| Arc::new(service) as Arc<dyn HumanCheck>);
+        if config.role == Role::Front {
+            return Ok(Self {
+                human_check,
+                ..Self::without_mail(Arc::new(AbsentGateway))
+            });
+        }
         let wallets = wallet_keys::read(config)?;
         let pushes = wallet_keys::pushes(config, &wallets)?;
         Ok(Self {
             payments: payment_provider(config)?,
             beacon: Some(Arc::new(BeaconClient::new(&config.beacon_urls)?)),
             mail: config.mail.as_ref().map(transport).transpose()?,
-            human_check: human_check.map(|service| Arc::new(service) as Arc<dyn HumanCheck>),
+            human_check,
             wallets: Arc::new(wallets),
             pass_pushes: pushes.map(|pushes| Arc::new(pushes) as Arc<dyn PassPushes>),
             webhooks: webhook_transport(config)?,
         })
     }
+}
+
+/// Applies the setting `outgoing_proxy` to the whole process, whose environment names the proxy.
+#[cfg(not(madsim))]
+fn enable_outgoing_proxy(config: &Config) -> Result<(), ConfigError> {
+    if !config.outgoing_proxy {
+        return Ok(());
+    }
+    let field = "outgoing_proxy";
+    service_client::use_proxy_variables().map_err(|reason| ConfigError::Field { field, reason })
 }
 
 #[cfg(not(madsim))]
@@ -136,6 +156,7 @@ pub fn smtp(mail: &Mail) -> Result<Smtp, ConfigError> {
 /// The setting that cannot be used.
 #[cfg(not(madsim))]
 pub fn payment_provider(config: &Config) -> Result<Arc<dyn PaymentGateway>, ConfigError> {
+    enable_outgoing_proxy(config)?;
     let payments = &config.payments;
     let provider = find_provider(&payments.gateway).ok_or_else(|| ConfigError::Field {
         field: "payments.gateway",

@@ -17,7 +17,9 @@ pub(crate) fn context(
     backend: Arc<dyn Backend>,
     providers: &Providers,
 ) -> Result<Context, RunError> {
-    let mut api_config = api_config(config, providers.mail.is_some() || config.dev)?;
+    // A front has no mail server of its own, but its pages offer what the core nodes send.
+    let sends_mail = providers.mail.is_some() || config.mail.is_some() || config.dev;
+    let mut api_config = api_config(config, sends_mail)?;
     api_config.archive.delivers_mail = providers.mail.is_some();
     api_config.human_check = providers.human_check.clone();
     api_config.wallets = providers.wallets.clone();

@@ -114,6 +114,7 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         allowed_origins: Vec::new(),
         public_metrics: false,
         long_ticket_codes: false,
+        outgoing_proxy: false,
         challenge: ChallengeMode::Off,
         human_check: None,
         beacon_urls: Vec::new(),

@@ -280,7 +280,7 @@ fn new_pool(connector: &Connector) -> Pool {
 }
 
 /// The message of the innermost error. hyper's own messages name only the step that failed.
-fn root_cause(mut error: &dyn std::error::Error) -> String {
+pub(crate) fn root_cause(mut error: &dyn std::error::Error) -> String {
     while let Some(source) = error.source() {
         error = source;
     }

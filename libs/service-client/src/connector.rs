@@ -15,11 +15,12 @@ use hyper_util::rt::TokioIo;
 use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::net::TcpStream;
 use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 use tower::{Service, ServiceExt};
 
-use crate::AddressFilter;
+use crate::{AddressFilter, proxy};
 
 /// A host whose IPv6 address is unreachable is tried over IPv4 after this time (RFC 8305).
 const OTHER_FAMILY_AFTER: Duration = Duration::from_millis(300);
@@ -49,6 +50,33 @@ pub(crate) struct Connector {
 }
 
 impl Connector {
+    /// A TCP connection to the server, or a tunnel to it.
+    async fn open(&self, server: Uri) -> Result<TokioIo<TcpStream>, Box<dyn Error + Send + Sync>> {
+        let allowed = match &self.filter {
+            Some(filter) => Some(filter.resolve(&server).await?),
+            None => None,
+        };
+        let tcp = self.configured(HttpConnector::new());
+        match (proxy::for_server(&server), allowed) {
+            (None, None) => Ok(tcp.oneshot(server).await?),
+            (None, Some(allowed)) => {
+                let tcp = self.configured(HttpConnector::new_with_resolver(Resolved(allowed)));
+                Ok(tcp.oneshot(server).await?)
+            }
+            (Some(proxy), None) => proxy::tunnel(&proxy, tcp, vec![server], self.timeout).await,
+            // The proxy gets addresses, because its own lookup of the name could have another result than the one that was checked.
+            (Some(proxy), Some(allowed)) => {
+                let port = server
+                    .port_u16()
+                    .unwrap_or(if self.tls.is_some() { 443 } else { 80 });
+                let target =
+                    |address: &SocketAddr| SocketAddr::new(address.ip(), port).to_string().parse();
+                let targets = allowed.iter().map(target).collect::<Result<_, _>>()?;
+                proxy::tunnel(&proxy, tcp, targets, self.timeout).await
+            }
+        }
+    }
+
     fn configured<R>(&self, mut tcp: HttpConnector<R>) -> HttpConnector<R> {
         tcp.enforce_http(false);
         tcp.set_nodelay(true);
@@ -89,20 +117,7 @@ impl Service<Uri> for Connector {
     fn call(&mut self, server: Uri) -> Self::Future {
         let connector = self.clone();
         Box::pin(async move {
-            let tcp = match &connector.filter {
-                None => {
-                    connector
-                        .configured(HttpConnector::new())
-                        .oneshot(server)
-                        .await?
-                }
-                Some(filter) => {
-                    let resolver = Resolved(filter.resolve(&server).await?);
-                    let tcp = connector.configured(HttpConnector::new_with_resolver(resolver));
-                    tcp.oneshot(server).await?
-                }
-            };
-            let tcp = tcp.into_inner();
+            let tcp = connector.open(server).await?.into_inner();
             let stream: Box<dyn Stream> = match connector.tls {
                 None => Box::new(tcp),
                 Some((name, config)) => {

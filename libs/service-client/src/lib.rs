@@ -1,17 +1,19 @@
 //! HTTP client for a node's calls to external services: payment and identity providers, CAPTCHA, the randomness beacon, the
 //! trace collector, Apple's push service and the receivers of webhooks.
 //!
-//! It adds TLS, a deadline and limits to hyper's connection pool. It follows no redirects, uses no proxy, and never repeats a
-//! request that may have been sent: only the caller can decide whether that is safe. It uses real sockets, so crates depend on
-//! it under `cfg(not(madsim))`.
+//! It adds TLS, a deadline and limits to hyper's connection pool. It follows no redirects, uses a proxy only after
+//! [`use_proxy_variables`], and never repeats a request that may have been sent: only the caller can decide whether that is safe. It
+//! uses real sockets, so crates depend on it under `cfg(not(madsim))`.
 
 mod address_filter;
 mod client;
 mod connector;
+mod proxy;
 mod trust;
 
 pub use address_filter::AddressFilter;
 pub use client::{Client, Limits};
+pub use proxy::use_proxy_variables;
 pub use trust::{NO_AUTHORITIES, has_authorities, system_trust};
 
 /// Name and value of a header.
@@ -74,7 +76,7 @@ pub enum Error {
     /// Not sent: the method, the path or a header has characters that HTTP does not allow there.
     #[error("the request is not valid HTTP: {0}")]
     InvalidRequest(#[from] http::Error),
-    /// Not sent: name resolution, TCP or the TLS handshake failed.
+    /// Not sent: name resolution, TCP, the proxy or the TLS handshake failed.
     #[error("cannot connect to {address}: {reason}")]
     Connect { address: String, reason: String },
     /// Not sent: see [`Client::with_filter`].

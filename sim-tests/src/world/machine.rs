@@ -424,6 +424,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         allowed_origins: Vec::new(),
         public_metrics: false,
         long_ticket_codes: false,
+        outgoing_proxy: false,
         challenge: ChallengeMode::Off,
         human_check: None,
         beacon_urls: Vec::new(),

@@ -1,0 +1,57 @@
+//! The payment gateway of a front, which has no key of the provider. Checkout, payments and the provider's webhooks are forwarded to
+//! core nodes, so nothing calls it.
+
+use std::future::ready;
+
+use futures::future::BoxFuture;
+use ledger::Timestamp;
+use payments::{
+    Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
+    WebhookError, WebhookRequest,
+};
+
+const REASON: &str = "a front has no payment provider";
+
+pub(crate) struct AbsentGateway;
+
+impl PaymentGateway for AbsentGateway {
+    fn name(&self) -> &'static str {
+        "none"
+    }
+
+    fn authorize<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(ready(GatewayAnswer::Unknown))
+    }
+
+    fn capture<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(ready(GatewayAnswer::Unknown))
+    }
+
+    fn cancel<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(ready(GatewayAnswer::Unknown))
+    }
+
+    fn refund<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(ready(GatewayAnswer::Unknown))
+    }
+
+    fn look_up<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
+        Box::pin(ready(LookUp::Unknown))
+    }
+
+    fn read_webhook(&self, _: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+        Err(WebhookError::invalid(None, REASON))
+    }
+
+    fn list<'a>(
+        &'a self,
+        _: Timestamp,
+        _: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+        Box::pin(ready(Err(REASON.to_owned())))
+    }
+
+    fn checkout(&self) -> Checkout {
+        Checkout::TestMethods
+    }
+}
