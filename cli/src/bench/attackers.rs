@@ -1,6 +1,8 @@
 //! `usher bench rush --attackers`: what attackers gain, and what they cost the others.
 
-use super::{Error, TemporaryCluster};
+use std::path::Path;
+
+use super::{Error, start_with};
 use crate::print_line;
 use workload::attackers::{self, Plan};
 use workload::local_cluster::RequestLimits;
@@ -15,12 +17,12 @@ const SALE: Plan = Plan {
 };
 
 /// Sells the event twice: among honest people, and with this percentage of attackers.
-pub(super) async fn measure(percent: u8, json: bool) -> Result<(), Error> {
-    let temporary = TemporaryCluster::start_with(3, 8, RequestLimits::PEOPLE).await?;
+pub(super) async fn measure(percent: u8, json: bool, dir: &Path) -> Result<(), Error> {
+    let cluster = start_with(dir, 3, 8, RequestLimits::PEOPLE).await?;
     let mut outcomes = Vec::new();
     for attackers in [0, percent] {
         let plan = Plan { attackers, ..SALE };
-        let outcome = attackers::run(&temporary.cluster, &plan).await;
+        let outcome = attackers::run(&cluster, &plan).await;
         if let Ok(outcome) = &outcome {
             print_line(&match json {
                 true => serde_json::to_string(outcome).expect("plain data under plain keys"),
@@ -29,7 +31,7 @@ pub(super) async fn measure(percent: u8, json: bool) -> Result<(), Error> {
         }
         outcomes.push(outcome);
     }
-    temporary.stop().await;
+    cluster.stop().await;
     let [honest, attacked] = <[_; 2]>::try_from(outcomes).expect("two runs");
     let ratio = attacked?.sold_out_s / honest?.sold_out_s;
     if !json {

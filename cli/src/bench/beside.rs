@@ -1,8 +1,10 @@
 //! `usher bench beside`: what the work of a house costs a sale.
 
+use std::path::Path;
+
 use workload::beside::{self, Measured, Plan, Ratio, Work};
 
-use super::{Error, TemporaryCluster};
+use super::{Error, start};
 use crate::print_line;
 
 /// Buyers reserve and pay without a pause, in a cluster that is started for it. Rounds with and without the other work take turns.
@@ -22,15 +24,15 @@ pub struct Beside {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Beside) -> Result<(), Error> {
+pub(super) async fn measure(args: Beside, dir: &Path) -> Result<(), Error> {
     let plan = Plan {
         work: args.work,
         pairs: args.pairs.into(),
         orders: args.orders as usize,
     };
-    let temporary = TemporaryCluster::start(3, 8).await?;
-    let measured = beside::run(&temporary.cluster, plan).await;
-    temporary.stop().await;
+    let cluster = start(dir, 3, 8).await?;
+    let measured = beside::run(&cluster, plan).await;
+    cluster.stop().await;
     let measured = measured?;
     match args.json {
         true => print_line(&serde_json::to_string(&measured).expect("plain data under plain keys")),

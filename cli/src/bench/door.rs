@@ -1,6 +1,8 @@
 //! `usher bench door`: an evening with copied tickets and doors without a connection.
 
-use super::{Error, TemporaryCluster};
+use std::path::Path;
+
+use super::{Error, start};
 use crate::print_line;
 use workload::doors::{self, Measured, Outcome, Plan};
 use workload::progress::Progress;
@@ -31,7 +33,7 @@ pub struct Door {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Door) -> Result<(), Error> {
+pub(super) async fn measure(args: Door, dir: &Path) -> Result<(), Error> {
     let plan = Plan {
         people: args.people as usize,
         copies: args.copies.min(args.people) as usize,
@@ -39,9 +41,9 @@ pub(super) async fn measure(args: Door) -> Result<(), Error> {
         offline: args.offline.min(args.doors).into(),
         beside_sale: args.beside_sale,
     };
-    let temporary = TemporaryCluster::start(args.nodes, 8).await?;
-    let measured = doors::run(&temporary.cluster, &plan, &Progress::plain_lines()).await;
-    temporary.stop().await;
+    let cluster = start(dir, args.nodes, 8).await?;
+    let measured = doors::run(&cluster, &plan, &Progress::plain_lines()).await;
+    cluster.stop().await;
     let measured = measured?;
     if args.json {
         print_line(&serde_json::to_string(&measured).expect("plain data under plain keys"));

@@ -1,10 +1,12 @@
 //! `usher bench export`: the first copy of many orders to PostgreSQL.
 
+use std::path::Path;
+
 use workload::first_copy::{self, Measured};
 use workload::local_cluster::Cluster;
 use workload::progress::Progress;
 
-use super::{Error, TemporaryCluster};
+use super::{Error, start};
 use crate::print_line;
 
 /// A node with paid orders of two seats each is started on this machine.
@@ -24,10 +26,10 @@ pub struct FirstCopy {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: FirstCopy) -> Result<(), Error> {
-    let mut temporary = TemporaryCluster::start(1, 8).await?;
-    let measured = fill_and_copy(&mut temporary.cluster, &args).await;
-    temporary.stop().await;
+pub(super) async fn measure(args: FirstCopy, dir: &Path) -> Result<(), Error> {
+    let mut cluster = start(dir, 1, 8).await?;
+    let measured = fill_and_copy(&mut cluster, &args).await;
+    cluster.stop().await;
     let measured = measured?;
     print_line(&match args.json {
         true => serde_json::to_string(&measured).expect("plain data under plain keys"),

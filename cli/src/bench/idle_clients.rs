@@ -1,6 +1,8 @@
 //! `usher bench idle-clients`: purchases beside clients that keep connections open.
 
-use super::{Error, TemporaryCluster};
+use std::path::Path;
+
+use super::{Error, start};
 use crate::print_line;
 use workload::idle_clients;
 use workload::progress::Progress;
@@ -25,16 +27,16 @@ pub struct IdleClients {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: IdleClients) -> Result<(), Error> {
-    let temporary = TemporaryCluster::start(args.nodes, 8).await?;
+pub(super) async fn measure(args: IdleClients, dir: &Path) -> Result<(), Error> {
+    let cluster = start(dir, args.nodes, 8).await?;
     let plan = idle_clients::Plan {
         streams: args.streams.into(),
         half_open: args.half_open.into(),
         purchases: args.purchases.into(),
     };
     let progress = Progress::plain_lines();
-    let measured = idle_clients::run(&temporary.cluster, &plan, &progress).await;
-    temporary.stop().await;
+    let measured = idle_clients::run(&cluster, &plan, &progress).await;
+    cluster.stop().await;
     let measured = measured?;
     if args.json {
         print_line(&serde_json::to_string(&measured).expect("plain data under plain keys"));

@@ -16,7 +16,7 @@ mod stadium;
 mod waiting_room;
 mod years;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -33,17 +33,18 @@ use self::scaling::Scaling;
 use self::stadium::Stadium;
 use self::waiting_room::{Join, Reads};
 use self::years::Years;
-use super::demo::directory;
 use super::print_line;
-use workload::demo;
 use workload::load::Row;
-use workload::local_cluster::{self, Cluster, Plan, RequestLimits};
+use workload::local_cluster::{self, Cluster, Plan, RequestLimits, stall};
 
 /// Measures the performance of a cluster.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
     #[command(subcommand)]
     pub command: Command,
+    /// End with an error when a cluster that the benchmark has started is stalled for this time.
+    #[arg(long, global = true, default_value_t = 30, value_parser = clap::value_parser!(u16).range(1..))]
+    pub stall_seconds: u16,
 }
 
 #[derive(Clone, Debug, clap::Subcommand)]
@@ -119,67 +120,86 @@ pub enum Error {
     FirstCopy(#[from] workload::first_copy::Error),
     #[error(transparent)]
     Years(#[from] workload::years::Error),
-    #[error(transparent)]
-    Directory(#[from] demo::Error),
+    #[error("cannot use a temporary directory: {0}")]
+    Directory(#[from] std::io::Error),
+    #[error("{cause}\nThe nodes' logs and data are in {dir}")]
+    WithFiles { cause: Box<Error>, dir: PathBuf },
 }
 
+/// Runs a benchmark in a temporary directory, which is kept after an error.
 pub async fn run(args: Args) -> Result<ExitCode, Error> {
-    match args.command {
-        Command::Rush(args) => reservations::rush(args).await?,
-        Command::Local(args) => reservations::local(args).await?,
-        Command::Sale(args) => sale::measure(args).await?,
-        Command::Counts(args) => sale::count(args).await?,
-        Command::Pauses(args) => pauses::measure(args).await?,
-        Command::Overload(args) => overload::measure(args).await?,
-        Command::IdleClients(args) => idle_clients::measure(args).await?,
-        Command::Reads(args) => waiting_room::reads(args).await?,
-        Command::Join(args) => waiting_room::join(args).await?,
-        Command::Scaling(args) => scaling::measure(args).await?,
-        Command::ScaleOut(args) => scale_out::measure(args).await?,
-        Command::Stadium(args) => stadium::measure(args).await?,
-        Command::Door(args) => door::measure(args).await?,
-        Command::Beside(args) => beside::measure(args).await?,
-        Command::Export(args) => first_copy::measure(args).await?,
-        Command::Years(args) => years::measure(args).await?,
+    let dir = tempfile::Builder::new().prefix("usher-bench-").tempdir()?;
+    // The instructions for the watch's requests would be counted. Its one node gets one request at a time, each with a deadline.
+    let is_watched = !matches!(args.command, Command::Counts(_));
+    let limit = Duration::from_secs(args.stall_seconds.into());
+    let result = tokio::select! {
+        biased;
+        stalled = stall::watch(dir.path(), limit), if is_watched => Err(stalled.into()),
+        result = Box::pin(measure(args.command, dir.path())) => result,
+    };
+    match result {
+        Ok(()) => Ok(ExitCode::SUCCESS),
+        Err(error)
+            if dir
+                .path()
+                .read_dir()
+                .is_ok_and(|mut files| files.next().is_none()) =>
+        {
+            Err(error)
+        }
+        Err(error) => Err(Error::WithFiles {
+            cause: Box::new(error),
+            dir: dir.keep(),
+        }),
     }
-    Ok(ExitCode::SUCCESS)
 }
 
-/// A cluster of child processes that runs for one measurement.
-struct TemporaryCluster {
-    cluster: Cluster,
-    _directory: Option<tempfile::TempDir>,
+async fn measure(command: Command, dir: &Path) -> Result<(), Error> {
+    match command {
+        Command::Rush(args) => reservations::rush(args, dir).await,
+        Command::Local(args) => reservations::local(args, dir).await,
+        Command::Sale(args) => sale::measure(args, dir).await,
+        Command::Counts(args) => sale::count(args, dir).await,
+        Command::Pauses(args) => pauses::measure(args, dir).await,
+        Command::Overload(args) => overload::measure(args, dir).await,
+        Command::IdleClients(args) => idle_clients::measure(args, dir).await,
+        Command::Reads(args) => waiting_room::reads(args, dir).await,
+        Command::Join(args) => waiting_room::join(args, dir).await,
+        Command::Scaling(args) => scaling::measure(args, dir).await,
+        Command::ScaleOut(args) => scale_out::measure(args, dir).await,
+        Command::Stadium(args) => stadium::measure(args, dir).await,
+        Command::Door(args) => door::measure(args, dir).await,
+        Command::Beside(args) => beside::measure(args, dir).await,
+        Command::Export(args) => first_copy::measure(args, dir).await,
+        Command::Years(args) => years::measure(args, dir).await,
+    }
 }
 
-impl TemporaryCluster {
-    async fn start(nodes: u64, shards: u16) -> Result<Self, Error> {
-        Self::start_with(nodes, shards, RequestLimits::LOAD).await
-    }
+async fn start(dir: &Path, nodes: u64, shards: u16) -> Result<Cluster, Error> {
+    start_with(dir, nodes, shards, RequestLimits::LOAD).await
+}
 
-    async fn start_with(nodes: u64, shards: u16, limits: RequestLimits) -> Result<Self, Error> {
-        Self::start_program(nodes, shards, limits, &Program::default()).await
-    }
+async fn start_with(
+    dir: &Path,
+    nodes: u64,
+    shards: u16,
+    limits: RequestLimits,
+) -> Result<Cluster, Error> {
+    start_program(dir, nodes, shards, limits, &Program::default()).await
+}
 
-    async fn start_program(
-        nodes: u64,
-        shards: u16,
-        limits: RequestLimits,
-        Program { program }: &Program,
-    ) -> Result<Self, Error> {
-        let (dir, temporary) = directory(None, "usher-bench-")?;
-        let plan = Plan {
-            limits,
-            ..Plan::new(nodes, shards, dir)
-        };
-        Ok(Self {
-            cluster: Cluster::start_adapted(&plan, |node| node.program.clone_from(program)).await?,
-            _directory: temporary,
-        })
-    }
-
-    async fn stop(self) {
-        self.cluster.stop().await;
-    }
+async fn start_program(
+    dir: &Path,
+    nodes: u64,
+    shards: u16,
+    limits: RequestLimits,
+    Program { program }: &Program,
+) -> Result<Cluster, Error> {
+    let plan = Plan {
+        limits,
+        ..Plan::new(nodes, shards, dir)
+    };
+    Ok(Cluster::start_adapted(&plan, |node| node.program.clone_from(program)).await?)
 }
 
 fn positive(seconds: f64) -> Result<Duration, Error> {

@@ -1,6 +1,8 @@
 //! `usher bench overload`: purchases while many more clients send requests than the cluster can answer.
 
-use super::{Error, TemporaryCluster, positive};
+use std::path::Path;
+
+use super::{Error, positive, start};
 use crate::print_line;
 use workload::overload;
 
@@ -17,11 +19,11 @@ pub struct Overload {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Overload) -> Result<(), Error> {
+pub(super) async fn measure(args: Overload, dir: &Path) -> Result<(), Error> {
     let time = positive(args.seconds)?;
-    let temporary = TemporaryCluster::start(args.nodes, 8).await?;
-    let phases = overload::run(&temporary.cluster, time).await;
-    temporary.stop().await;
+    let cluster = start(dir, args.nodes, 8).await?;
+    let phases = overload::run(&cluster, time).await;
+    cluster.stop().await;
     for phase in phases? {
         print_line(&match args.json {
             true => serde_json::to_string(&phase).expect("plain data under plain keys"),

@@ -1,6 +1,8 @@
 //! `usher bench pauses`: how long shards are unavailable after a leader change.
 
-use super::{Error, TemporaryCluster};
+use std::path::Path;
+
+use super::{Error, start};
 use crate::print_line;
 use workload::pauses;
 use workload::progress::Progress;
@@ -27,16 +29,16 @@ pub struct Pauses {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Pauses) -> Result<(), Error> {
-    let mut temporary = TemporaryCluster::start(args.nodes, args.shards).await?;
+pub(super) async fn measure(args: Pauses, dir: &Path) -> Result<(), Error> {
+    let mut cluster = start(dir, args.nodes, args.shards).await?;
     let plan = pauses::Plan {
         kills: args.kills,
         moves: args.moves,
         seats: args.lost,
     };
     let progress = Progress::plain_lines();
-    let figures = pauses::run(&mut temporary.cluster, &plan, &progress).await;
-    temporary.stop().await;
+    let figures = pauses::run(&mut cluster, &plan, &progress).await;
+    cluster.stop().await;
     let figures = figures?;
     match args.json {
         true => print_line(&serde_json::to_string(&figures).expect("plain data under plain keys")),

@@ -1,8 +1,9 @@
 //! `usher bench rush` and `usher bench local`: reservations, with a check that no seat is granted twice.
 
 use std::net::SocketAddr;
+use std::path::Path;
 
-use super::{Error, Program, TemporaryCluster, positive, print_row};
+use super::{Error, Program, positive, print_row, start_program};
 use crate::print_line;
 use crate::verify::parse_address;
 use workload::load::row::TABLE_HEAD;
@@ -87,12 +88,12 @@ pub struct Load {
     pub json: bool,
 }
 
-pub(super) async fn rush(args: Rush) -> Result<(), Error> {
+pub(super) async fn rush(args: Rush, dir: &Path) -> Result<(), Error> {
     if let Some(percent) = args.attackers {
-        return super::attackers::measure(percent, args.load.json).await;
+        return super::attackers::measure(percent, args.load.json, dir).await;
     }
     if let Some(accounts) = args.scalper {
-        return super::scalper::measure(accounts, args.load.json).await;
+        return super::scalper::measure(accounts, args.load.json, dir).await;
     }
     let plan = plan(
         args.label,
@@ -104,22 +105,23 @@ pub(super) async fn rush(args: Rush) -> Result<(), Error> {
     run_all(&plan, &args.load, &[64]).await
 }
 
-pub(super) async fn local(args: Local) -> Result<(), Error> {
-    let temporary = TemporaryCluster::start_program(
+pub(super) async fn local(args: Local, dir: &Path) -> Result<(), Error> {
+    let cluster = start_program(
+        dir,
         args.nodes,
         args.shards,
         RequestLimits::LOAD,
         &args.program,
     )
     .await?;
-    let pids = temporary.cluster.node_pids();
+    let pids = cluster.node_pids();
     let targets = match args.entrypoints {
-        Entrypoints::All => temporary.cluster.http_addresses(),
-        Entrypoints::Leader => vec![api_of_main_leader(&temporary.cluster).await],
+        Entrypoints::All => cluster.http_addresses(),
+        Entrypoints::Leader => vec![api_of_main_leader(&cluster).await],
     };
     let plan = plan(args.label, args.workload, &args.load, targets, pids);
     let done = run_all(&plan, &args.load, &[16, 64, 256]).await;
-    temporary.stop().await;
+    cluster.stop().await;
     done
 }
 

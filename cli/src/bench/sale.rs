@@ -1,5 +1,6 @@
 //! `usher bench sale` and `usher bench counts`: the requests of signed-in people, from joining to paying.
 
+use std::path::Path;
 use std::time::Duration;
 
 use workload::counts;
@@ -8,8 +9,7 @@ use workload::load::whole_sale::{SalePlan, WholeSale};
 use workload::load::{self, on_one_thread};
 use workload::local_cluster::RequestLimits;
 
-use super::{Error, Program, TemporaryCluster, print_row};
-use crate::demo::directory;
+use super::{Error, Program, print_row, start_program};
 use crate::print_line;
 
 const LOBBY_MIN: Duration = Duration::from_secs(2);
@@ -49,19 +49,19 @@ pub struct Counts {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Sale) -> Result<(), Error> {
+pub(super) async fn measure(args: Sale, dir: &Path) -> Result<(), Error> {
     let limits = RequestLimits::SIGNING_IN;
-    let temporary = TemporaryCluster::start_program(args.nodes, 1, limits, &args.program).await?;
+    let cluster = start_program(dir, args.nodes, 1, limits, &args.program).await?;
     let plan = SalePlan {
         label: args.label,
-        targets: temporary.cluster.http_addresses(),
-        pids: temporary.cluster.node_pids(),
+        targets: cluster.http_addresses(),
+        pids: cluster.node_pids(),
         people: args.people,
         clients: args.clients.into(),
         lobby: LOBBY_MIN + LOBBY_PER_PERSON * args.people,
     };
     let done = on_one_thread(move || print_steps(plan, args.json)).await;
-    temporary.stop().await;
+    cluster.stop().await;
     Ok(done?)
 }
 
@@ -78,9 +78,8 @@ async fn print_steps(plan: SalePlan, json: bool) -> Result<(), load::Error> {
     Ok(())
 }
 
-pub(super) async fn count(args: Counts) -> Result<(), Error> {
-    let (dir, _temporary) = directory(None, "usher-bench-")?;
-    let report = counts::run(&dir, args.program.program).await?;
+pub(super) async fn count(args: Counts, dir: &Path) -> Result<(), Error> {
+    let report = counts::run(dir, args.program.program).await?;
     if args.json {
         print_line(&serde_json::to_string(&report).expect("plain data under plain keys"));
         return Ok(());

@@ -1,7 +1,8 @@
 //! `usher bench scale-out`: how shard nodes and fronts share the work.
 
+use std::path::Path;
+
 use super::{Error, positive};
-use crate::demo::directory;
 use crate::print_line;
 use workload::load::on_one_thread;
 use workload::progress::Progress;
@@ -38,15 +39,14 @@ pub struct ScaleOut {
     pub json: bool,
 }
 
-pub(super) async fn measure(mut args: ScaleOut) -> Result<(), Error> {
-    let (dir, _temporary) = directory(None, "usher-bench-")?;
+pub(super) async fn measure(mut args: ScaleOut, dir: &Path) -> Result<(), Error> {
     args.fronts.sort_unstable();
     let plan = scale_out::Plan {
         experiments: match args.only.is_empty() {
             true => Experiment::ALL.to_vec(),
             false => args.only,
         },
-        dir,
+        dir: dir.to_owned(),
         shards: args.shards,
         shard_nodes: args.shard_nodes,
         fronts: args.fronts,

@@ -1,7 +1,8 @@
 //! `usher bench scaling`: the cost of clusters of different sizes.
 
+use std::path::Path;
+
 use super::{Error, positive};
-use crate::demo::directory;
 use crate::print_line;
 use workload::progress::Progress;
 use workload::scaling::{self, Experiment};
@@ -37,14 +38,13 @@ pub struct Scaling {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Scaling) -> Result<(), Error> {
-    let (dir, _temporary) = directory(None, "usher-bench-")?;
+pub(super) async fn measure(args: Scaling, dir: &Path) -> Result<(), Error> {
     let plan = scaling::Plan {
         experiments: match args.only.is_empty() {
             true => Experiment::ALL.to_vec(),
             false => args.only,
         },
-        dir,
+        dir: dir.to_owned(),
         nodes: args.nodes,
         shards: args.shards,
         seats: args.seats,

@@ -1,7 +1,8 @@
 //! `usher bench stadium`: one event on many shards.
 
+use std::path::Path;
+
 use super::Error;
-use crate::demo::directory;
 use crate::print_line;
 use workload::load::on_one_thread;
 use workload::progress::Progress;
@@ -26,14 +27,13 @@ pub struct Stadium {
     pub json: bool,
 }
 
-pub(super) async fn measure(args: Stadium) -> Result<(), Error> {
-    let (dir, _temporary) = directory(None, "usher-bench-")?;
+pub(super) async fn measure(args: Stadium, dir: &Path) -> Result<(), Error> {
     let plan = stadium::Plan {
         experiments: match args.only.is_empty() {
             true => Experiment::ALL.to_vec(),
             false => args.only,
         },
-        dir,
+        dir: dir.to_owned(),
         rate: args.rate,
         orders: args.orders,
         people: args.people,

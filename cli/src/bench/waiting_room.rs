@@ -1,13 +1,14 @@
 //! `usher bench reads` and `usher bench join`: requests of buyers before the sale opens and while they wait.
 
+use std::path::Path;
 use std::time::Duration;
 
-use super::{Error, TemporaryCluster, positive, print_row};
+use super::{Error, positive, print_row, start, start_with};
 use crate::print_line;
 use workload::load::row::TABLE_HEAD;
 use workload::load::waiting_room::{Read, WaitingRoomLoad};
 use workload::load::{self, Row};
-use workload::local_cluster::RequestLimits;
+use workload::local_cluster::{Cluster, RequestLimits};
 
 /// Long enough that the waiting room does not open during the measurement of joins.
 const LOBBY_FOR_JOINS: Duration = Duration::from_secs(86_400);
@@ -51,7 +52,7 @@ pub struct Join {
     pub json: bool,
 }
 
-pub(super) async fn reads(args: Reads) -> Result<(), Error> {
+pub(super) async fn reads(args: Reads, dir: &Path) -> Result<(), Error> {
     let time = positive(args.seconds)?;
     let what = match args.what.is_empty() {
         true => Read::ALL.to_vec(),
@@ -71,11 +72,11 @@ pub(super) async fn reads(args: Reads) -> Result<(), Error> {
         }
         Ok(rows)
     };
-    let temporary = TemporaryCluster::start(args.nodes, 8).await?;
-    measure(temporary, LOBBY_FOR_READS, args.json, rows).await
+    let cluster = start(dir, args.nodes, 8).await?;
+    measure(cluster, LOBBY_FOR_READS, args.json, rows).await
 }
 
-pub(super) async fn join(args: Join) -> Result<(), Error> {
+pub(super) async fn join(args: Join, dir: &Path) -> Result<(), Error> {
     let rows = async |line: &WaitingRoomLoad| {
         let mut buyers = line.create_buyers(args.people as usize).await?;
         line.solve_challenges(&mut buyers).await?;
@@ -92,26 +93,23 @@ pub(super) async fn join(args: Join) -> Result<(), Error> {
             false => vec![first, again],
         })
     };
-    let temporary = TemporaryCluster::start_with(args.nodes, 8, RequestLimits::JOINING).await?;
-    measure(temporary, LOBBY_FOR_JOINS, args.json, rows).await
+    let cluster = start_with(dir, args.nodes, 8, RequestLimits::JOINING).await?;
+    measure(cluster, LOBBY_FOR_JOINS, args.json, rows).await
 }
 
 /// Measures with an event whose waiting room opens after `lobby`.
 async fn measure(
-    temporary: TemporaryCluster,
+    cluster: Cluster,
     lobby: Duration,
     json: bool,
     rows: impl AsyncFnOnce(&WaitingRoomLoad) -> Result<Vec<Row>, load::Error>,
 ) -> Result<(), Error> {
-    let (apis, pids) = (
-        temporary.cluster.http_addresses(),
-        temporary.cluster.node_pids(),
-    );
+    let (apis, pids) = (cluster.http_addresses(), cluster.node_pids());
     let done = match WaitingRoomLoad::new("usher", &apis, &pids, lobby).await {
         Ok(line) => rows(&line).await,
         Err(error) => Err(error),
     };
-    temporary.stop().await;
+    cluster.stop().await;
     let done = done?;
     if !json {
         print_line(TABLE_HEAD);

@@ -1,10 +1,12 @@
 //! `usher bench years`: the growth of a node while events are sold and archived.
 
+use std::path::Path;
+
 use clap::value_parser;
 use workload::years::stage::{self, Stage};
 use workload::years::{self, Measured, Size};
 
-use super::{Error, TemporaryCluster};
+use super::{Error, start};
 use crate::print_line;
 
 const MIB: f64 = 1_048_576.0;
@@ -46,7 +48,7 @@ fn parse_stage(text: &str) -> Result<Stage, serde_json::Error> {
     serde_json::from_str(text)
 }
 
-pub(super) async fn measure(args: Years) -> Result<(), Error> {
+pub(super) async fn measure(args: Years, dir: &Path) -> Result<(), Error> {
     if let Some(stage) = args.stage {
         let outcome = stage::run(stage).await?;
         print_line(&serde_json::to_string(&outcome).expect("plain data under plain keys"));
@@ -60,9 +62,9 @@ pub(super) async fn measure(args: Years) -> Result<(), Error> {
         requests: args.requests,
     };
     let program = std::env::current_exe().map_err(years::Error::from)?;
-    let mut temporary = TemporaryCluster::start(1, 8).await?;
-    let measured = years::measure(&mut temporary.cluster, &program, size).await;
-    temporary.stop().await;
+    let mut cluster = start(dir, 1, 8).await?;
+    let measured = years::measure(&mut cluster, &program, size).await;
+    cluster.stop().await;
     let [first, last] = measured?;
     match args.json {
         true => print_line(&serde_json::json!({ "first": first, "last": last }).to_string()),

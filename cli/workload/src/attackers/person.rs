@@ -35,7 +35,7 @@ pub(super) fn address(number: u64) -> String {
 impl Person {
     pub(super) fn new(number: usize, bearer: String, sale: Arc<Sale>) -> Self {
         let node = sale.nodes[number % sale.nodes.len()];
-        let mut buyer = Buyer::new(node, String::new(), &sale.event);
+        let mut buyer = Buyer::new(node, String::new(), &sale.event).repeating();
         buyer.pause = PAYMENT_PAUSE;
         Self {
             number,

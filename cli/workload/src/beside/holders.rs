@@ -60,7 +60,9 @@ impl Holders {
         let event = &sale.event.id;
         let buy = async |number: usize| {
             let nodes = &nodes[number % nodes.len()..];
-            let mut buyer = Buyer::sign_in(nodes, &random_hex(8), event).await?;
+            let mut buyer = Buyer::sign_in(nodes, &random_hex(8), event)
+                .await?
+                .repeating();
             let (_, tickets) = purchase(&mut buyer, TICKETS_EACH).await?;
             Ok::<_, Error>(Holder {
                 node: nodes[0],
@@ -123,7 +125,7 @@ impl Holder {
     }
 
     async fn send(&self, what: &'static str, call: &Call<()>) -> Result<(), Error> {
-        let mut person = Buyer::new(self.node, self.headers.clone(), "");
+        let mut person = Buyer::new(self.node, self.headers.clone(), "").repeating();
         expect(what, 204, person.call(call).await).map(drop)
     }
 }

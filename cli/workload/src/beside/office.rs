@@ -66,7 +66,8 @@ impl Office {
             let (next, end) = (&Cell::new(first), orders.min(first + ORDERS_PER_EVENT));
             let clerk = async |number: usize| {
                 let node = nodes[number % nodes.len()];
-                let mut clerk = Buyer::new(node, event.organizer_header.clone(), &event.id);
+                let mut clerk =
+                    Buyer::new(node, event.organizer_header.clone(), &event.id).repeating();
                 while next.get() < end {
                     sell(&mut clerk, next.replace(next.get() + 1)).await?;
                 }
@@ -88,7 +89,7 @@ impl Office {
 
     /// Types "mei", opens the first order, and sends its tickets again.
     async fn serve_caller(&self) -> Result<Duration, Error> {
-        let mut clerk = Buyer::new(self.node, self.cookie.clone(), "");
+        let mut clerk = Buyer::new(self.node, self.cookie.clone(), "").repeating();
         let start = Instant::now();
         expect("the orders", 200, clerk.get("/organizer/orders").await)?;
         let found = expect(
@@ -116,7 +117,7 @@ impl Office {
     }
 
     pub async fn search(&mut self) -> Result<Infallible, Error> {
-        let mut clerk = Buyer::new(self.node, self.cookie.clone(), "");
+        let mut clerk = Buyer::new(self.node, self.cookie.clone(), "").repeating();
         let mut pace = tokio::time::interval(PAUSE);
         loop {
             pace.tick().await;

@@ -46,7 +46,11 @@ impl Sale {
         let mut buyers = Vec::with_capacity(BUYERS);
         for number in 0..BUYERS {
             let node = &nodes[number % nodes.len()..];
-            buyers.push(Buyer::sign_in(node, &random_hex(8), &event.id).await?);
+            buyers.push(
+                Buyer::sign_in(node, &random_hex(8), &event.id)
+                    .await?
+                    .repeating(),
+            );
         }
         let mut sale = Self { event, buyers };
         sale.round().await?;

@@ -7,11 +7,11 @@ use api_types::client::{Call, Refusal, calls};
 use api_types::orders::PayAnswer;
 use api_types::problem::Code;
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
-use http_client::{Connection, Request, bearer};
+use http_client::{Connection, Error, Reply, Request, bearer};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::{ClusterClient, adapter, open_event, requests};
+use super::{ClusterClient, Repeat, adapter, open_event, requests};
 use crate::random::random_hex;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -25,6 +25,7 @@ pub struct Buyer {
     pub event: String,
     /// Between two requests for the outcome of a payment.
     pub pause: Duration,
+    is_repeating: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -35,6 +36,19 @@ pub struct Answer {
 }
 
 impl Answer {
+    fn new(result: Result<Reply<'_>, Error>) -> Self {
+        match result {
+            Ok(reply) => Self {
+                status: reply.status,
+                body: reply.body.to_vec(),
+            },
+            Err(error) => Self {
+                status: 0,
+                body: json!(error.to_string()).to_string().into_bytes(),
+            },
+        }
+    }
+
     pub fn read<T: DeserializeOwned>(&self) -> Option<T> {
         serde_json::from_slice(&self.body).ok()
     }
@@ -71,6 +85,16 @@ impl Buyer {
             headers,
             event: event.to_owned(),
             pause: PAUSE,
+            is_repeating: false,
+        }
+    }
+
+    /// Repeats requests whose outcome is unknown, as benchmarks do. Tests want to see each answer.
+    #[must_use]
+    pub fn repeating(self) -> Self {
+        Self {
+            is_repeating: true,
+            ..self
         }
     }
 
@@ -88,18 +112,25 @@ impl Buyer {
         Ok(Self::new(nodes[0], bearer(&token), event))
     }
 
-    /// Sends a request with its own header lines only.
+    /// Sends a request with its own header lines only. A [repeating](Self::repeating) buyer adds an `Idempotency-Key` if it needs one.
     pub async fn send(&mut self, request: &Request<'_>) -> Answer {
-        match self.connection.call(request, REQUEST_TIMEOUT).await {
-            Ok(reply) => Answer {
-                status: reply.status,
-                body: reply.body.to_vec(),
-            },
-            Err(error) => Answer {
-                status: 0,
-                body: json!(error.to_string()).to_string().into_bytes(),
-            },
+        if !self.is_repeating {
+            return Answer::new(self.connection.call(request, REQUEST_TIMEOUT).await);
         }
+        let mut headers = request.headers.to_owned();
+        if request.method == "POST"
+            && headers.contains("Authorization:")
+            && !headers.contains("Idempotency-Key:")
+        {
+            headers.push_str(&format!("Idempotency-Key: {}\r\n", random_hex(8)));
+        }
+        let request = Request {
+            headers: &headers,
+            ..*request
+        };
+        Repeat::Unknown
+            .call(&mut self.connection, &request, Answer::new)
+            .await
     }
 
     pub async fn call<T, Q>(&mut self, call: &Call<T, Q>) -> Answer {

@@ -1,12 +1,13 @@
 //! Client side of the HTTP API: [`Buyer`] is a person, [`ClusterClient`] sends requests to the nodes of a cluster, [`adapter`] turns
 //! the calls of `api_types::client` into HTTP requests, [`requests`] has common request bodies, [`open_event`] creates an event as an
-//! organizer does, and [`tickets`] verifies tickets offline.
+//! organizer does, [`Repeat`] resolves unknown outcomes, and [`tickets`] verifies tickets offline.
 
 pub mod adapter;
 mod buyer;
 pub mod challenge;
 mod cluster_client;
 pub mod open_event;
+mod repeat;
 pub mod requests;
 pub mod tickets;
 
@@ -14,6 +15,7 @@ use std::time::SystemTime;
 
 pub use self::buyer::{Answer, Buyer};
 pub use self::cluster_client::{ClusterClient, NoAnswer, TimedAnswer, Timeouts};
+pub use self::repeat::Repeat;
 
 /// Milliseconds since the Unix epoch.
 pub fn now_ms() -> i64 {

@@ -25,7 +25,9 @@ impl Buyer {
         let event =
             requests::event_on_fewest_shards("Idle clients", "Bench", 600, (4, 65_535), sections);
         let event = open_event::submit(nodes, &event).await?.id;
-        let mut buyer = client::Buyer::sign_in(nodes, "idle-clients", &event).await?;
+        let mut buyer = client::Buyer::sign_in(nodes, "idle-clients", &event)
+            .await?
+            .repeating();
         buyer.pause = RETRY_PAUSE;
         let node = nodes[0];
         let mut buyer = Self { node, buyer };

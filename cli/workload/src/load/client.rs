@@ -9,16 +9,15 @@ use std::time::{Duration, Instant};
 use api_types::client::calls;
 use api_types::orders::{PayRequest, RefundQuery, RefundRequest};
 use api_types::reserve::ReserveRequest;
-use http_client::{Connection, Reply};
+use http_client::{Connection, Reply, Request};
 
 use super::run_state::{Order, Run, SEATS_PER_ROW};
 use super::{Error, Workload};
-use crate::client::{adapter, requests};
+use crate::client::{Repeat, adapter, requests};
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-/// Pause before a request that was answered 503 is repeated.
+/// Pause after a hold that was answered 503, and between two requests for the outcome of a payment.
 const BUSY_BACKOFF: Duration = Duration::from_millis(5);
-const ATTEMPTS_MAX: u32 = 200;
+const PAYMENT_TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) struct Client {
     number: usize,
@@ -29,6 +28,10 @@ pub(super) struct Client {
     organizer: String,
     /// Reused for every hold, so that its texts are allocated once.
     reservation: ReserveRequest,
+    /// The header lines of the latest hold, reused in the same way.
+    hold_headers: String,
+    /// Number of holds so far, which is their `Idempotency-Key`.
+    holds: u64,
     payment: PayRequest,
 }
 
@@ -52,6 +55,8 @@ impl Client {
             bearer,
             organizer,
             reservation: requests::seats("", Vec::new()),
+            hold_headers: String::new(),
+            holds: 0,
             payment: requests::payment("pm_ok"),
         }
     }
@@ -103,36 +108,37 @@ impl Client {
         self.fill_reservation(run, &order);
         // Only the order's id is read: see `parse_order_id`.
         let call = calls::reserve(&self.reservation);
-        let request = adapter::request(&call, &self.bearer);
-        let reply = self.connection.call(&request, REQUEST_TIMEOUT).await;
-        let reply = reply.map_err(|source| Error::Call {
-            what: "a hold",
-            source,
-        })?;
-        let latency = start.elapsed();
-        match reply.status {
-            201 => {
-                let id = parse_order_id(reply.body).ok_or_else(|| unexpected("a hold", &reply))?;
-                id.clone_into(&mut order.id);
-                let mut state = run.state();
-                state.hold.saturating_record(micros(latency));
-                state.record_grant(&order);
-                Ok(Some(order))
-            }
-            409 => {
-                run.state().hold.saturating_record(micros(latency));
-                Ok(None)
-            }
-            503 => {
-                run.state().busy += 1;
-                tokio::time::sleep(BUSY_BACKOFF).await;
-                Ok(None)
-            }
-            _ => Err(unexpected("a hold", &reply)),
+        let request = adapter::request(&call, &self.hold_headers);
+        let status = send(
+            Repeat::Unknown,
+            &mut self.connection,
+            &request,
+            "a hold",
+            |reply| match reply.status {
+                201 => parse_order_id(reply.body)
+                    .map(|id| id.clone_into(&mut order.id))
+                    .and(Some(201)),
+                409 | 503 => Some(reply.status),
+                _ => None,
+            },
+        );
+        let status = status.await?;
+        if status == 503 {
+            run.state().busy += 1;
+            tokio::time::sleep(BUSY_BACKOFF).await;
+            return Ok(None);
         }
+        let mut state = run.state();
+        state.hold.saturating_record(micros(start.elapsed()));
+        let granted = (status == 201).then_some(order);
+        Ok(granted.inspect(|order| state.record_grant(order)))
     }
 
     fn fill_reservation(&mut self, run: &Run, order: &Order) {
+        self.holds += 1;
+        self.hold_headers.clone_from(&self.bearer);
+        write!(self.hold_headers, "Idempotency-Key: {}\r\n", self.holds)
+            .expect("writing to memory cannot fail");
         let wanted = &mut self.reservation;
         wanted.event_id.clone_from(&run.event_id);
         wanted.seat_ids.resize_with(order.seats.len(), String::new);
@@ -148,26 +154,24 @@ impl Client {
         let call = calls::order_pay(&order.id, &self.payment);
         let request = adapter::request(&call, &self.bearer);
         let start = Instant::now();
-        for _ in 0..ATTEMPTS_MAX {
-            let reply = self.connection.call(&request, REQUEST_TIMEOUT).await;
-            let reply = reply.map_err(|source| Error::Call {
-                what: "a payment",
-                source,
-            })?;
-            match reply.status {
-                200 => {
-                    run.state().pay.saturating_record(micros(start.elapsed()));
-                    return Ok(());
-                }
-                202 | 503 | 504 => tokio::time::sleep(BUSY_BACKOFF).await,
-                _ => return Err(unexpected("a payment", &reply)),
+        let what = "a payment";
+        let is_paid = |reply: &Reply<'_>| is_accepted(reply).map(|()| reply.status == 200);
+        while !send(
+            Repeat::Unavailable,
+            &mut self.connection,
+            &request,
+            what,
+            is_paid,
+        )
+        .await?
+        {
+            if start.elapsed() > PAYMENT_TIMEOUT {
+                return Err(Error::TimedOut { what });
             }
+            tokio::time::sleep(BUSY_BACKOFF).await;
         }
-        Err(Error::Unexpected {
-            what: "a payment",
-            status: 202,
-            body: "still processing".to_owned(),
-        })
+        run.state().pay.saturating_record(micros(start.elapsed()));
+        Ok(())
     }
 
     /// Releases a held order, or refunds a paid one.
@@ -185,28 +189,18 @@ impl Client {
             }
         };
         let request = adapter::request(&call, &headers);
-        for _ in 0..ATTEMPTS_MAX {
-            let reply = self.connection.call(&request, REQUEST_TIMEOUT).await;
-            let reply = reply.map_err(|source| Error::Call {
-                what: "a release",
-                source,
-            })?;
-            match reply.status {
-                200 | 202 => {
-                    run.state()
-                        .release
-                        .saturating_record(micros(start.elapsed()));
-                    return Ok(());
-                }
-                503 | 504 => tokio::time::sleep(BUSY_BACKOFF).await,
-                _ => return Err(unexpected("a release", &reply)),
-            }
-        }
-        Err(Error::Unexpected {
-            what: "a release",
-            status: 503,
-            body: format!("still unavailable after {ATTEMPTS_MAX} attempts"),
-        })
+        send(
+            Repeat::Unavailable,
+            &mut self.connection,
+            &request,
+            "a release",
+            is_accepted,
+        )
+        .await?;
+        run.state()
+            .release
+            .saturating_record(micros(start.elapsed()));
+        Ok(())
     }
 }
 
@@ -271,6 +265,25 @@ pub(super) async fn run_all(
 
 fn micros(duration: Duration) -> u64 {
     u64::try_from(duration.as_micros()).unwrap_or(u64::MAX)
+}
+
+/// Sends a request until its answer is final. `read` returns `None` for an answer that a correct server does not give.
+pub(super) async fn send<T>(
+    repeat: Repeat,
+    connection: &mut Connection,
+    request: &Request<'_>,
+    what: &'static str,
+    read: impl FnOnce(&Reply<'_>) -> Option<T>,
+) -> Result<T, Error> {
+    let answered = repeat.call(connection, request, |result| {
+        let reply = result.map_err(|source| Error::Call { what, source })?;
+        read(&reply).ok_or_else(|| unexpected(what, &reply))
+    });
+    answered.await
+}
+
+fn is_accepted(reply: &Reply<'_>) -> Option<()> {
+    matches!(reply.status, 200 | 202).then_some(())
 }
 
 pub(super) fn unexpected(what: &'static str, reply: &Reply<'_>) -> Error {

@@ -9,12 +9,11 @@ use hdrhistogram::Histogram;
 use http_client::{Connection, Request};
 use hyper::Method;
 
-use super::client::unexpected;
+use super::client::send;
 use super::cpu::{self, CpuUsage};
 use super::run_state::histogram;
 use super::{Error, Row};
-
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+use crate::client::Repeat;
 
 #[derive(Clone, Debug)]
 pub struct FixedRequest {
@@ -24,7 +23,7 @@ pub struct FixedRequest {
     /// Header lines, each ending in CRLF.
     pub headers: String,
     pub body: Vec<u8>,
-    /// The expected status. Any other one ends the run with an error.
+    /// The expected status. Any other final one ends the run with an error.
     pub status: u16,
 }
 
@@ -137,13 +136,18 @@ async fn client(
                 body: &fixed.body,
             };
             let sent = Instant::now();
-            let reply = connection.call(&request, REQUEST_TIMEOUT).await;
-            let reply = reply.map_err(|source| Error::Call { what, source })?;
-            if reply.status != fixed.status {
-                return Err(unexpected(what, &reply));
-            }
+            let answer = send(
+                Repeat::Unavailable,
+                &mut connection,
+                &request,
+                what,
+                |reply| {
+                    (reply.status == fixed.status)
+                        .then(|| keeps_answers.then(|| reply.body.to_vec()))
+                },
+            );
+            answers.extend(answer.await?);
             latencies.saturating_record(sent.elapsed().as_micros() as u64);
-            answers.extend(keeps_answers.then(|| reply.body.to_vec()));
         }
         if stop.is_none() || requests.is_empty() {
             return Ok((latencies, answers));

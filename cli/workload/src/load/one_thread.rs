@@ -1,26 +1,52 @@
 //! A single-threaded runtime for load generation, which leaves the machine's other cores to the servers.
 
-/// Runs `work` on a new thread with a single-threaded runtime.
+use std::thread::JoinHandle;
+
+use tokio::sync::oneshot;
+
+/// Runs `work` on a new thread with a single-threaded runtime. Dropping the future drops the work, and waits for the thread.
 pub async fn on_one_thread<T, W, F>(work: W) -> T
 where
     T: Send + 'static,
     W: FnOnce() -> F + Send + 'static,
     F: Future<Output = T>,
 {
-    let (tx, rx) = tokio::sync::oneshot::channel();
+    let (mut tx, rx) = oneshot::channel();
     let thread = std::thread::spawn(move || {
         let runtime = tokio::runtime::Builder::new_current_thread()
             .enable_all()
             .build();
         let runtime = runtime.expect("the process has file descriptors left for another runtime");
-        // This fails if the caller was dropped.
-        let _ = tx.send(runtime.block_on(work()));
+        runtime.block_on(async {
+            tokio::select! {
+                biased;
+                () = tx.closed() => {}
+                // This fails if the caller was dropped.
+                result = work() => drop(tx.send(result)),
+            }
+        });
     });
-    match rx.await {
-        Ok(result) => result,
-        Err(_) => match thread.join() {
-            Err(panic) => std::panic::resume_unwind(panic),
-            Ok(()) => unreachable!("the thread sends its result before it exits"),
-        },
+    let mut worker = Worker {
+        rx,
+        thread: Some(thread),
+    };
+    let result = (&mut worker.rx).await;
+    drop(worker);
+    result.expect("the thread sends its result unless it panics")
+}
+
+struct Worker<T> {
+    rx: oneshot::Receiver<T>,
+    thread: Option<JoinHandle<()>>,
+}
+
+impl<T> Drop for Worker<T> {
+    fn drop(&mut self) {
+        self.rx.close();
+        if let Some(Err(panic)) = self.thread.take().map(JoinHandle::join)
+            && !std::thread::panicking()
+        {
+            std::panic::resume_unwind(panic);
+        }
     }
 }

@@ -6,12 +6,11 @@ use api_types::client::{Call, calls};
 use api_types::events::{SeatMap, SeatQuery};
 use api_types::orders::OrderState;
 
-use super::client::{Client, unexpected};
+use super::client::Client;
 use super::run_state::{Run, SEATS_PER_SECTION, SECTIONS, section_name};
+use super::waiting_room::send;
 use super::{Error, Workload};
-use crate::client::adapter;
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// A release is answered when the order's home shard has committed it. The shards that own the seats follow a
 /// moment later.
 const SETTLE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -92,8 +91,5 @@ async fn wrong_orders(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
 }
 
 async fn get<T, Q>(client: &mut Client, call: &Call<T, Q>, what: &'static str) -> Result<T, Error> {
-    let request = adapter::request(call, &client.bearer);
-    let reply = client.connection.call(&request, REQUEST_TIMEOUT).await;
-    let reply = reply.map_err(|source| Error::Call { what, source })?;
-    adapter::answer(call, reply.status, reply.body).map_err(|_| unexpected(what, &reply))
+    send(&mut client.connection, call, &client.bearer, what).await
 }

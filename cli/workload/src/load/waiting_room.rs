@@ -7,18 +7,17 @@ use api_types::client::{Call, calls};
 use api_types::events::{CreateRequest, SeatQuery};
 use api_types::queue::{JoinAnswer, JoinQuery};
 use futures::future::try_join_all;
-use http_client::{Connection, Request, bearer};
+use http_client::{Connection, Reply, Request, bearer};
 
-use super::client::unexpected;
+use super::client;
 use super::fixed_requests::{self, FixedLoad, FixedRequest};
 use super::run_state::{SECTIONS, section_name};
 use super::setup::sections;
 use super::{Error, Row};
 use crate::client::open_event::{self, rfc3339};
-use crate::client::{ClusterClient, adapter, challenge, now_ms, requests};
+use crate::client::{ClusterClient, Repeat, adapter, challenge, now_ms, requests};
 use crate::random::random_hex;
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 const DRAW_TIMEOUT: Duration = Duration::from_secs(30);
 /// Number of development tokens that are requested concurrently.
 const TOKEN_REQUESTS: usize = 32;
@@ -125,11 +124,15 @@ impl WaitingRoomLoad {
         let mut connection = Connection::new(target);
         for headers in buyers {
             let request = adapter::request(&join, headers);
-            let reply = connection.call(&request, REQUEST_TIMEOUT).await;
-            let what = "a challenge";
-            let reply = reply.map_err(|source| Error::Call { what, source })?;
-            let solution = challenge::solve(reply.body);
-            let solution = solution.ok_or_else(|| unexpected(what, &reply))?;
+            let solve = |reply: &Reply<'_>| challenge::solve(reply.body);
+            let solution = client::send(
+                Repeat::Unavailable,
+                &mut connection,
+                &request,
+                "a challenge",
+                solve,
+            )
+            .await?;
             headers.push_str(&solution);
         }
         Ok(())
@@ -277,24 +280,26 @@ impl WaitingRoomLoad {
 
     /// The current `ETag` of a seat map, which is the same on all nodes.
     async fn etag(&self, path: &str) -> Result<String, Error> {
-        let what = "a seat map";
-        let mut connection = Connection::new(self.targets[0]);
-        let reply = connection.call(&Request::get(path), REQUEST_TIMEOUT).await;
-        let reply = reply.map_err(|source| Error::Call { what, source })?;
-        let etag = reply.header("etag").map(str::to_owned);
-        etag.ok_or_else(|| unexpected(what, &reply))
+        let (mut connection, request) = (Connection::new(self.targets[0]), Request::get(path));
+        let etag = |reply: &Reply<'_>| reply.header("etag").map(str::to_owned);
+        client::send(
+            Repeat::Unavailable,
+            &mut connection,
+            &request,
+            "a seat map",
+            etag,
+        )
+        .await
     }
 }
 
-pub(super) async fn send<T>(
+pub(super) async fn send<T, Q>(
     connection: &mut Connection,
-    call: &Call<T>,
+    call: &Call<T, Q>,
     headers: &str,
     what: &'static str,
 ) -> Result<T, Error> {
-    let reply = connection
-        .call(&adapter::request(call, headers), REQUEST_TIMEOUT)
-        .await;
-    let reply = reply.map_err(|source| Error::Call { what, source })?;
-    adapter::answer(call, reply.status, reply.body).map_err(|_| unexpected(what, &reply))
+    let request = adapter::request(call, headers);
+    let read = |reply: &Reply<'_>| adapter::answer(call, reply.status, reply.body).ok();
+    client::send(Repeat::Unavailable, connection, &request, what, read).await
 }

@@ -2,7 +2,7 @@
 
 use std::io;
 use std::net::SocketAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
@@ -183,4 +183,20 @@ pub(super) fn write<'a>(
         path: node.config.clone(),
         source,
     })
+}
+
+/// The admin addresses in the nodes' files in `dir`, and in `dir/cluster` for benchmarks that start one cluster after the other. A file
+/// that is being written or deleted is left out.
+pub(super) fn admin_addresses(dir: &Path) -> Vec<SocketAddr> {
+    let admin = |file: PathBuf| {
+        let settings: toml::Table = server::config::read_toml(&file).ok()?;
+        settings.get("admin")?.as_str()?.parse().ok()
+    };
+    let files = |dir: PathBuf| {
+        (1..)
+            .map(move |id| Node::config_file(&dir, id))
+            .take_while(|file| file.exists())
+    };
+    let dirs = [dir.to_owned(), dir.join("cluster")];
+    dirs.into_iter().flat_map(files).filter_map(admin).collect()
 }

@@ -26,6 +26,12 @@ pub enum Error {
         /// The last answer, or the reason why there was none.
         last: String,
     },
+    #[error("{what} has stalled for {seconds} s: {reason}")]
+    Stalled {
+        what: String,
+        seconds: u64,
+        reason: &'static str,
+    },
     /// An operator's request was not granted.
     #[error("{request} was refused: {answer}")]
     Refused { request: String, answer: String },

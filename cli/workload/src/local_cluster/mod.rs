@@ -9,6 +9,7 @@ mod node;
 pub mod node_monitor;
 pub mod ports;
 mod provider;
+pub mod stall;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};

@@ -23,7 +23,7 @@ pub(super) struct Fan {
 impl Fan {
     /// Signs in with a code from the development mailbox.
     pub(super) async fn sign_in(node: SocketAddr, address: String) -> Result<Self, Error> {
-        let mut person = Buyer::new(node, String::new(), "");
+        let mut person = Buyer::new(node, String::new(), "").repeating();
         let request = calls::code_request(&CodeRequest {
             email: address.clone(),
             language: Default::default(),

@@ -39,7 +39,7 @@ pub(super) async fn run(
     let mut stocks = Vec::new();
     for (number, token) in accounts.iter().enumerate() {
         let node = nodes[number % nodes.len()];
-        let mut account = Buyer::new(node, bearer(token), &event.id);
+        let mut account = Buyer::new(node, bearer(token), &event.id).repeating();
         let card = format!("pm_card_{}", number / ACCOUNTS_PER_CARD);
         let tickets = buy(&mut account, &card, per_person(rules)).await?;
         if !tickets.is_empty() {
@@ -111,7 +111,7 @@ async fn buy(account: &mut Buyer, card: &str, count: u8) -> Result<Vec<String>, 
 
 /// Somebody of the house delivers the tickets of all listed orders later.
 async fn review(node: SocketAddr, event: &OpenedEvent) -> Result<(), Error> {
-    let mut office = Buyer::new(node, event.organizer_header.clone(), &event.id);
+    let mut office = Buyer::new(node, event.organizer_header.clone(), &event.id).repeating();
     let list = calls::review_list(&event.id);
     loop {
         let listed = office.call(&list).await;

@@ -93,12 +93,12 @@ impl Sale {
         let target = self.targets[turn % self.targets.len()];
         let session = &self.sessions[number as usize];
         let headers = format!("{session}Idempotency-Key: stadium-{number}\r\n");
-        Buyer::new(target, headers, &self.event.id)
+        Buyer::new(target, headers, &self.event.id).repeating()
     }
 
     pub(super) fn organizer(&self) -> Buyer {
         let headers = self.event.organizer_header.clone();
-        Buyer::new(self.targets[0], headers, &self.event.id)
+        Buyer::new(self.targets[0], headers, &self.event.id).repeating()
     }
 
     /// Adjacent seats that only this buyer asks for, if all buyers have the same `count`. Buyers take the sections in turn.
@@ -112,7 +112,7 @@ impl Sale {
     }
 }
 
-/// Unlike [`Buyer::pay`], this fails at the first refusal, also at a temporary one.
+/// Unlike [`Buyer::pay`], this fails at the first refusal, also at a 503.
 pub(super) async fn pay(buyer: &mut Buyer, order: &str, card: u32) -> Result<(), Error> {
     let call = calls::order_pay(order, &requests::payment(&format!("pm_card_{card}")));
     let start = Instant::now();

@@ -25,7 +25,7 @@ pub(super) struct Costs {
 pub(super) async fn measure(node: SocketAddr, pid: u32, count: u32) -> Result<Costs, Error> {
     // With spare seats, so that the last pairs are as easy to find as the first.
     let event = open_event::submit(&[node], &event_request("Probe", 4 * count)).await?;
-    let mut person = Buyer::new(node, String::new(), &event.id);
+    let mut person = Buyer::new(node, String::new(), &event.id).repeating();
     let show = calls::event_show(&event.id);
     let is_open = async || person.call(&show).await.json()["sale"] == "open";
     until("a sale to open", is_open).await?;

@@ -232,7 +232,7 @@ impl Sample {
 async fn organizer(node: SocketAddr) -> Result<Buyer, Error> {
     let client = ClusterClient::new(&[node], 1);
     let token = open_event::token(&client, open_event::ORGANIZER, "organizer").await?;
-    Ok(Buyer::new(node, bearer(&token), ""))
+    Ok(Buyer::new(node, bearer(&token), "").repeating())
 }
 
 fn event_request(name: &str, seats: u32) -> CreateRequest {

@@ -1,0 +1,92 @@
+//! Goal: benchmarks repeat requests whose outcome is unknown, and end with an error when their cluster stalls.
+//! Method: a scripted server, and `usher bench local` with nodes that are suspended.
+
+use std::process::Stdio;
+
+use http_client::{Connection, Request};
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+use tokio::net::TcpListener;
+use tokio::process::Command;
+use workload::client::Repeat;
+
+use crate::support::{USHER, read_head};
+
+#[tokio::test]
+async fn a_request_is_repeated_unchanged_until_its_outcome_is_known() {
+    // 0 closes the connection without an answer.
+    for (repeat, statuses) in [
+        (Repeat::Unknown, &[504, 503, 0, 429, 201][..]),
+        (Repeat::Unknown, &[0, 409]),
+        (Repeat::Unknown, &[503]),
+        (Repeat::Unavailable, &[503, 500, 200]),
+    ] {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let mut connection = Connection::new(listener.local_addr().unwrap());
+        tokio::spawn(async move {
+            for status in statuses {
+                let (mut client, _) = listener.accept().await.unwrap();
+                assert!(
+                    read_head(&mut client)
+                        .await
+                        .unwrap()
+                        .contains("Idempotency-Key: a\r\n")
+                );
+                if *status > 0 {
+                    let answer = format!(
+                        "HTTP/1.1 {status} A\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+                    );
+                    client.write_all(answer.as_bytes()).await.unwrap();
+                }
+            }
+        });
+        let request = Request::post("/", b"").with_headers("Idempotency-Key: a\r\n");
+        let status = repeat.call(&mut connection, &request, |reply| reply.unwrap().status);
+        assert_eq!(Some(&status.await), statuses.last(), "{statuses:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_benchmark_without_a_majority_fails_and_keeps_the_logs() {
+    let dir = tempfile::tempdir().unwrap();
+    let words = "bench local --shards 1 --clients 1 --rate 10 --seconds 600 --stall-seconds 6";
+    let mut bench = Command::new(USHER);
+    bench.args(words.split(' ')).env("TMPDIR", dir.path());
+    bench.stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut bench = bench.kill_on_drop(true).spawn().unwrap();
+    // The head of the table is printed when the cluster is ready.
+    let mut table = BufReader::new(bench.stdout.take().unwrap()).lines();
+    table.next_line().await.unwrap().unwrap();
+
+    let read = |path| std::fs::read_to_string(path).unwrap_or_default();
+    let threads = std::fs::read_dir(format!("/proc/{}/task", bench.id().unwrap())).unwrap();
+    let children: String = threads
+        .map(|it| read(it.unwrap().path().join("children")))
+        .collect();
+    let is_node = |pid: &&str| read(format!("/proc/{pid}/cmdline").into()).contains("--config");
+    let nodes: Vec<_> = children.split_whitespace().filter(is_node).collect();
+    let suspend = format!("kill -STOP {} {}", nodes[1], nodes[2]);
+    assert!(
+        Command::new("sh")
+            .args(["-c", &suspend])
+            .status()
+            .await
+            .unwrap()
+            .success()
+    );
+
+    let output = bench.wait_with_output().await.unwrap();
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        !output.status.success() && said.contains("has stalled for 6 s"),
+        "{said}"
+    );
+    let kept = std::fs::read_dir(dir.path())
+        .unwrap()
+        .next()
+        .unwrap()
+        .unwrap()
+        .path();
+    assert!(said.contains(kept.to_str().unwrap()), "{said}");
+    assert!(!read(kept.join("node-1.log")).is_empty());
+    assert!(!nodes.iter().any(is_node), "the nodes were killed");
+}
