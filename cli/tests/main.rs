@@ -1,5 +1,6 @@
 //! Tests with real nodes. One program, because each takes seconds to build.
 
+mod admin_client;
 mod backup;
 mod backup_archive;
 mod backup_cut;

@@ -141,7 +141,9 @@ fn tls_level<'a>(
         ("require" | "verify-ca", Some(file)) => (SslMode::Require, Verification::Authority(file)),
         ("verify-ca", None) => return Err("sslmode=verify-ca needs --root-cert"),
         _ => {
-            return Err("sslmode must be disable, allow, prefer, require, verify-ca or verify-full");
+            return Err(
+                "sslmode must be disable, allow, prefer, require, verify-ca or verify-full",
+            );
         }
     })
 }

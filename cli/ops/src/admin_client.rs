@@ -142,7 +142,11 @@ impl AdminClient {
 
     async fn send(&self, request: &Request<'_>) -> Result<Answer, AdminError> {
         let request = request.with_headers(&self.headers);
-        let answer = self.pool.call(&request, DEADLINE).await;
+        // A node closes a connection that is idle for ten seconds, as while a backup replays what it has read.
+        let answer = match request.method {
+            "GET" => self.pool.call_repeatable(&request, DEADLINE).await,
+            _ => self.pool.call(&request, DEADLINE).await,
+        };
         answer.map_err(|error| {
             let (node, mut reason) = (self.name.clone(), error.to_string());
             if reason.contains("not valid HTTP") {
