@@ -43,7 +43,7 @@ pub struct Args {
     #[command(subcommand)]
     pub command: Command,
     /// End with an error when a cluster that the benchmark has started is stalled for this time.
-    #[arg(long, global = true, default_value_t = 30, value_parser = clap::value_parser!(u16).range(1..))]
+    #[arg(long, global = true, default_value_t = 30, value_name = "SECONDS", value_parser = clap::value_parser!(u16).range(1..))]
     pub stall_seconds: u16,
 }
 
@@ -139,6 +139,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     };
     match result {
         Ok(()) => Ok(ExitCode::SUCCESS),
+        Err(error @ Error::Option { .. }) => Err(error),
         Err(error)
             if dir
                 .path()
