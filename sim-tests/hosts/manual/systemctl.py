@@ -1,6 +1,6 @@
 """Substitute for `systemctl` on a test machine: `systemctl.py UNIT_FILE LOG ARGUMENTS...`.
 
-It runs the commands of the unit as its user, with its environment file and state directory, and waits for the
+It runs the command of the unit as its user, with its environment file and state directory, and waits for the
 readiness notification. It does not restart a failed node or apply the unit's sandbox.
 """
 
@@ -42,14 +42,11 @@ def start(unit_file: Path, log: Path) -> None:
     file = Path(unit["EnvironmentFile"].removeprefix("-"))
     variables = shlex.split(file.read_text()) if file.exists() else []
     user = ["setpriv", "--reuid", unit["User"], "--regid", unit["Group"], "--clear-groups"]
-
-    def command(key: str) -> list[str]:
-        return [*user, "env", "NOTIFY_SOCKET=@notify", *variables, *unit[key].removeprefix("/usr/bin/").split()]
+    command = [*user, "env", "NOTIFY_SOCKET=@notify", *variables, *unit["ExecStart"].removeprefix("/usr/bin/").split()]
 
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notifications, log.open("ab") as output:
         notifications.bind("\0notify")
-        subprocess.run(command("ExecStartPre"), cwd="/", check=True)
-        node = subprocess.Popen(command("ExecStart"), cwd="/", stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+        node = subprocess.Popen(command, cwd="/", stdin=subprocess.DEVNULL, stdout=output, stderr=output)
         PID_FILE.write_text(str(node.pid))
         while node.poll() is None:
             if select.select([notifications], [], [], 0.2)[0] and b"READY=1" in notifications.recv(4096):
