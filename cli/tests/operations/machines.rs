@@ -44,11 +44,11 @@ fn run_story(story: &str) {
 }
 
 #[test]
-fn a_cluster_is_created_gets_new_certificates_and_is_recovered_and_restored() {
+fn a_cluster_is_created_recovered_and_restored() {
     run_story("disasters");
 }
 
 #[test]
-fn nodes_are_replaced_moved_added_and_removed() {
+fn nodes_are_replaced_moved_added_and_removed_and_get_new_certificates() {
     run_story("members");
 }

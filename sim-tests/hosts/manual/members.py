@@ -1,5 +1,6 @@
-"""Story of a cluster whose nodes are restarted, replaced, moved, added and removed."""
+"""Story of a cluster whose nodes are restarted, replaced, moved, added and removed, and get new certificates."""
 
+from manual.certificates import change_certificates
 from manual.clients import TIMEOUT_S, Sale, call
 from manual.first_sale import GROUPS, create_cluster
 from manual.machines import Machines
@@ -15,7 +16,9 @@ def run(machines: Machines) -> None:
     replace(machines, sale)
     grow_and_shrink(machines)
     scale_out(machines, sale)
-    machines.shell.check_complete(PAGE, "scaling-out")
+    change_certificates(machines)
+    sale.buy()
+    machines.shell.check_complete(PAGE, "scaling-out", "certificates")
 
 
 def change_a_setting(machines: Machines) -> None:
@@ -86,6 +89,7 @@ def scale_out(machines: Machines, sale: Sale) -> None:
     shell, admin = machines.shell, machines.admin
     machines.add("f1", "s1")
     shell.follow("scaling-out", "Add a front")
+    assert machines.run("f1", "find /etc/usher/secrets -type f") == ""
     start, rebalance = blocks("scaling-out", "Add shard nodes")
     shell.run(start)
     admin.await_members(1, 5, 101, 2002)
