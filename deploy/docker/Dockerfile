@@ -7,7 +7,8 @@ RUN cargo xtask dist
 
 FROM debian:bookworm-slim
 # Without certificates of authorities, no payment provider, mail server or identity provider can be verified.
-RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*
+# The Helm chart's rollout controller needs curl and jq.
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl jq && rm -rf /var/lib/apt/lists/*
 RUN groupadd --system --gid 10001 usher \
  && useradd --system --uid 10001 --gid usher --home-dir /var/lib/usher --shell /usr/sbin/nologin usher \
  && install --directory --owner usher --group usher --mode 0700 /var/lib/usher

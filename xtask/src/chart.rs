@@ -8,11 +8,14 @@ use crate::files::{at, empty_folder};
 use crate::run::{check, root, target};
 
 /// Programs and their Debian packages.
-const PROGRAMS: [(&str, &str); 4] = [
+const PROGRAMS: [(&str, &str); 7] = [
     ("python3", "python3"),
     ("ip", "iproute2"),
     ("openssl", "openssl"),
     ("socat", "socat"),
+    ("curl", "curl"),
+    ("jq", "jq"),
+    ("git", "git"),
 ];
 
 #[derive(clap::Args)]

@@ -1,4 +1,5 @@
 # The manual of this chart is docs/operators/kubernetes.md.
+# Templates must work without the values that were added after 0.4.0, which `helm upgrade --reuse-values` leaves out.
 
 image:
   # Built from deploy/docker/Dockerfile.
@@ -41,7 +42,10 @@ shard:
   nodeSelector: {}
   tolerations: []
 
-# With fronts, the Service sends buyers to them instead of the core nodes.
+# Confirms that these nodes were removed from the cluster, which permits lowering `replicas`. As in [4, 103].
+removedNodes: []
+
+# With fronts, the Service sends buyers to them instead of the core nodes: from the first upgrade that finds them ready.
 front:
   enabled: false
   # With autoscaling, the minimum. Raise it before a sale opens: buyers arrive faster than pods start.
@@ -51,6 +55,15 @@ front:
     requests: { cpu: "1", memory: 1Gi }
   nodeSelector: {}
   tolerations: []
+  # Further keys of `secrets.environment` that fronts get, as in [RUST_LOG].
+  variables: []
+  # An existing account. Default: the namespace's. Fronts do not get `serviceAccount`, which may have access to the backups.
+  serviceAccountName: ""
+
+# The controller that restarts core and shard pods. It has the `nodeSelector` and `tolerations` of `core`.
+rollout:
+  resources:
+    requests: { cpu: 20m, memory: 32Mi }
 
 placement:
   # No two core or shard nodes share a machine. Turn it off only for trials.
@@ -80,8 +93,24 @@ service:
   port: 80
   annotations: {}
 
+# For core nodes, shard nodes and the exporter. They need no access to the Kubernetes API.
+serviceAccount:
+  create: false
+  # Default: the release's name with `create`, and otherwise the namespace's default account.
+  name: ""
+  annotations: {}
+
+# For core nodes, shard nodes and fronts, such as the folder that `settings.texts_dir` names.
+extraVolumes: []
+extraVolumeMounts: []
+
+# For all pods.
 podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+
 clusterDomain: cluster.local
 
-# Core pods mount their volumes without starting a node, and there are no other pods. For a restore or a recovery.
+# For a restore or a recovery. New core and shard pods mount their volumes without starting a node, there are no other pods,
+# and `settings.cluster_id` can change.
 maintenance: false

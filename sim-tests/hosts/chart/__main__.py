@@ -5,6 +5,9 @@ import shutil
 import sys
 from pathlib import Path
 
+from chart.control_plane import ControlPlane
+from chart.pods import Pods
+from chart.rollouts import Rollouts
 from chart.story import Release
 from manual.site import Site
 
@@ -20,5 +23,8 @@ if missing := [name for name in PROGRAMS if not shutil.which(name)]:
     sys.exit(f"not in PATH: {', '.join(missing)}. conda-forge has them in {PACKAGES}")
 site = Site(arguments.program, arguments.folder)
 with site.logs_on_failure():
-    Release(site, arguments.postgres).run()
+    api = ControlPlane(site)
+    pods = Pods(site, api)
+    Rollouts(api, pods).run()
+    Release(site, api, pods, arguments.postgres).run()
 print("The chart has passed.")

@@ -1,18 +1,24 @@
-"""A Kubernetes control plane on the test network's loopback interface: etcd, the API server and its controllers."""
+"""A Kubernetes control plane on the test network's host `local`: etcd, the API server and its controllers."""
 
+import http.client
 import json
 import secrets
 import ssl
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from manual.clients import call
+from manual.clients import TIMEOUT_S, call
+from manual.pages import Shell
 from manual.site import Site
-from network import wait
+from network import LOCAL_IP, wait
 
-_ADDRESS = "127.0.0.1:6443"
+PORT = 6443
+_ADDRESS = f"{LOCAL_IP}:{PORT}"
 _ETCD = "http://127.0.0.1:2379"
-_CONTROLLERS = "statefulset,deployment,replicaset,serviceaccount,garbagecollector,pvc-protection,disruption"
+_CONTROLLERS = (
+    "statefulset,deployment,replicaset,serviceaccount,garbagecollector,pvc-protection,disruption,root-ca-cert-publisher"
+)
 
 
 class ControlPlane:
@@ -32,8 +38,9 @@ class ControlPlane:
         self._start(
             "kube-apiserver",
             etcd_servers=_ETCD,
-            bind_address="127.0.0.1",
-            advertise_address=site.network.local.ip,
+            authorization_mode="RBAC",
+            bind_address=LOCAL_IP,
+            advertise_address=LOCAL_IP,
             cert_dir=folder,
             token_auth_file=folder / "tokens",
             service_account_issuer="https://kubernetes.example",
@@ -49,11 +56,17 @@ class ControlPlane:
         self._start(
             "kube-controller-manager",
             kubeconfig=self.kubeconfig,
+            root_ca_file=certificate,
             controllers=_CONTROLLERS,
             leader_elect="false",
             secure_port="0",
         )
         self.resource("serviceaccounts/default")
+
+    def shell(self, name: str) -> Shell:
+        """An administrator's terminal in a new folder."""
+        variables = {"PATH": self._site.path, "KUBECONFIG": str(self.kubeconfig), "HOME": str(self._site.folder)}
+        return Shell(self._site.folder / name, variables)
 
     def call(self, path: str, body: object = None) -> Any:
         return call(_ADDRESS, path, body, self._token, self._tls)
@@ -61,6 +74,15 @@ class ControlPlane:
     def resource(self, path: str, body: object = None) -> Any:
         """Reads or creates a core resource of the default namespace."""
         return self.call(f"/api/v1/namespaces/default/{path}", body)
+
+    def change(self, method: str, path: str, body: object) -> None:
+        """Sends a merge PATCH or a DELETE for a core resource, which may be gone or replaced by now."""
+        kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": kind}
+        with closing(http.client.HTTPSConnection(_ADDRESS, context=self._tls, timeout=TIMEOUT_S)) as connection:
+            connection.request(method, f"/api/v1/namespaces/default/{path}", json.dumps(body), headers)
+            response = connection.getresponse()
+            assert response.status in (200, 404, 409), response.read()
 
     def _start(self, program: str, **flags: str | Path) -> None:
         words = [f"--{name.replace('_', '-')}={value}" for name, value in flags.items()]

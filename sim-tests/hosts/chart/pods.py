@@ -1,145 +1,176 @@
-"""Substitute for the scheduler, the kubelet and cluster DNS: runs the API server's pods as processes in namespaces."""
+"""Substitute for the scheduler and the kubelet: starts pods, reports their readiness, and ends deleted ones."""
 
-import base64
-import os
-import re
+import http.client
 import shutil
 import threading
 import time
-from pathlib import Path
+from contextlib import closing
 from typing import Any
 
-from chart import image
+from chart.containers import Containers
 from chart.control_plane import ControlPlane
 from manual.clients import TIMEOUT_S, call
 from manual.site import Site
 from network import Host, Process, wait
 
 ZONES = ["a", "b", "c"]
+_LONG_AGO = "2020-01-01T00:00:00Z"
+
+
+def _name(pod: Any) -> str:
+    return str(pod["metadata"]["name"])
+
+
+def _role(pod: Any) -> str:
+    return str(pod["metadata"]["labels"]["app.kubernetes.io/component"])
+
+
+def _is_ready(pod: Any) -> bool:
+    return any((it["type"], it["status"]) == ("Ready", "True") for it in pod["status"].get("conditions", []))
 
 
 class Pods:
-    """Every pod gets a new address. A claim keeps its files until it is deleted."""
+    """New pods start only within `start` and `roll`, so a test sees every state in which one is missing."""
 
     def __init__(self, site: Site, api: ControlPlane) -> None:
         self._site, self._api = site, api
-        #: By the name of the pod.
-        self.hosts: dict[str, Host] = {}
-        self._processes: dict[str, Process] = {}
-        self._addresses = (f"10.0.0.{number}" for number in range(100, 250))
-        self._kubectl = f"{shutil.which('kubectl')} --kubeconfig={api.kubeconfig} --cache-dir={site.folder}/cache"
-        script = f'[ "$1" = exec ] || exec {self._kubectl} "$@"\npod=$2; shift 3; exec "on-$pod" "$@"'
-        site.add_program("kubectl", script)
+        self._containers = Containers(site, api)
+        #: Whether nodes get a process. Without one, a started pod has been ready for a long time.
+        self.runs_nodes = True
+        #: By the uid of the pod.
+        self._started: dict[str, Process | None] = {}
+        self._terminated: set[str] = set()
+        #: Names of pods.
+        self._failed: set[str] = set()
+        kubectl = f"{shutil.which('kubectl')} --kubeconfig={api.kubeconfig} --cache-dir={site.folder}/cache"
+        site.add_program("kubectl", f'[ "$1" = exec ] || exec {kubectl} "$@"\npod=$2; shift 3; exec "on-$pod" "$@"')
         for zone in ZONES:
             api.call("/api/v1/nodes", {"metadata": {"name": zone, "labels": {"topology.kubernetes.io/zone": zone}}})
-        threading.Thread(target=self._stop_deleted, daemon=True).start()
+        threading.Thread(target=self._watch, daemon=True).start()
 
-    def start(self, count: int) -> None:
-        """Waits until there are `count` pods, starts the new ones, and waits for all probes."""
-        assert wait(lambda: len(self._live()) == count, TIMEOUT_S), [pod["metadata"]["name"] for pod in self._live()]
-        for index, pod in enumerate(self._live()):
-            if pod["metadata"]["uid"] not in self._processes:
-                name = pod["metadata"]["name"]
-                binding = {"metadata": {"name": name}, "target": {"kind": "Node", "name": ZONES[index % len(ZONES)]}}
-                self._api.resource(f"pods/{name}/binding", binding)
-                self._run(self._api.resource(f"pods/{name}"))
-                # A node has to pass it before its peers exist.
-                self._probe(pod, "startupProbe")
-        for pod in self._live():
-            self._probe(pod, "readinessProbe")
-            self._probe(pod, "livenessProbe")
+    def live(self) -> list[Any]:
+        return [pod for pod in self._api.resource("pods")["items"] if "deletionTimestamp" not in pod["metadata"]]
+
+    def uids(self) -> dict[str, str]:
+        return {_name(pod): pod["metadata"]["uid"] for pod in self.live()}
 
     def behind(self, service: str) -> list[Host]:
         """The pods that a Service selects."""
         selector = self._api.resource(f"services/{service}")["spec"]["selector"].items()
-        pods = [pod["metadata"] for pod in self._live()]
-        return [self.hosts[pod["name"]] for pod in pods if selector <= pod["labels"].items()]
+        pods = [pod for pod in self.live() if selector <= pod["metadata"]["labels"].items()]
+        return [self._containers.hosts[_name(pod)] for pod in pods]
 
-    def _live(self) -> list[Any]:
-        return [pod for pod in self._api.resource("pods")["items"] if "deletionTimestamp" not in pod["metadata"]]
+    def start(self, count: int, wait_for: str = "") -> None:
+        """Waits until there are `count` pods, starts the new ones, and waits until all are ready, or one of them."""
+        assert wait(lambda: len(self.live()) == count, TIMEOUT_S), self.uids()
+        self._start_new(self.live())
 
-    def _stop_deleted(self) -> None:
+        def unready() -> list[str]:
+            return [_name(pod) for pod in self.live() if wait_for in ("", _name(pod)) and not _is_ready(pod)]
+
+        assert wait(lambda: not unready(), TIMEOUT_S), unready()
+
+    def fail(self, name: str) -> None:
+        """Kills a pod's node. It and its successors stay down until `repair`."""
+        self._failed.add(name)
+        if process := self._started[self.uids()[name]]:
+            process.kill()
+        assert wait(lambda: not _is_ready(self._api.resource(f"pods/{name}")), TIMEOUT_S)
+
+    def repair(self, name: str) -> None:
+        self._failed.remove(name)
+        self._started.pop(self.uids().get(name, ""), None)
+
+    def roll(self, release: str, running_min: int, blocked_by: str = "") -> None:
+        """Starts pods until the rollout is complete, or until it has replaced `blocked_by` and waits for it.
+
+        Fails if fewer than `running_min` core and shard pods run at any time.
+        """
+        goal = f"waiting for {blocked_by}" if blocked_by else "all pods are up to date and ready"
+
+        def is_done() -> bool:
+            sets = self._api.call("/apis/apps/v1/namespaces/default/statefulsets")["items"]
+            pods = self.live()
+            members = [pod for pod in pods if _role(pod) in ("core", "shard")]
+            running = [_name(pod) for pod in members if self._is_running(pod)]
+            assert len(running) >= running_min, f"only these pods run: {running}"
+            self._start_new(pods)
+            if any(it["status"].get("observedGeneration") != it["metadata"]["generation"] for it in sets):
+                return False
+            revisions = {it["status"]["updateRevision"] for it in sets}
+            updated = {_name(it) for it in members if it["metadata"]["labels"]["controller-revision-hash"] in revisions}
+            is_updated = (
+                blocked_by in updated if blocked_by else len(updated) == sum(it["spec"]["replicas"] for it in sets)
+            )
+            logs = [self._site.logs / _name(pod) for pod in pods if _name(pod).startswith(f"{release}-rollout")]
+            return is_updated and any(log.read_text().endswith(f"{goal}\n") for log in logs)
+
+        assert wait(is_done, 5 * TIMEOUT_S, 0.5), f"the rollout controller has not logged {goal!r}"
+
+    def _is_running(self, pod: Any) -> bool:
+        if pod["metadata"]["uid"] not in self._started or _name(pod) in self._failed:
+            return False
+        process = self._started.get(pod["metadata"]["uid"])
+        return not process or process.poll() is None
+
+    def _start_new(self, pods: list[Any]) -> None:
+        for index, pod in enumerate(pods):
+            name, uid = _name(pod), pod["metadata"]["uid"]
+            if uid in self._started:
+                continue
+            if "nodeName" not in pod["spec"]:
+                binding = {"metadata": {"name": name}, "target": {"kind": "Node", "name": ZONES[index % len(ZONES)]}}
+                self._api.resource(f"pods/{name}/binding", binding)
+            has_process = name not in self._failed and (self.runs_nodes or _role(pod) == "rollout")
+            self._started[uid] = self._containers.run(self._api.resource(f"pods/{name}")) if has_process else None
+            # A node has to pass them before its peers exist.
+            for kind in ["startupProbe", "livenessProbe"] if has_process else []:
+                if probe := self._probe(pod, kind):
+                    call(*probe)
+
+    def _watch(self) -> None:
         while True:
-            pods = [pod["metadata"] for pod in self._api.resource("pods")["items"]]
-            deleted = [pod for pod in pods if "deletionTimestamp" in pod and pod["uid"] in self._processes]
-            for pod in deleted:
-                self._processes[pod["uid"]].terminate()
-            for pod in deleted:
-                self._processes.pop(pod["uid"]).wait(pod["deletionGracePeriodSeconds"])
-                self._site.network.local.run(*self._kubectl.split(), "delete", "pod", pod["name"], "--force")
-            time.sleep(1)
+            for pod in self._api.resource("pods")["items"]:
+                if "deletionTimestamp" in pod["metadata"]:
+                    self._end(pod)
+                elif pod["metadata"]["uid"] in self._started:
+                    self._report(pod)
+            time.sleep(0.5)
 
-    def _probe(self, pod: Any, kind: str) -> None:
+    def _end(self, pod: Any) -> None:
+        uid = pod["metadata"]["uid"]
+        if (process := self._started.get(uid)) and process.poll() is None:
+            if uid not in self._terminated:
+                self._terminated.add(uid)
+                process.terminate()
+            return
+        self._api.change("DELETE", f"pods/{_name(pod)}", {"gracePeriodSeconds": 0, "preconditions": {"uid": uid}})
+
+    def _report(self, pod: Any) -> None:
+        is_ready, since = self._is_running(pod), _LONG_AGO
+        if is_ready and self._started.get(pod["metadata"]["uid"]):
+            probe = self._probe(pod, "readinessProbe")
+            is_ready, since = not probe or _succeeds(*probe), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+        if (pod["status"]["phase"], _is_ready(pod)) != ("Running", is_ready):
+            condition = {"type": "Ready", "status": str(is_ready), "lastTransitionTime": since}
+            unchanged = {"resourceVersion": pod["metadata"]["resourceVersion"]}
+            status = {"phase": "Running", "conditions": [condition]}
+            self._api.change("PATCH", f"pods/{_name(pod)}/status", {"metadata": unchanged, "status": status})
+
+    def _probe(self, pod: Any, kind: str) -> tuple[str, str] | None:
+        """The address and path of a probe."""
         [container] = pod["spec"]["containers"]
-        if kind in container:
-            request = container[kind]["httpGet"]
-            [port] = [port["containerPort"] for port in container["ports"] if port["name"] == request["port"]]
-            call(f"{self.hosts[pod['metadata']['name']].ip}:{port}", request["path"])
+        if kind not in container:
+            return None
+        request = container[kind]["httpGet"]
+        [port] = [port["containerPort"] for port in container["ports"] if port["name"] == request["port"]]
+        return f"{self._containers.hosts[_name(pod)].ip}:{port}", request["path"]
 
-    def _run(self, pod: Any) -> None:
-        name, uid, spec = pod["metadata"]["name"], pod["metadata"]["uid"], pod["spec"]
-        [container] = spec["containers"]
-        user, group, volume_group = (spec["securityContext"][key] for key in ["runAsUser", "runAsGroup", "fsGroup"])
-        assert (user, group, volume_group) == (image.USER, image.GROUP, image.GROUP)
-        root = self._site.folder / uid
-        volumes = {volume["name"]: self._volume(volume, root / "volumes") for volume in spec["volumes"]}
-        mounts = {mount["mountPath"]: volumes[mount["name"]] for mount in container["volumeMounts"]}
-        assert mounts.get(image.VOLUME) == volumes.get("data")
-        host = self._site.isolate(self._host(name, spec), root, mounts)
-        prefix = ["setpriv", f"--reuid={user}", f"--regid={group}", "--clear-groups", "--no-new-privs"]
-        prefix += ["env", "-i", f"PATH={self._site.path}", *self._variables(pod)]
-        self._site.add_login(name, [*host.enter, *prefix])
-        command = container.get("command", image.ENTRYPOINT) + container.get("args", [])
-        self._processes[uid] = host.spawn([*prefix, *command], self._site.logs / host.name)
 
-    def _host(self, name: str, spec: Any) -> Host:
-        full_name = name
-        if "subdomain" in spec:
-            service = self._api.resource(f"services/{spec['subdomain']}")["spec"]
-            assert service["clusterIP"] == "None" and service["publishNotReadyAddresses"]
-            full_name = f"{spec['hostname']}.{spec['subdomain']}.default.svc.cluster.local"
-        if name in self.hosts:
-            self._site.network.move(self.hosts[name], next(self._addresses))
-        else:
-            self.hosts[name] = self._site.network.add_host(full_name, next(self._addresses))
-        return self.hosts[name]
-
-    def _variables(self, pod: Any) -> list[str]:
-        """`NAME=VALUE`; later ones take precedence."""
-        [container] = pod["spec"]["containers"]
-        variables = list(image.VARIABLES)
-        for source in container.get("envFrom", []):
-            variables += map("=".join, self._secret(source["secretRef"]["name"]).items())
-        for variable in container.get("env", []):
-            value = variable.get("value")
-            if value is None:
-                [label] = re.findall(r"labels\['(.*)'\]", variable["valueFrom"]["fieldRef"]["fieldPath"])
-                value = pod["metadata"]["labels"].get(label, "")
-            variables.append(f"{variable['name']}={value}")
-        return variables
-
-    def _secret(self, name: str) -> dict[str, str]:
-        data = self._api.resource(f"secrets/{name}")["data"]
-        return {key: base64.b64decode(value).decode() for key, value in data.items()}
-
-    def _volume(self, volume: Any, parent: Path) -> Path:
-        """A volume's folder, which belongs to root and the pod's `fsGroup`."""
-        folder: Path = parent / volume["name"]
-        if claim := volume.get("persistentVolumeClaim"):
-            metadata = self._api.resource(f"persistentvolumeclaims/{claim['claimName']}")["metadata"]
-            assert "deletionTimestamp" not in metadata
-            folder = self._site.folder / metadata["uid"]
-            (folder / "lost+found").mkdir(0o700, parents=True, exist_ok=True)
-        folder.mkdir(parents=True, exist_ok=True)
-        os.chown(folder, 0, image.GROUP)
-        source = volume.get("secret") or volume.get("configMap")
-        folder.chmod(0o2755 if source else 0o2775)
-        if source:
-            if "secret" in volume:
-                data = self._secret(source["secretName"])
-            else:
-                data = self._api.resource(f"configmaps/{source['name']}")["data"]
-            for item in source.get("items", [{"key": key, "path": key} for key in data]):
-                (folder / item["path"]).write_text(data[item["key"]])
-                (folder / item["path"]).chmod(source["defaultMode"])
-        return folder
+def _succeeds(address: str, path: str) -> bool:
+    try:
+        with closing(http.client.HTTPConnection(address, timeout=5)) as connection:
+            connection.request("GET", path)
+            return connection.getresponse().status == 200
+    except OSError:
+        return False

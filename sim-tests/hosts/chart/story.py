@@ -1,6 +1,7 @@
-"""Story of a release that follows docs/operators/kubernetes.md: it sells, grows, loses volumes, and is restored."""
+"""Story of a release that follows docs/operators/kubernetes.md: it sells, grows, restarts, and survives disasters."""
 
 import os
+import re
 import shlex
 import shutil
 import uuid
@@ -10,33 +11,46 @@ from chart import values
 from chart.control_plane import ControlPlane
 from chart.pods import ZONES, Pods
 from manual.clients import TIMEOUT_S, Admin, Sale
-from manual.pages import ROOT, Shell, blocks
+from manual.pages import ROOT, blocks
 from manual.site import USHER_ID, Site
 from network import wait
 
 PAGE = "kubernetes"
 _CORE_0 = "usher-core-0.usher-core.default.svc.cluster.local"
 _DATABASE = "postgres://usher@db.example/postgres"
-_MORE_ROLES = "shard: {replicas: 3}\nfront: {enabled: true}\nexporter: {enabled: true}\n"
-#: Three core nodes, three shard nodes, a front and the exporter.
-_ALL_PODS = 8
+#: With two shard nodes, every shard has voters in both StatefulSets.
+_MORE_ROLES = "shard: {replicas: 2}\nfront: {enabled: true, replicas: 1}\nexporter: {enabled: true}\n"
+_MEMBERS = 5
+#: With a front, the exporter and the rollout controller.
+_ALL_PODS = _MEMBERS + 3
+_OPTIONS = """backup: {claim: backups}
+serviceAccount: {create: true}
+podLabels: {team: tickets}
+priorityClassName: sales
+extraVolumes: [{name: texts, configMap: {name: texts, items: [{key: page, path: en/shop/page.ftl}]}}]
+extraVolumeMounts: [{name: texts, mountPath: /etc/usher/texts}]
+settings:
+  texts_dir: /etc/usher/texts
+  backup: {to: /mnt/backups, every_s: 10}"""
 
 
 class Release:
-    def __init__(self, site: Site, postgres: Path) -> None:
+    def __init__(self, site: Site, api: ControlPlane, pods: Pods, postgres: Path) -> None:
         self._site, self._postgres = site, postgres
-        self._api = ControlPlane(site)
-        self._pods = Pods(site, self._api)
-        variables = {"PATH": site.path, "KUBECONFIG": str(self._api.kubeconfig), "HOME": str(site.folder)}
-        self._shell = Shell(site.folder / "release", variables)
+        self._api, self._pods = api, pods
+        self._shell = api.shell("release")
         self._admin = Admin(_CORE_0, self._shell.folder / "certs")
 
     def run(self) -> None:
         self._start_services()
         sale = self._install()
         self._grow(sale)
+        self._grow_volumes()
+        self._restart(sale)
         self._replace_pods(sale)
+        self._recover(sale)
         self._restore(sale)
+        self._shrink(sale)
         self._shell.check_complete(PAGE)
 
     def _start_services(self) -> None:
@@ -60,19 +74,20 @@ class Release:
         write_values, install = blocks(PAGE, "Install")
         shell.run(write_values)
         values.check(shell)
-        shell.run(f"kubectl create -f {shlex.quote(str(Path(__file__).with_name('backups-claim.yaml')))}")
-        backups = "backup: {claim: backups}\nsettings:\n  backup: {to: /mnt/backups, every_s: 10}"
-        shell.edit("values.yaml", "settings:", backups)
+        shell.run(f"kubectl create -f {shlex.quote(str(Path(__file__).with_name('prerequisites.yaml')))}")
+        shell.edit("values.yaml", "settings:", _OPTIONS)
         shell.run(install)
+        shell.run("""kubectl patch secret usher-environment -p '{"stringData": {"AWS_SECRET_ACCESS_KEY": "a"}}'""")
         shell.follow(PAGE, "Issue certificates")
-        self._pods.start(3)
+        self._pods.start(4)
         # In place of `kubectl port-forward`, which needs a kubelet.
         forward = ["socat", "TCP-LISTEN:8091,bind=127.0.0.1,fork", f"TCP:{_CORE_0}:8091"]
         self._site.network.local.spawn(forward, self._site.logs / "port-forward")
         Admin("127.0.0.1", shell.folder / "certs").members()
         shell.follow(PAGE, "Run commands")
         assert list(self._admin.nodes("zone").values()) == ZONES, self._admin.members()
-        assert self._pods.behind("usher-shop") == self._pods.behind("usher-core") == list(self._pods.hosts.values())
+        assert len(self._pods.behind("usher-core")) == 3
+        assert self._pods.behind("usher-shop") == self._pods.behind("usher-core")
         return Sale(_CORE_0, self._site.mailbox)
 
     def _grow(self, sale: Sale) -> None:
@@ -83,17 +98,55 @@ class Release:
         generation = shell.run("kubectl get statefulset usher-core -o jsonpath={.metadata.generation}")
         assert generation == "1", "adding nodes restarts the core nodes"
         shell.follow(PAGE, "Issue certificates")
-        self._start_all(sale)
-        assert shell.run("kubectl get pdb usher-members -o jsonpath={.status.expectedPods}") == "6"
-
-    def _start_all(self, sale: Sale) -> None:
         self._pods.start(_ALL_PODS)
-        self._admin.await_members(1, 2, 3, 101, 102, 103)
-        self._shell.run("usher cluster rebalance --wait")
+        assert self._pods.behind("usher-shop") == self._pods.behind("usher-core")
+        shell.follow(PAGE, "Change the cluster")
+        shell.run("usher cluster rebalance --wait")
+        self._check_all(sale)
+        assert shell.run("kubectl get pdb usher-members -o jsonpath={.status.expectedPods}") == str(_MEMBERS)
+        self._check_pods()
+
+    def _check_pods(self) -> None:
+        """Checks the options of all pods, and what a front can read."""
+        accounts = {}
+        for pod in self._pods.live():
+            labels, spec = pod["metadata"]["labels"], pod["spec"]
+            assert (labels["team"], spec["priority"]) == ("tickets", 1000)
+            accounts[labels["app.kubernetes.io/component"]] = spec["serviceAccountName"]
+        shared = dict.fromkeys(["core", "shard", "exporter"], "usher")
+        assert accounts == shared | {"front": "default", "rollout": "usher-rollout"}
+        [front] = self._pods.behind("usher-shop")
+        files = self._shell.run(f"kubectl exec {front.name} -- find /etc/usher -type f -printf '%f '").split()
+        assert sorted(files) == ["ca.pem", "front.key", "front.pem", "node.toml", "page.ftl"]
+        for pod, has_key in [(front.name, False), ("usher-core-0", True)]:
+            assert ("AWS_" in self._shell.run(f"kubectl exec {pod} -- env | cut -d= -f1")) == has_key
+
+    def _check_all(self, sale: Sale) -> None:
+        self._admin.await_members(1, 2, 3, 101, 102)
         assert all(self._admin.nodes("votes").values()), self._admin.members()
         [front] = self._pods.behind("usher-shop")
         sale.check(front.ip)
         sale.buy()
+
+    def _restart(self, sale: Sale) -> None:
+        """Restarts all nodes, beginning while one is down."""
+        self._pods.fail("usher-core-0")
+        self._shell.follow(PAGE, "Restarts")
+        self._pods.roll("usher", _MEMBERS - 1, blocked_by="usher-core-0")
+        sale.buy()
+        self._pods.repair("usher-core-0")
+        self._pods.roll("usher", _MEMBERS - 1)
+        self._check_all(sale)
+
+    def _grow_volumes(self) -> None:
+        shell, pods = self._shell, self._pods.uids()
+        for claim in (f"persistentvolumeclaims/data-usher-core-{number}" for number in range(3)):
+            self._api.change("PATCH", f"{claim}/status", {"status": {"phase": "Bound"}})
+        shell.edit("values.yaml", "settings:", "core: {storage: {size: 40Gi}}\nsettings:")
+        shell.follow(PAGE, "Grow the volumes")
+        self._pods.roll("usher", _MEMBERS)
+        assert self._pods.uids() == pods
+        assert shell.run("kubectl get pvc -o jsonpath={..requests.storage}").split().count("40Gi") == 3
 
     def _replace_pods(self, sale: Sale) -> None:
         shell, votes = self._shell, self._admin.nodes("votes")
@@ -113,14 +166,52 @@ class Release:
         query = f"{self._postgres}/psql {_DATABASE} -Atc 'SELECT id FROM usher.orders'"
         assert wait(lambda: set(shell.run(query).split()) == set(sale.orders), TIMEOUT_S, 5), "orders are not exported"
 
+    def _recover(self, sale: Sale) -> None:
+        shell = self._shell
+        for pod in ["usher-core-1", "usher-core-2"]:
+            self._pods.fail(pod)
+        stop, preview, recover, apply = blocks(PAGE, "Recover from a lost majority")
+        shell.run(stop)
+        self._pods.start(_MEMBERS, wait_for="usher-core-0")
+        shell.run(preview)
+        ids = dict(re.findall(r'^(cluster_id|lineage) = "(.*)"', shell.run(recover), re.M))
+        shell.edit("values.yaml", "cluster_id:", f"cluster_id: {ids['cluster_id']}\n  lineage:")
+        assert ids["lineage"] in (shell.folder / "values.yaml").read_text()
+        shell.run(apply)
+        for pod in ["usher-core-1", "usher-core-2"]:
+            self._pods.repair(pod)
+        shell.follow(PAGE, "Issue certificates")
+        self._pods.start(_MEMBERS)
+        self._start_new_cluster(sale)
+
     def _restore(self, sale: Sale) -> None:
         shell = self._shell
         self._admin.await_backup()
-        shell.edit("values.yaml", "cluster_id:", f"cluster_id: {uuid.uuid4()}\n  lineage:")
-        empty, write, start = blocks(PAGE, "Restore a backup")
+        [old_id] = re.findall(r"cluster_id: (\S+)", (shell.folder / "values.yaml").read_text())
+        shell.edit("values.yaml", old_id, str(uuid.uuid4()))
+        empty, choose, write = blocks(PAGE, "Restore a backup")
         shell.run(empty)
         shell.follow(PAGE, "Issue certificates")
-        self._pods.start(3)
+        self._pods.start(_MEMBERS)
+        assert shell.run(choose).startswith(f"/mnt/backups/{old_id}_")
         shell.run(write)
-        shell.run(start)
-        self._start_all(sale)
+        self._start_new_cluster(sale)
+
+    def _start_new_cluster(self, sale: Sale) -> None:
+        list_payments, start, rebalance = blocks(PAGE, "Start the new cluster")
+        self._shell.run(list_payments)
+        self._shell.run(start)
+        self._pods.start(_ALL_PODS)
+        self._shell.run(rebalance)
+        self._check_all(sale)
+
+    def _shrink(self, sale: Sale) -> None:
+        shell = self._shell
+        shell.edit("values.yaml", "shard: {replicas: 2}", "shard: {replicas: 1}\nremovedNodes: [102]")
+        [upgrade] = blocks(PAGE, "Change the cluster")
+        assert "still a member" in shell.run(upgrade, status=1)
+        shell.run("usher cluster remove 102 --wait")
+        shell.run("kubectl wait pod/usher-shard-1 --for=condition=Ready=false --timeout=2m")
+        shell.run(upgrade)
+        self._pods.start(_ALL_PODS - 1)
+        sale.buy()

@@ -10,6 +10,19 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: {{ last . }}
 {{- end }}
 
+{{- define "usher.podLabels" -}}
+{{ include "usher.selector" . }}
+{{- with (first .).Values.podLabels }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{/* The service account of core nodes, shard nodes and the exporter. Empty for the namespace's default. */}}
+{{- define "usher.accountName" -}}
+{{- $account := .Values.serviceAccount | default dict }}
+{{- $account.name | default (ternary .Release.Name "" (eq $account.create true)) }}
+{{- end }}
+
 {{/* Core and shard nodes, which can vote in the same group. */}}
 {{- define "usher.memberSelector" -}}
 matchLabels:

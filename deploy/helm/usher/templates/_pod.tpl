@@ -7,6 +7,9 @@ enableServiceLinks: false
 imagePullSecrets: {{ toJson $values.image.pullSecrets }}
 nodeSelector: {{ toJson (get $values (last .)).nodeSelector }}
 tolerations: {{ toJson (get $values (last .)).tolerations }}
+{{- with $values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
 securityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -16,11 +19,18 @@ securityContext:
   seccompProfile: { type: RuntimeDefault }
 {{- end }}
 
+{{/* Non-empty for a release before 0.5.0. Its fronts need all secrets, and its image cannot run the rollout controller. */}}
+{{- define "usher.isOldImage" -}}
+{{- regexFind `^v?0\.[1-4]\.` .Values.image.tag }}
+{{- end }}
+
 {{- define "usher.containerDefaults" -}}
-{{- $values := (first .).Values -}}
-image: "{{ $values.image.repository }}:{{ $values.image.tag | default (first .).Chart.AppVersion }}"
+{{- $values := (first .).Values }}
+{{- $tag := $values.image.tag }}
+{{- if and (eq (last .) "rollout") (include "usher.isOldImage" (first .)) }}{{ $tag = "" }}{{ end -}}
+image: "{{ $values.image.repository }}:{{ $tag | default (first .).Chart.AppVersion }}"
 imagePullPolicy: {{ $values.image.pullPolicy }}
-resources: {{ toJson (get $values (last .)).resources }}
+resources: {{ toJson (dig (last .) "resources" dict $values.AsMap) }}
 terminationMessagePolicy: FallbackToLogsOnError
 securityContext:
   allowPrivilegeEscalation: false
@@ -47,16 +57,22 @@ securityContext:
 {{- $role := last . }}
 {{- $values := $root.Values }}
 {{- $isMember := ne $role "front" }}
+{{- $hasAllSecrets := or $isMember (include "usher.isOldImage" $root) }}
+{{- $fileItems := and (not $hasAllSecrets) (include "usher.frontFiles" $root) }}
+{{- $files := and (or $hasAllSecrets $fileItems) $values.secrets.files }}
 {{- $backups := and (eq $role "core") $values.backup.claim }}
 {{- $scheme := ternary "HTTPS" "HTTP" (hasKey $values.settings "https") -}}
 metadata:
   labels:
-    {{- include "usher.selector" . | nindent 4 }}
+    {{- include "usher.podLabels" . | nindent 4 }}
   annotations:
     checksum/settings: {{ include "usher.settings" . | sha256sum | quote }}
     {{- with $values.podAnnotations }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   {{- include "usher.podDefaults" . | nindent 2 }}
+  {{- with ternary (include "usher.accountName" $root) $values.front.serviceAccountName $isMember }}
+  serviceAccountName: {{ quote . }}
+  {{- end }}
   terminationGracePeriodSeconds: {{ ternary 1 60 $values.maintenance }}
   {{- if and $isMember $values.placement.separateHosts }}
   affinity:
@@ -102,11 +118,16 @@ spec:
         preStop:
           sleep: { seconds: 5 }
       {{- end }}
+      {{- if $hasAllSecrets }}
       envFrom:
         - secretRef: { name: {{ $values.secrets.environment | quote }} }
+      {{- else }}
+      env:
+        {{- include "usher.frontVariables" $root | trim | nindent 8 }}
+      {{- end }}
       {{- if $isMember }}
       env:
-        # Below the mount point, because a restore and a recovery rename the directory.
+        # Below the mount point, so that the node owns the directory.
         - { name: USHER_DATA_DIR, value: /var/lib/usher/data }
         # Empty unless Kubernetes copies this label from the machine to the pod.
         - name: USHER_ZONE
@@ -124,7 +145,7 @@ spec:
         - { name: settings, mountPath: /etc/usher/settings, readOnly: true }
         - { name: certs, mountPath: /etc/usher/certs, readOnly: true }
         - { name: tmp, mountPath: /tmp }
-        {{- if $values.secrets.files }}
+        {{- if $files }}
         - { name: secrets, mountPath: /etc/usher/secrets, readOnly: true }
         {{- end }}
         {{- if $isMember }}
@@ -133,6 +154,7 @@ spec:
         {{- if $backups }}
         - { name: backups, mountPath: /mnt/backups }
         {{- end }}
+        {{- with $values.extraVolumeMounts }}{{ toYaml . | nindent 8 }}{{ end }}
   volumes:
     - name: settings
       configMap:
@@ -140,12 +162,19 @@ spec:
         items: [{ key: {{ $role }}.toml, path: node.toml }]
     {{- include "usher.certificateVolume" . | nindent 4 }}
     - { name: tmp, emptyDir: {} }
-    {{- with $values.secrets.files }}
+    {{- with $files }}
     - name: secrets
-      secret: { secretName: {{ quote . }}, defaultMode: 0440 }
+      secret:
+        secretName: {{ quote . }}
+        defaultMode: 0440
+        {{- with $fileItems }}
+        items:
+          {{- trim . | nindent 10 }}
+        {{- end }}
     {{- end }}
     {{- with $backups }}
     - name: backups
       persistentVolumeClaim: { claimName: {{ quote . }} }
     {{- end }}
+    {{- with $values.extraVolumes }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- end }}

@@ -21,6 +21,11 @@
     {{- fail "settings.backup.to: must be s3://..., or /mnt/backups with backup.claim" }}
   {{- end }}
 {{- end }}
+{{- range $key, $_ := include "usher.selector" (list . "core") | fromYaml }}
+  {{- if hasKey ($.Values.podLabels | default dict) $key }}
+    {{- fail (printf "podLabels: the chart selects its pods by %s. Remove it" $key) }}
+  {{- end }}
+{{- end }}
 {{- /* Kubernetes adds 11 characters to a StatefulSet's name in a label, which can have 63. */}}
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,45}$" .Release.Name) }}
   {{- fail "the release's name must begin with a letter, and have at most 46 letters, digits and hyphens" }}

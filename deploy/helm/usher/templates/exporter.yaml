@@ -14,10 +14,13 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "usher.selector" $exporter | nindent 8 }}
+        {{- include "usher.podLabels" $exporter | nindent 8 }}
       annotations: {{ toJson .Values.podAnnotations }}
     spec:
       {{- include "usher.podDefaults" $exporter | nindent 6 }}
+      {{- with include "usher.accountName" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       containers:
         - name: usher
           {{- include "usher.containerDefaults" $exporter | nindent 10 }}

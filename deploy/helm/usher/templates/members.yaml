@@ -1,4 +1,4 @@
-{{- range $role := ternary (list "core") (list "core" "shard") .Values.maintenance }}
+{{- range $role := list "core" "shard" }}
 {{- $nodes := get $.Values $role }}
 {{- if $nodes.replicas }}
 ---
@@ -23,7 +23,20 @@ metadata:
 spec:
   serviceName: {{ $.Release.Name }}-{{ $role }}
   replicas: {{ $nodes.replicas }}
+  # A node becomes ready only with a majority, so all pods have to start at once.
   podManagementPolicy: Parallel
+  # The rollout controller restarts the pods. A rolling update would stop one while another is down (ADR 0120).
+  updateStrategy:
+    {{- if include "usher.hasRollingUpdate" (list $ $role) }}
+    # Server-side apply cannot remove the default of `rollingUpdate`, which OnDelete forbids. This partition restarts no pod,
+    # and the rollout controller then changes the type.
+    type: RollingUpdate
+    rollingUpdate: { partition: 64 }
+    {{- else }}
+    type: OnDelete
+    {{- /* For client-side tools that render the chart without reading the cluster. */}}
+    rollingUpdate: null
+    {{- end }}
   # A restarted node gets its leaderships back before the next one stops.
   minReadySeconds: 15
   selector:

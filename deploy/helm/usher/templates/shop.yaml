@@ -10,6 +10,6 @@ spec:
   externalTrafficPolicy: Local
   {{- end }}
   selector:
-    {{- include "usher.selector" (list . (ternary "front" "core" .Values.front.enabled)) | nindent 4 }}
+    {{- include "usher.selector" (list . (include "usher.shopRole" .)) | nindent 4 }}
   ports:
     - { name: http, port: {{ .Values.service.port }}, targetPort: http }

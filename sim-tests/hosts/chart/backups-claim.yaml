@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: { name: backups }
-spec:
-  accessModes: [ReadWriteMany]
-  resources:
-    requests: { storage: 1Gi }
