@@ -125,7 +125,8 @@ pub enum Args {
     /// Writes the data directories of a new cluster from a backup.
     ///
     /// The new cluster can have any number of nodes. Give the configuration files of all nodes at once, or
-    /// run the command on each machine with the file of its node.
+    /// run the command on each machine with the file of its node. All nodes need the same backup and options: nodes with
+    /// different states refuse each other.
     ///
     /// A cluster version below 5 is raised to 5, so that no receipt number is used again. To return to an earlier release,
     /// restore with that release's program.
@@ -133,8 +134,8 @@ pub enum Args {
         /// A backup, or the location of all backups, which stands for the newest: a directory, or s3://BUCKET/NAME.
         #[arg(long, value_name = "DIR|URL")]
         from: Location,
-        /// Configuration files of the new cluster's nodes. With one file, environment variables override it, as with `usher start`.
-        #[arg(long, required = true, value_name = "FILE", num_args = 1..)]
+        /// Configuration files of the new cluster's nodes. With one file or none, environment variables apply as with `usher start`.
+        #[arg(long, value_name = "FILE", num_args = 1.., env = "USHER_CONFIG")]
         config: Vec<PathBuf>,
         /// Restore all groups as of the time of this log entry of this group, instead of the end of the
         /// backup.
@@ -165,9 +166,9 @@ pub enum Args {
     /// Run it after a restore, before the first node is started. It finds payments for orders that are not
     /// paid in the restored state. Without --apply it only lists them, and exits with 1 if there are any.
     Reconcile {
-        /// Configuration file of a restored node.
-        #[arg(long, value_name = "FILE")]
-        config: PathBuf,
+        /// Configuration file of a restored node. Without it, environment variables have to contain all settings.
+        #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
+        config: Option<PathBuf>,
         /// Cancel or refund the payments.
         #[arg(long)]
         apply: bool,
@@ -230,7 +231,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             restore(&from, &transfer, &configs, at, erased.as_deref()).await?;
         }
         Args::Erased { to, admin } => write_erased(&to, &admin).await?,
-        Args::Reconcile { config, apply } => return reconcile(&config, apply).await,
+        Args::Reconcile { config, apply } => return reconcile(config.as_deref(), apply).await,
         Args::SkipReconciliation {
             admin,
             accept_double_refunds,
@@ -240,8 +241,8 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 }
 
 /// The settings as `usher start` reads them.
-fn load_config(path: &Path) -> Result<Config, CliError> {
-    Ok(Layers::from_process(Some(path.to_owned()), Vec::new())
+fn load_config(path: Option<&Path>) -> Result<Config, CliError> {
+    Ok(Layers::from_process(path.map(Path::to_owned), Vec::new())
         .resolve()?
         .config)
 }
@@ -249,7 +250,7 @@ fn load_config(path: &Path) -> Result<Config, CliError> {
 /// The environment describes one node, so it does not apply to several files.
 fn load_configs(paths: &[PathBuf]) -> Result<Vec<Config>, CliError> {
     match paths {
-        [path] => Ok(vec![load_config(path)?]),
+        [] | [_] => Ok(vec![load_config(paths.first().map(PathBuf::as_path))?]),
         _ => paths.iter().map(|path| Ok(Config::load(path)?)).collect(),
     }
 }
@@ -280,7 +281,7 @@ fn print_created(created: &Created, to: &Location) {
     ));
     print_line(&format!("manifest sha256 {}", created.hash));
     manifest.violations.iter().for_each(print_violation);
-    print_missing_files(manifest);
+    print_gaps(manifest);
     for error in &created.not_alarmed {
         print_line(&format!(
             "WARNING: a node raises no alarm about it: {error}"
@@ -294,7 +295,13 @@ fn print_violation(violation: &Violation) {
     ));
 }
 
-fn print_missing_files(manifest: &Manifest) {
+/// Warns of the shards and files that a backup does not have completely.
+fn print_gaps(manifest: &Manifest) {
+    for shard in &manifest.lost_shards {
+        print_line(&format!(
+            "WARNING: shard {shard} had no majority. The backup has its longest reachable copy, which may lack its last changes"
+        ));
+    }
     for file in &manifest.missing_files {
         let events = match file.events.is_empty() {
             true => "none".to_owned(),
@@ -326,17 +333,22 @@ async fn verify(
     }
     let violations = chain.load()?.violations();
     let extent = match newest.manifest.missing_files.is_empty() {
+        true if !newest.manifest.lost_shards.is_empty() => "may lack changes, but is",
         true => "complete,",
         false => "lacks files, but is",
     };
+    let consistent = match newest.manifest.lost_shards.is_empty() {
+        true => " consistent and",
+        false => "",
+    };
     print_line(&format!(
-        "{from}: {extent} consistent and restorable ({} groups of cluster {}, in {} backups)",
+        "{from}: {extent}{consistent} restorable ({} groups of cluster {}, in {} backups)",
         newest.manifest.groups.len(),
         newest.manifest.cluster_id,
         chain.backups().len()
     ));
     violations.iter().for_each(print_violation);
-    print_missing_files(&newest.manifest);
+    print_gaps(&newest.manifest);
     Ok(())
 }
 
@@ -362,7 +374,7 @@ fn show(backup: &Backup, from: &Location, json: bool) {
         ));
     }
     manifest.violations.iter().for_each(print_violation);
-    print_missing_files(manifest);
+    print_gaps(manifest);
     print_line("  group  first entry  last entry  term       bytes  state sha256");
     for group in &manifest.groups {
         let snapshot = group.snapshot.as_ref().map_or(0, |part| part.bytes);
@@ -391,8 +403,12 @@ fn summary(location: &dyn Display, manifest: &Manifest) -> String {
         true => "",
         false => "  lacks files",
     };
+    let lost = manifest.lost_shards.iter();
+    let lost: String = lost
+        .map(|shard| format!("  shard {shard} without majority"))
+        .collect();
     format!(
-        "{location}  {}  {kind}  {} groups  {} bytes{mark}{lack}",
+        "{location}  {}  {kind}  {} groups  {} bytes{mark}{lack}{lost}",
         manifest.created_at,
         manifest.groups.len(),
         manifest.bytes()
@@ -434,7 +450,8 @@ async fn restore(
             repository::saved_erasures(from, &manifest, transfer, configs[0].cluster_id).await?
         }
     };
-    for restored in restore::restore(&local.dir, configs, at, erased.as_ref()).await? {
+    let result = restore::restore(&local.dir, configs, at, erased.as_ref()).await?;
+    for restored in &result.groups {
         print_line(&format!(
             "group {:>4}  last entry {:>10}  state sha256 {}",
             restored.group, restored.index, restored.digest
@@ -442,7 +459,15 @@ async fn restore(
         restored.violation.iter().for_each(print_violation);
     }
     print_line(&format!("restored from {}", summary(from, &manifest)));
-    print_missing_files(&manifest);
+    print_line(&result.origin.to_string());
+    print_gaps(&manifest);
+    for shard in &result.lagging_shards {
+        print_line(&format!(
+            "WARNING: other groups depend on changes that the copy of shard {shard} lacks, so it does not sell yet. When the nodes \
+             run, repair it: usher cluster repair-shard --shard {shard}"
+        ));
+    }
+    print_line(&result.access.to_string());
     for config in configs {
         print_line(&format!(
             "node {} of cluster {}: {}",
@@ -452,7 +477,7 @@ async fn restore(
         ));
     }
     print_line(
-        "next: run `usher backup reconcile`, then start every node (`usher init` is not needed)",
+        "next: check that every node has printed this origin, run `usher backup reconcile`, then start every node (`usher init` is not needed)",
     );
     Ok(())
 }
@@ -464,7 +489,7 @@ async fn write_erased(to: &Path, admin: &str) -> Result<(), CliError> {
     Ok(())
 }
 
-async fn reconcile(config: &Path, apply: bool) -> Result<ExitCode, CliError> {
+async fn reconcile(config: Option<&Path>, apply: bool) -> Result<ExitCode, CliError> {
     let result = reconcile::reconcile(&load_config(config)?, apply).await?;
     for (payment, resolution) in &result.mismatches {
         print_line(&format!(

@@ -12,27 +12,30 @@ use server::config::Config;
 
 /// Makes a new cluster from the surviving nodes after the majority was lost for good.
 ///
-/// LAST RESORT. If a majority of the nodes can be brought back, do that instead: then nothing is lost.
-/// Otherwise stop the surviving nodes, copy the data directories of all but one to the machine of that one,
-/// and run this command there. It shows for each group which data survived and what may be lost: changes that
-/// only the lost nodes had, including orders and payments that were confirmed to buyers.
+/// LAST RESORT. If a majority of the nodes can be brought back, do that instead: then nothing is lost. If the
+/// system group has its majority, use `usher cluster repair-shard`.
 ///
-/// The old data directory is kept beside the new one. The new cluster has a new id, so lost nodes that come
+/// Otherwise stop the fronts and the surviving core nodes, and run this command on one of those. It reads the
+/// members that still run, such as shard nodes, and the copied directories of stopped ones (--also). It shows
+/// which data survived, which members can have more, and what may be lost, including orders and payments that
+/// were confirmed to buyers.
+///
+/// The old files are kept in DATA_DIR/before-recovery. The new cluster has a new id, so lost nodes that come
 /// back cannot join it. It begins with this node only, whose configuration file is written to --write; other
-/// nodes join it with `usher start --join`.
+/// nodes join it with empty data directories.
 ///
 /// Exit codes: 0 recovered (with --dry-run: it is possible); 1 impossible, nothing was changed; 2 invalid
 /// command line or configuration.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Configuration file of the surviving node on this machine.
-    #[arg(long, value_name = "FILE")]
-    config: PathBuf,
+    /// Configuration file of the surviving node on this machine. Without it, environment variables have to contain all settings.
+    #[arg(long, value_name = "FILE", env = "USHER_CONFIG")]
+    config: Option<PathBuf>,
     /// Copies of the data directories of other surviving nodes. For each group the most advanced log is used.
     #[arg(long, value_name = "DIR", num_args = 1..)]
     also: Vec<PathBuf>,
     /// Where to write this node's configuration file for the new cluster. Default: NAME.recovered.toml beside
-    /// the old file.
+    /// the old file, or without one recovered.toml in the data directory.
     #[arg(long, value_name = "FILE")]
     write: Option<PathBuf>,
     /// Only show what survived and what may be lost.
@@ -48,12 +51,16 @@ pub struct Args {
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
-    let config = Layers::from_process(Some(args.config.clone()), Vec::new())
+    let config = Layers::from_process(args.config.clone(), Vec::new())
         .resolve()?
         .config;
+    let beside_old = args
+        .config
+        .map(|file| file.with_extension("recovered.toml"));
     let new_file = args
         .write
-        .unwrap_or_else(|| args.config.with_extension("recovered.toml"));
+        .or(beside_old)
+        .unwrap_or_else(|| config.data_dir.join("recovered.toml"));
     if !args.dry_run {
         if args.confirmed_id != Some(config.cluster_id) {
             return Err(CliError::Invalid(format!(
@@ -72,29 +79,31 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         print_line("nothing was changed (--dry-run)");
         return Ok(ExitCode::SUCCESS);
     }
-    let new = recovery.execute(workload::random::random_uuid()).await?;
-    write_config(&new.config, &new_file)?;
+    let running = recovery.running.clone();
+    let save = |config: &Config| write_config(config, &new_file);
+    let new = recovery
+        .execute(workload::random::random_uuid(), save)
+        .await?;
     let new_file = new_file.display();
+    let still_run = match running.is_empty() {
+        true => String::new(),
+        false => format!(": nodes {running:?} still run, and call the payment provider"),
+    };
     for line in [
-        format!(
-            "the old data directory was moved to {}",
-            new.old_data_dir.display()
-        ),
-        format!(
-            "the new cluster is {}; the configuration file of its first node is {new_file}",
-            new.config.cluster_id
-        ),
-        "next:".to_owned(),
-        format!("  usher cert create-cluster --renew --config {new_file}   # with [tls]: certificates name the cluster; run it where ca.key is"),
-        format!(
-            "  usher backup reconcile --config {new_file}   # lists payments for lost orders; --apply returns the money"
-        ),
-        format!("  usher start --config {new_file}"),
-        "  then add nodes with new ids and empty data directories: usher start --join on each of them, and usher cluster \
-         rebalance --replicas 3"
+        new.access.to_string(),
+        format!("the old cluster's files were moved to {}", new.old_data_dir.display()),
+        format!("the new cluster is {}; the configuration file of its first node is {new_file}", new.config.cluster_id),
+        "next (docs/operators/lost-majority.md):".to_owned(),
+        format!("  1. stop every other node and front of the old cluster, and move its data aside{still_run}"),
+        "  2. copy cluster_id and lineage from that file to the settings of all nodes and fronts".to_owned(),
+        format!("  3. usher cert create-cluster --renew --config {new_file}   # with [tls]; run it where ca.key is"),
+        format!("  4. usher backup reconcile --config {new_file}   # lists payments for lost orders; --apply returns the money"),
+        format!("  5. usher start --config {new_file}"),
+        "  6. start the other core nodes with empty data directories (without `bootstrap`: usher start --join), and run usher \
+         cluster rebalance --replicas 3"
             .to_owned(),
-        "never start a node of the old cluster again: delete its data directory if it comes back"
-            .to_owned(),
+        "  7. add shard nodes with empty data directories, and fronts, both with new certificates".to_owned(),
+        "never start a node on data of the old cluster again".to_owned(),
     ] {
         print_line(&line);
     }
@@ -113,11 +122,29 @@ fn print_recovery(recovery: &Recovery) {
     for group in &recovery.groups {
         print_line(&line(group));
     }
-    let times = recovery.groups.iter().map(|group| group.last_at_ms);
+    if !recovery.running.is_empty() {
+        print_line(&format!(
+            "nodes {:?} still run, and were read over the network",
+            recovery.running
+        ));
+    }
+    for member in &recovery.unread {
+        print_line(&format!(
+            "NOT READ: node {} at {} ({}) can have more of groups {:?}. If its disk exists, name a copy with --also",
+            member.node, member.address, member.reason, member.groups
+        ));
+    }
+    let affected = recovery
+        .groups
+        .iter()
+        .filter(|group| !group.is_complete || group.left_out > 0);
+    let (groups, times): (Vec<u32>, Vec<u64>) = affected
+        .map(|group| (group.group, group.last_at_ms))
+        .unzip();
     print_line(&format!(
-        "WHAT MAY BE LOST: all changes after these entries, which only the lost nodes had: orders, payments, refunds and \
-         queue positions that were confirmed after {}",
-        time(times.min().unwrap_or(0))
+        "WHAT MAY BE LOST: the changes of groups {groups:?} after these entries, also confirmed ones, from {} on. Group 0 has \
+         events, people and keys; the others have orders, payments, refunds and queue positions",
+        time(times.into_iter().min().unwrap_or(0))
     ));
     for group in recovery.groups.iter().filter(|group| group.left_out > 0) {
         print_line(&format!(
@@ -153,10 +180,13 @@ fn time(at_ms: u64) -> String {
 }
 
 /// Only the owner can read the file, because it has the cluster's secret.
-fn write_config(config: &Config, path: &Path) -> Result<(), CliError> {
-    let text = toml::to_string(config).map_err(|error| CliError::Failed(error.to_string()))?;
-    crate::write_private(path, text.as_bytes()).map_err(|source| CliError::File {
-        path: path.to_owned(),
-        source,
+fn write_config(config: &Config, path: &Path) -> Result<(), String> {
+    let text = toml::to_string(config).map_err(std::io::Error::other);
+    let written = text.and_then(|text| crate::write_private(path, text.as_bytes()));
+    written.map_err(|error| {
+        format!(
+            "{}: {error}. Nothing was changed; name another file with --write",
+            path.display()
+        )
     })
 }

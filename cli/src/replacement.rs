@@ -5,30 +5,11 @@ use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::Command;
 
+use ops::backup::data_dir::READ_MODEL;
 use raft_node::platform::Platform;
-use raft_node::storage::NODE_ID_FILE;
 use server::RunError;
 
 use crate::CliError;
-
-const READ_MODEL: &str = "read-model";
-/// What a node stores; operators may keep other files beside it. In this order, an interrupted move leaves a directory that is
-/// still refused as damaged.
-const STORED: [&str; 13] = [
-    "admitted",
-    "wal",
-    "snapshots",
-    "halts",
-    "feed",
-    "archives",
-    "archive-index",
-    "documents",
-    READ_MODEL,
-    "scrub",
-    "recovery.json",
-    "identity",
-    NODE_ID_FILE,
-];
 
 pub(crate) fn is_damage(error: &RunError) -> bool {
     match error {
@@ -39,17 +20,8 @@ pub(crate) fn is_damage(error: &RunError) -> bool {
 
 /// Moves the node's data into a folder of the data directory, which may be a mount point.
 pub(crate) fn move_aside(data_dir: &Path, error: &RunError) -> Result<(), CliError> {
-    let aside = data_dir.join(format!("damaged-{}", Platform::os_clock().now_ms()));
-    std::fs::create_dir(&aside).map_err(in_file(&aside))?;
-    for name in STORED {
-        let path = data_dir.join(name);
-        if path.try_exists().map_err(in_file(&path))? {
-            std::fs::rename(&path, aside.join(name)).map_err(in_file(&path))?;
-            std::fs::File::open(data_dir)
-                .and_then(|dir| dir.sync_all())
-                .map_err(in_file(data_dir))?;
-        }
-    }
+    let folder = format!("damaged-{}", Platform::os_clock().now_ms());
+    let aside = ops::backup::data_dir::move_aside(data_dir, &folder)?;
     tracing::warn!(%error, to = %aside.display(), "the damaged data was moved aside; delete it when this node is ready");
     Ok(())
 }

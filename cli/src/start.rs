@@ -46,7 +46,7 @@ pub struct Args {
     #[arg(long)]
     pub join: bool,
     /// If the data directory is empty or damaged, take the place of the member that has this node's address, under a new id.
-    /// Damaged data is moved aside. Has no effect on a node with intact data.
+    /// Damaged data, and that of a node which was replaced already, is moved aside. Has no effect on a member with intact data.
     #[arg(long)]
     pub replace: bool,
     /// Exit when standard input is closed, so that a child process does not outlive its parent.
@@ -134,6 +134,7 @@ async fn serve(
 }
 
 fn open_data_dir(config: &Config) -> Result<Platform, CliError> {
+    ops::backup::data_dir::check_not_interrupted(&config.data_dir)?;
     let opened =
         private_files::make_private(&config.data_dir).and_then(|()| Platform::os(&config.data_dir));
     opened.map_err(|source| CliError::File {

@@ -126,7 +126,7 @@ async fn check_restore_points(backup: &Path, configs: &[Config]) {
                 .unwrap()
         }
     };
-    assert!(restored[1].index < last.index);
+    assert!(restored.groups[1].index < last.index);
     std::fs::remove_dir_all(data_dir).unwrap();
     let refused = restore(backup, configs, Some(at(last.index + 1)), None).await;
     let refused = refused.unwrap_err().to_string();

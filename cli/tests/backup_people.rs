@@ -1,14 +1,18 @@
-//! Goal: a person whose data was erased does not come back with a restored backup, and everybody else can still sign in.
+//! Goal: a person whose data was erased does not come back with a restored backup, and everybody else can still sign in. The
+//! restore lists who has access, and writes only into the data directory.
 //!
 //! Method: two people sign in at a node that is backed up. One of them has her data erased before the backup is restored.
+
+use std::fs;
+use std::os::unix::fs::MetadataExt;
 
 use http_client::{Request, bearer};
 use ops::backup::create::create;
 use ops::backup::restore::restore;
 use ops::backup::{BackupError, ErasedPeople};
 use serde_json::{Value, json};
-use support::call;
 use support::in_process::{TestCluster, TestProvider, configs, successor_configs};
+use support::{call, succeed};
 
 use crate::support;
 
@@ -23,10 +27,17 @@ async fn post(cluster: &TestCluster, path: &str, body: Value) -> (u16, Value) {
 
 /// Returns the answer with token and renewal token.
 pub async fn sign_in(cluster: &TestCluster, email: &str) -> Value {
+    sign_in_as(cluster, email, "buyer").await
+}
+
+async fn sign_in_as(cluster: &TestCluster, email: &str, role: &str) -> Value {
     let (_, requested) = post(cluster, "/api/v1/signin/codes", json!({ "email": email })).await;
     let (_, mails) = call(cluster.configs[0].http, &Request::get("/dev/mails")).await;
-    let code = &mails["mails"][0]["subject"].as_str().expect("a mail")[..6];
-    let body = json!({ "sign_in_id": requested["sign_in_id"], "code": code });
+    let mut mails = mails["mails"].as_array().expect("a list").iter();
+    let mail = mails.find(|mail| mail["to"] == email).expect("a mail");
+    let subject = mail["subject"].as_str().expect("a subject");
+    let code = subject.split(' ').next().expect("a code");
+    let body = json!({ "sign_in_id": requested["sign_in_id"], "code": code, "role": role });
     let (status, session) = post(cluster, "/api/v1/signin/sessions", body).await;
     assert_eq!(status, 201, "{session}");
     session
@@ -43,6 +54,40 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
         sign_in(&old, "ann@example.org").await,
         sign_in(&old, "bob@example.org").await,
     );
+    let admin = old.admin_names().remove(0);
+    succeed(&[
+        "staff",
+        "add",
+        "olga@example.org",
+        "--role",
+        "organizer",
+        "--admin",
+        &admin,
+    ])
+    .await;
+    succeed(&[
+        "key", "create", "--role", "operator", "--name", "monitor", "--admin", &admin,
+    ])
+    .await;
+    let olga = sign_in_as(&old, "olga@example.org", "organizer").await;
+    let headers = bearer(olga["token"].as_str().expect("a token"));
+    let rename = Request {
+        method: "PATCH",
+        ..Request::post(
+            "/api/v1/house",
+            br#"{"revision":0,"face":{"name":"Globe"}}"#,
+        )
+        .with_headers(&headers)
+    };
+    assert_eq!(call(old.configs[0].http, &rename).await.0, 200);
+    let path = "/api/v1/house/members";
+    let body = json!({ "email": "clerk@example.org", "role": "box_office" }).to_string();
+    let (status, invited) = call(
+        old.configs[0].http,
+        &Request::post(path, body.as_bytes()).with_headers(&headers),
+    )
+    .await;
+    assert_eq!(status, 201, "{invited}");
     let dir = root.path().join("backup");
     create(&dir, &old.admin_names(), None)
         .await
@@ -69,9 +114,38 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
         "{refused:?}"
     );
     let erased = ErasedPeople::read(&list).expect("the list that was written");
-    restore(&dir, &new, None, Some(&erased))
+    // Like a mount point, it cannot be replaced.
+    let volume = new[0].data_dir.clone();
+    fs::create_dir_all(volume.join("lost+found")).expect("a directory");
+    let inode = volume.metadata().expect("it exists").ino();
+    let restored = restore(&dir, &new, None, Some(&erased))
         .await
         .expect("restored");
+    assert_eq!(volume.metadata().expect("it exists").ino(), inode);
+    assert_eq!(
+        fs::read_dir(root.path().join("new"))
+            .expect("the parent")
+            .count(),
+        1
+    );
+    let access = restored.access.to_string();
+    for holder in [
+        "staff \"olga@example.org\": organizer",
+        "member \"clerk@example.org\": box office",
+        "\"monitor\": operator",
+    ] {
+        assert!(access.contains(holder), "{access}");
+    }
+    let mut again = new.clone();
+    let none = ErasedPeople::read("none".as_ref()).expect("an empty list");
+    for (name, list, is_same) in [("same", &erased, true), ("other", &none, false)] {
+        again[0].data_dir = root.path().join(name);
+        let origin = restore(&dir, &again, None, Some(list))
+            .await
+            .expect("restored")
+            .origin;
+        assert_eq!(origin.id == restored.origin.id, is_same, "{origin}");
+    }
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     let renew = async |session: &Value| {

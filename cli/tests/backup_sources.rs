@@ -1,8 +1,10 @@
-//! Goal: `usher backup create` uses whichever listed node answers, and names every problem if none does.
+//! Goal: `usher backup create` uses whichever listed node answers, and names every problem if none does. The backup of a shard that
+//! lags behind the other groups can be restored, and that shard does not sell.
 //!
-//! Method: one real node, and stand-ins for nodes that are down, silent, starting, or fail during the download.
+//! Method: one real node, and stand-ins for nodes that are down, silent, starting, fail during the download, or have a short copy.
 
 use std::net::SocketAddr;
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -10,11 +12,16 @@ use axum::http::{StatusCode, Uri};
 use ops::admin_client::AdminClient;
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
+use ops::backup::restore::restore;
+use server::admin::backup::CommitIndexesView;
+use server::admin::{MembersView, StatusView};
 use tokio::net::TcpListener;
 use workload::local_cluster::ports::free_address;
 
-use crate::support::in_process::{TestCluster, TestProvider, configs};
-use crate::support::usher;
+use crate::support::in_process::{
+    Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
+};
+use crate::support::{eventually, usher};
 
 type Answer = (u16, Vec<u8>);
 
@@ -37,7 +44,10 @@ async fn proxy(node: SocketAddr, change: fn(usize, Answer) -> Answer) -> String 
 async fn a_backup_comes_from_whichever_node_answers() {
     let root = tempfile::tempdir().expect("a directory");
     let provider = TestProvider::start().await;
-    let cluster = TestCluster::start_new(configs(root.path(), 1, provider.address)).await;
+    let mut configs = configs(root.path(), 1, provider.address);
+    // The logs keep all entries.
+    configs[0].raft.snapshot_every_entries = 20_000;
+    let cluster = TestCluster::start_new(configs).await;
     let node = cluster.admin_addresses()[0];
     let [down, also_down] = [(); 2].map(|()| free_address().expect("a port").to_string());
     let silent = TcpListener::bind("127.0.0.1:0").await.expect("a port");
@@ -81,5 +91,67 @@ async fn a_backup_comes_from_whichever_node_answers() {
         names_both,
     )
     .await;
+    check_lagging_copy(&cluster, root.path(), provider.address).await;
     cluster.stop().await;
+}
+
+async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: SocketAddr) {
+    let buyers = Buyers::start(cluster, &open_event(cluster).await.id, 4, 1).await;
+    buyers.await_paid(8).await;
+    buyers.stop().await;
+    let node = cluster.admin_addresses()[0];
+    // Shard 1 has no majority, and its copy ends before the event.
+    let lagging = proxy(node, |_, (status, body)| {
+        let Ok(mut marks) = serde_json::from_slice::<CommitIndexesView>(&body) else {
+            return (status, body);
+        };
+        (marks.groups[1].index, marks.groups[1].is_unconfirmed) = (1, true);
+        (status, serde_json::to_vec(&marks).expect("JSON"))
+    })
+    .await;
+    let whole = create(
+        &root.join("whole"),
+        &[lagging.clone(), node.to_string()],
+        None,
+    )
+    .await;
+    assert!(
+        whole
+            .expect("another node reaches the shard")
+            .manifest
+            .lost_shards
+            .is_empty()
+    );
+
+    let dir = root.join("marked");
+    let marked = create(&dir, &[lagging], None).await.expect("a backup");
+    assert_eq!(marked.manifest.lost_shards, [1].into());
+    let new = successor_configs(&root.join("new"), 1, &cluster.configs[0], provider);
+    let restored = restore(&dir, &new, None, None).await.expect("restored");
+    assert_eq!(restored.lagging_shards, [1].into());
+    let new = TestCluster::start(new).await;
+    let admin = AdminClient::new(&new.admin_names()[0]).expect("an address");
+    eventually(async || {
+        let status: StatusView = admin
+            .get_json("/admin/status")
+            .await
+            .map_err(|error| error.to_string())?;
+        let led = status
+            .groups
+            .iter()
+            .filter(|group| group.leader.is_some())
+            .map(|group| group.group);
+        let is_named = status
+            .health
+            .warnings
+            .iter()
+            .any(|it| it.contains("repair-shard --shard 1"));
+        (led.eq([0, 2, 3, 4]) && is_named)
+            .then_some(())
+            .ok_or(format!("{status:?}"))
+    })
+    .await;
+    let members: MembersView = admin.get_json("/admin/members").await.expect("the members");
+    assert_eq!(members.groups[1].wanted_voters, [1]);
+    new.stop().await;
 }

@@ -24,6 +24,7 @@ mod hosts;
 mod http_listener;
 mod integrator_guide;
 mod languages;
+mod lost_voters;
 mod manual;
 mod manual_numbers;
 mod members;

@@ -142,7 +142,7 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
         "{code} {text}"
     );
     let data = cluster.nodes[0].dir.clone();
-    let old_data = data.with_file_name("node-1.before-recovery");
+    let old_data = data.join("before-recovery");
     assert!(
         data.join("wal").exists() && !old_data.exists(),
         "nothing was changed"

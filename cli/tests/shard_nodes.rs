@@ -150,4 +150,6 @@ async fn a_selling_cluster_gets_shard_nodes_and_shards_and_is_verified_and_resto
     let orders = replica.groups.iter().flat_map(|shard| &shard.orders);
     assert_eq!(orders.filter(|order| order.is_paid()).count(), 12);
     restored.stop().await;
+
+    crate::lost_voters::run(&mut cluster, &events[0], dir.path()).await;
 }

@@ -105,7 +105,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "group {{ $labels.group }} has no leader: its seats cannot be sold"
-          remedy: "run usher cluster status, and start nodes until a majority of the group's voters runs"
+          remedy: "start the voters that usher cluster status names. If their data is lost: {{ if eq $labels.group \"0\" }}usher recover{{ else }}usher cluster repair-shard --shard {{ $labels.group }}{{ end }}"
       - alert: UsherConsensusStopped
         # The process exits soon, and its series end.
         expr: max_over_time(usher_raft_stopped[10m]) > 0

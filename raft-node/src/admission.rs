@@ -92,6 +92,10 @@ impl Admission {
         *self.entrance.borrow() == Some(Entrance::Admitted)
     }
 
+    pub(crate) fn needs_id(&self) -> bool {
+        *self.entrance.borrow() == Some(Entrance::NeedsId)
+    }
+
     pub(crate) fn note_cluster(&self) {
         self.was_called.store(true, Ordering::Relaxed);
     }
@@ -99,6 +103,7 @@ impl Admission {
     /// Whether nothing shows that the cluster was initialized.
     pub(crate) fn is_new(&self, groups: &[Arc<Group>]) -> bool {
         !self.was_called.load(Ordering::Relaxed)
+            && !self.needs_id()
             && groups
                 .iter()
                 .all(|group| group.raft.voter_ids().next().is_none())
@@ -106,7 +111,7 @@ impl Admission {
 
     /// Admits this node as a first member, unless it may be giving up its id.
     pub(crate) async fn admit_founder(&self, disk: &dyn Disk) -> Result<(), String> {
-        if *self.entrance.borrow() == Some(Entrance::NeedsId) {
+        if self.needs_id() {
             return Err("this node joins under an unused id".to_owned());
         }
         self.admit(disk).await
@@ -249,6 +254,12 @@ impl Client {
             .expect("it was awaited")
     }
 
+    /// Whether this node is empty, knows that its cluster exists, and has not been given an id yet.
+    #[must_use]
+    pub fn needs_id(&self) -> bool {
+        self.context.admission.needs_id()
+    }
+
     /// Admits this node. The caller knows that its id has never been a member of a group with another data directory.
     pub async fn admit(&self) -> Result<(), String> {
         self.context
@@ -259,16 +270,22 @@ impl Client {
 
     /// Whether every configured peer answers, and neither they nor this node know of an initialized cluster.
     pub async fn is_cluster_new(&self) -> bool {
-        let reports = join_all(self.peers().into_iter().map(|node| self.report_of(node))).await;
-        reports
-            .into_iter()
-            .all(|report| report.is_some_and(|report| report.is_new))
+        let reports = self.reports_of_peers().await;
+        reports.len() == self.peers().len()
+            && reports.values().all(|report| report.is_new)
             && self.context.admission.is_new(&self.context.groups.all())
     }
 
     /// Whether a node with data answers at this node's own address; `None` if nothing answers there.
     pub async fn is_address_in_use(&self) -> Option<bool> {
         Some(!self.report_of(self.context.config.node_id).await?.is_empty)
+    }
+
+    /// The reports of the configured peers that answer.
+    pub(crate) async fn reports_of_peers(&self) -> BTreeMap<u64, HealthReport> {
+        let peers = self.peers().into_iter();
+        let asked = peers.map(|node| async move { Some((node, self.report_of(node).await?)) });
+        join_all(asked).await.into_iter().flatten().collect()
     }
 
     async fn report_of(&self, node: u64) -> Option<HealthReport> {

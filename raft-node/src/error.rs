@@ -177,6 +177,12 @@ pub enum InitializeError {
         "nodes {nodes:?} do not answer: start a majority of `peers`, better all of them, then try again"
     )]
     MembersUnreachable { nodes: Vec<u64> },
+    /// This node is empty, and its cluster has data. No group was created.
+    #[error(
+        "this node's data directory is empty, but its cluster exists already. Initializing it again would lose that cluster's \
+         data. Check that this node's disk is mounted, and run `usher cluster status` at a node that has data"
+    )]
+    ClusterExists,
     /// Other groups may have been initialized. Repeating the call completes the initialization.
     #[error("group {group}: {reason}")]
     Group { group: u32, reason: String },

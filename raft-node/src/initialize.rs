@@ -14,7 +14,8 @@ use crate::admission::{ASK_INTERVAL, call};
 use crate::client::Client;
 use crate::error::InitializeError;
 use crate::group::Group;
-use crate::transport::wire::Kind;
+use crate::transport::peer::HealthReport;
+use crate::transport::wire::{Kind, KnownRole};
 use crate::types::Peer;
 
 /// How long the initialization waits for members that are not reachable yet.
@@ -30,7 +31,11 @@ pub(crate) async fn initialize(client: &Client) -> Result<(), InitializeError> {
     let lacks_voters = |group: &Arc<Group>| group.raft.voter_ids().next().is_none();
     // In a cluster that exists some members may be down, which must not change the answer.
     if groups.iter().any(lacks_voters) {
-        admit_majority(client).await?;
+        let until = client.now() + MEMBERS_TIMEOUT;
+        if groups.iter().all(lacks_voters) && exists_without_this_node(client, until).await {
+            return Err(InitializeError::ClusterExists);
+        }
+        admit_majority(client, until).await?;
     }
     let mut created = false;
     for group in groups {
@@ -42,6 +47,26 @@ pub(crate) async fn initialize(client: &Client) -> Result<(), InitializeError> {
         true => Ok(()),
         false => Err(InitializeError::AlreadyInitialized),
     }
+}
+
+/// Whether a peer has a cluster of which this node, which has no log, is not a founder that still awaits its first entry.
+async fn exists_without_this_node(client: &Client, until: Duration) -> bool {
+    let admission = &client.context.admission;
+    let mut reports = client.reports_of_peers().await;
+    // The links of a node that has just started are not connected yet.
+    while reports.len() < client.peers().len() && client.now() < until && !admission.needs_id() {
+        tokio::time::sleep(ASK_INTERVAL).await;
+        reports = client.reports_of_peers().await;
+    }
+    let role = |report: &HealthReport| KnownRole::from_number(report.part);
+    // Older releases report neither their id nor whether they are new.
+    let has_cluster =
+        |report: &HealthReport| !report.is_new && !report.is_empty && report.node != 0;
+    let is_told = |told| reports.values().any(|report| role(report) == told);
+    let is_founder =
+        is_told(KnownRole::ExpectedVoter) || (is_told(KnownRole::Voter) && admission.is_admitted());
+    admission.needs_id()
+        || (!is_founder && (is_told(KnownRole::Voter) || reports.values().any(has_cluster)))
 }
 
 /// Makes `members` the voters of a group. Returns false, and changes nothing, if the replica has a vote or a log.
@@ -59,8 +84,7 @@ pub(crate) async fn initialize_group(
 }
 
 /// Admits a majority of the first members, and records the others before any group is created.
-async fn admit_majority(client: &Client) -> Result<(), InitializeError> {
-    let until = client.now() + MEMBERS_TIMEOUT;
+async fn admit_majority(client: &Client, until: Duration) -> Result<(), InitializeError> {
     let members = client.context.config.peers.len();
     let mut absent: BTreeSet<u64> = client.peers().into_iter().collect();
     loop {

@@ -37,7 +37,8 @@ use crate::tasks::Task;
 use crate::transport::link::Links;
 use crate::transport::traffic::Traffic;
 use crate::{
-    health_exchange, initialize, leadership_transfer, log_limit, peer_dialer, watch, watchdog,
+    health_exchange, initialize, leadership_transfer, log_limit, origin, peer_dialer, watch,
+    watchdog,
 };
 
 /// How long a stopping node waits for its peers to close their connections.
@@ -121,6 +122,7 @@ impl Node {
             let epoch = platform.entropy.next_u64();
             let traffic = Arc::<Traffic>::default();
             let links = Links::new(config.clone(), epoch, traffic.clone());
+            links.origins().load(&*platform.disk).await?;
 
             let feed_options = config.feed.clone();
             let opening = Opening {
@@ -154,6 +156,7 @@ impl Node {
                 clock: platform.clock.clone(),
                 groups,
                 links: AcceptedLinks::default(),
+                origins: context.links.origins().clone(),
                 health,
                 admission,
                 disk: platform.disk.clone(),
@@ -501,6 +504,7 @@ fn spawn_background_tasks(
     tasks.push(Task::spawn(watchdog));
     let admission = admission::run(client.clone(), failed.clone());
     tasks.push(Task::spawn(admission));
+    tasks.push(Task::spawn(origin::run(client.clone(), failed.clone())));
     tasks
 }
 

@@ -5,6 +5,9 @@
 
 const STEP: u64 = 1_000;
 
+/// The only voter of a group that was restored without a majority. It has no address, and is no node's replacement.
+pub const LOST: u64 = 999_999 * STEP;
+
 /// The id with which the line of replacements that leads to `node` began.
 #[must_use]
 pub fn first(node: u64) -> u64 {

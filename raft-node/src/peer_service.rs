@@ -31,17 +31,18 @@ use crate::storage::codec;
 use crate::tasks::Task;
 use crate::traced_request::TracedRequest;
 use crate::transport::frame_queue::{AnswerStream, FrameQueue};
+use crate::transport::origins::{ANOTHER_ORIGIN, Origins};
 use crate::transport::peer::peer_server::Peer;
 use crate::transport::peer::{
-    Frame, Frames, HealthReport, ReadIndexReply, SnapshotHeader, SnapshotPiece, SnapshotReply,
-    StreamPiece,
+    Frame, Frames, HealthReport, ReadIndexReply, ReplicaPiece, ReplicaRequest, SnapshotHeader,
+    SnapshotPiece, SnapshotReply, StreamPiece,
 };
 use crate::transport::responder::Responder;
 use crate::transport::traffic::Traffic;
 use crate::transport::wire::{self, Kind, Reason, Refused};
 use crate::transport::{snapshot, sockets};
 use crate::types::SnapshotOf;
-use crate::{failover, membership};
+use crate::{failover, majority, membership, replica_requests};
 
 /// Requests in progress on one link. Beyond it, no further frames are read from the link.
 const REQUESTS_PER_LINK_MAX: usize = 1_024;
@@ -53,6 +54,7 @@ pub(crate) struct ServiceContext {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) groups: Groups,
     pub(crate) links: AcceptedLinks,
+    pub(crate) origins: Arc<Origins>,
     pub(crate) health: Arc<Health>,
     pub(crate) admission: Arc<Admission>,
     pub(crate) disk: Arc<dyn Disk>,
@@ -158,6 +160,17 @@ impl Peer for PeerService {
         let opened = front_requests::open_stream(&self.context, caller, request.into_inner());
         opened.await.map(Response::new)
     }
+
+    type ReadReplicaStream = BoxStream<'static, Result<ReplicaPiece, Status>>;
+
+    async fn read_replica(
+        &self,
+        request: Request<ReplicaRequest>,
+    ) -> Result<Response<Self::ReadReplicaStream>, Status> {
+        let caller = self.caller(&request)?;
+        let read = replica_requests::serve(&self.context, caller, request.into_inner());
+        read.await.map(Response::new)
+    }
 }
 
 async fn serve_link(
@@ -233,6 +246,14 @@ fn dispatch(
     if frame.from == FRONT {
         return front_requests::dispatch(context, frame, responder);
     }
+    if frame.kind == Kind::Health as u32 {
+        context.origins.record(frame.from, frame.origin.as_ref());
+    }
+    if context.origins.conflicts_with(frame.origin.as_ref()) {
+        let responder = responder.with_origin(context.origins.described());
+        responder.refuse(&Refused::new(Reason::Foreign).with_text(ANOTHER_ORIGIN));
+        return None;
+    }
     let (group, kind) = match check(context, &frame) {
         Ok(checked) => checked,
         Err(refused) => {
@@ -252,6 +273,11 @@ fn dispatch(
             responder.accept(wire::encode(&HealthReport {
                 is_empty: !context.admission.is_admitted(),
                 is_new: context.admission.is_new(&groups),
+                depending_groups: majority::groups_depending_on(
+                    frame.from,
+                    &context.groups,
+                    &context.health,
+                ),
                 ..context.health.report(role)
             }));
             None
@@ -384,6 +410,10 @@ async fn install_snapshot(
 ) -> Result<SnapshotReply, Status> {
     let header = snapshot::receive_header(&mut pieces).await?;
     let group = check_snapshot(context, caller, &header)?;
+    let adopted = context
+        .origins
+        .adopt(&*context.disk, header.origin.as_ref());
+    adopted.await.map_err(Status::permission_denied)?;
     let refuse = |error: &dyn std::fmt::Display| Status::invalid_argument(error.to_string());
     let meta = codec::decode_snapshot_meta(header.meta).map_err(|error| refuse(&error))?;
     let vote = wire::vote_from_wire(header.vote).map_err(|error| refuse(&error))?;

@@ -1,6 +1,7 @@
 //! The status of a replica, as operators and metrics see it.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use openraft::ServerState;
 
@@ -26,6 +27,8 @@ pub struct GroupStatus {
     /// `None` while no leader is known.
     pub leader: Option<u64>,
     pub role: Role,
+    /// Whether this node leads, and a majority has answered it lately. A leader keeps its role without followers.
+    pub leads_majority: bool,
     pub last_log_index: u64,
     /// Payload bytes of the log, which is in memory.
     pub log_bytes: u64,
@@ -62,11 +65,17 @@ impl GroupStatus {
             ServerState::Shutdown => Role::Stopped,
         };
         let membership = metrics.membership_config.membership();
+        let (confirmed, lease) = (
+            group.confirmed_commit(),
+            Duration::from_millis(group.config.election_max_ms),
+        );
         Self {
             group: group.id,
             term: metrics.current_term,
             leader: metrics.current_leader,
             role,
+            leads_majority: role == Role::Leader
+                && confirmed.is_ok_and(|it| it.confirmed_ago <= lease * 2),
             last_log_index: metrics.last_log_index.unwrap_or(0),
             log_bytes: group.log.bytes(),
             committed: index_of(&metrics.local_committed),

@@ -6,6 +6,7 @@ mod clocks;
 mod failover;
 mod halts;
 mod log_limit;
+mod lost_data;
 mod membership;
 mod node_health;
 mod scrub;

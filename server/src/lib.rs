@@ -96,4 +96,4 @@ pub use run::{check_settings, run, run_with_panic};
 #[cfg(not(madsim))]
 pub use serve::ServerState;
 #[cfg(not(madsim))]
-pub use tls::{OPERATOR, READER};
+pub use tls::{OPERATOR, READER, peer_tls};

@@ -24,7 +24,7 @@ use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::{Registry, Unit};
 use raft_node::storage::{SpaceLevel, WalCounters};
 use raft_node::transport::traffic::Traffic;
-use raft_node::{GroupStatus, Health, Node, Role};
+use raft_node::{GroupStatus, Health, Node};
 
 pub(crate) use self::archive::archive_metrics;
 pub(crate) use self::blobs::blob_metrics;
@@ -51,9 +51,11 @@ struct PeerLabel {
 type GaugeOf<T> = (&'static str, &'static str, fn(&T) -> i64);
 
 const GROUP_GAUGES: [GaugeOf<GroupStatus>; 11] = [
-    ("leads", "1 if this node leads the group, else 0", |group| {
-        (group.role == Role::Leader).into()
-    }),
+    (
+        "leads",
+        "1 if this node leads the group and a majority answers it, else 0",
+        |group| group.leads_majority.into(),
+    ),
     (
         "stopped",
         "1 if the group's consensus has failed on this node; the process exits",
@@ -395,7 +397,8 @@ mod tests {
                 group: 1,
                 term: 2,
                 leader: Some(3),
-                role: Role::Follower,
+                role: raft_node::Role::Follower,
+                leads_majority: false,
                 last_log_index: 9,
                 log_bytes: 900,
                 committed: 8,

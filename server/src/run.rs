@@ -73,7 +73,7 @@ pub enum RunError {
     /// The node stopped in good order because it cannot go on.
     #[error("the node failed: {0}")]
     Failed(String),
-    /// Like [`Self::Failed`], because a replica that was opened after the start is damaged.
+    /// Like [`Self::Failed`], because a replica that was opened after the start is damaged, or the node's data was replaced.
     #[error("the node failed: {0}")]
     Damaged(String),
     /// The node stopped in good order, and has to start again after [`raft_node::storage::assign_id`].
@@ -445,6 +445,7 @@ impl Server {
     pub async fn unregistered(&self) -> RunError {
         match self.registration.rejected().await {
             Unregistered::Rejected(reason) => RunError::Failed(reason),
+            Unregistered::Replaced(reason) => RunError::Damaged(reason),
             Unregistered::NewId(id) => RunError::NewId(id),
         }
     }

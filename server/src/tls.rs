@@ -49,6 +49,11 @@ impl NodeTls {
     }
 }
 
+/// The certificates with which the configured node connects to its peers; `None` if none are configured.
+pub fn peer_tls(config: &Config) -> Result<Option<Arc<Tls>>, TlsError> {
+    Ok(NodeTls::load(config)?.map(|tls| tls.peers))
+}
+
 /// Calls `reload` regularly, which replaces certificates whose files have changed. Runs until dropped.
 pub(super) async fn reload_changed(reload: impl Fn() -> Result<bool, TlsError>) {
     let mut logged = None;

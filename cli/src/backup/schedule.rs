@@ -109,6 +109,13 @@ async fn run(admin: Arc<Admin>) {
         if let Some(name) = &report.taken {
             let (seconds, full_because) = (started_at.elapsed().as_secs(), report.full_because);
             tracing::info!(name, seconds, full_because, "took and verified a backup");
+            for shard in &report.lost_shards {
+                tracing::warn!(
+                    name,
+                    shard,
+                    "the shard has no majority, so the backup has its longest copy"
+                );
+            }
         }
         let has_failed = report.warning.is_some() && report.taken.is_none();
         admin.backups.record(report.newest_s, report.warning);

@@ -94,7 +94,10 @@ fn write_nodes(text: &mut String, before: &Sample, now: &Sample) {
             let newest = committed.get(&group.group).copied().unwrap_or(0);
             newest.saturating_sub(group.applied)
         });
-        let leads = groups.iter().filter(|group| group.role == "leader");
+        let lost = &node.status.health.groups_without_majority;
+        let leads = groups
+            .iter()
+            .filter(|group| group.role == "leader" && !lost.contains(&group.group));
         let ages = node
             .metrics
             .by_number("usher_raft_age_seconds", "group", &[]);

@@ -1,23 +1,15 @@
 //! Gives a backup the newest snapshot file of a running node, and the log entries that the node has applied.
 
-use bytes::Bytes;
+use std::time::Duration;
 
-use super::{LogEntry, LogPosition};
+use futures::future::{BoxFuture, join_all};
+
+use super::applied_entries::applied_entries;
+use super::{ExportError, LogEntry, RunningSurvivor};
 use crate::node::Node;
-use crate::skip_marker;
 use crate::snapshot_file::SnapshotFile;
-use crate::storage::{EntryId, StorageError};
 
-#[derive(Debug, thiserror::Error)]
-pub enum ExportError {
-    #[error("this node has no running replica of group {0}")]
-    NoGroup(u32),
-    /// The entry was purged from the log. The backup must begin with a newer snapshot.
-    #[error("entry {wanted} of group {group} is no longer in the log, which begins at {first}")]
-    Purged { group: u32, wanted: u64, first: u64 },
-    #[error(transparent)]
-    Storage(#[from] StorageError),
-}
+const PEER_TIMEOUT: Duration = Duration::from_secs(3);
 
 impl Node {
     /// The newest snapshot of a group; `None` when there is none yet, so that the log still holds every
@@ -44,27 +36,44 @@ impl Node {
             .context
             .group(group)
             .ok_or(ExportError::NoGroup(group))?;
-        let upto = upto.min(held.applied.borrow().index);
-        if from > upto {
-            return Ok(Vec::new());
-        }
-        let mut read = held.log.read_encoded(from..upto + 1, bytes_max);
-        skip_marker::blank_out(&mut read, &held.replica.skipped());
-        let first = read.first().map_or(upto + 1, |(id, _)| id.index);
-        if first != from {
-            return Err(ExportError::Purged {
-                group,
-                wanted: from,
-                first,
+        applied_entries(&held, from, upto, bytes_max)
+    }
+
+    /// Like [`Self::backup_entries`], from the reachable member of the group that has most of them. Without a leader, nothing else
+    /// brings them to this node.
+    pub fn backup_entries_of_peers(&self, group: u32, from: u64) -> BoxFuture<'_, Vec<LogEntry>> {
+        Box::pin(async move {
+            let (context, client) = (&self.context, self.client());
+            let Some(held) = context.group(group) else {
+                return Vec::new();
+            };
+            let stored = held.metrics().membership_config;
+            let members = stored.membership().nodes().map(|(node, _)| *node);
+            let others = members.filter(|node| {
+                *node != context.config.node_id && !context.health.cannot_vote(*node)
             });
-        }
-        let entry = |(id, payload): (EntryId, Bytes)| LogEntry {
-            at: LogPosition {
-                term: id.term,
-                index: id.index,
-            },
-            payload,
-        };
-        Ok(read.into_iter().map(entry).collect())
+            let others: Vec<_> = others
+                .filter_map(|node| Some((node, client.link(&held, node)?.address())))
+                .collect();
+            let asked = others.into_iter().map(|(node, address)| async move {
+                let read = async {
+                    let origin = context.links.origins().own();
+                    let mut peer =
+                        RunningSurvivor::connect(&context.config, origin, node, &address).await?;
+                    peer.applied_entries(group, from).await
+                };
+                let read = tokio::time::timeout(PEER_TIMEOUT, read).await;
+                read.unwrap_or_else(|_| Err("no answer".to_owned()))
+                    .unwrap_or_else(|error| {
+                        tracing::warn!(group, node, error, "a backup cannot use a peer's copy");
+                        Vec::new()
+                    })
+            });
+            join_all(asked)
+                .await
+                .into_iter()
+                .max_by_key(Vec::len)
+                .unwrap_or_default()
+        })
     }
 }

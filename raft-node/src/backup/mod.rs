@@ -13,16 +13,20 @@
 //! The formats do not depend on this release's openraft. Which groups are saved up to which entry (the
 //! consistent cut), and where the bytes are stored, is decided elsewhere.
 
+pub(crate) mod applied_entries;
 mod entry;
 mod export;
 mod offline_replica;
+pub(crate) mod replica_wire;
 mod restored_directory;
+mod running_survivor;
 mod surviving_data;
 
+pub use applied_entries::ExportError;
 pub use entry::{EntryError, LogEntry};
-pub use export::ExportError;
 pub use offline_replica::{OfflineReplica, OfflineReplicaError};
 pub use restored_directory::{RestoredGroup, write_restored_directory};
+pub use running_survivor::RunningSurvivor;
 pub use surviving_data::{SurvivingData, SurvivingGroup};
 
 pub use crate::snapshot_file::SnapshotFile;

@@ -5,7 +5,7 @@
 //! snapshot, and a node that has never voted would start an election in term 1. It is an uncommitted vote of
 //! the node for itself, as after an election without a winner, so it does not bind other nodes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -13,6 +13,7 @@ use openraft::storage::RaftLogStorage;
 
 use super::LogPosition;
 use crate::feed::write_beginning;
+use crate::node_id;
 use crate::platform::Platform;
 use crate::storage::{EntryId, Storage, StorageError, StorageOptions, VoteRecord, codec};
 use crate::types::{Membership, Peer, SnapshotMeta, StoredMembership};
@@ -26,6 +27,8 @@ pub struct RestoredGroup {
     pub parts: Vec<Bytes>,
     /// [`crate::Machine::feed_end`] of the state. The feed of the new cluster begins there.
     pub feed_end: u64,
+    /// The state must not be continued as it is. The nodes become learners, and [`node_id::LOST`] the only voter.
+    pub is_lost: bool,
 }
 
 /// Writes the data directory of `node` in a new cluster whose groups have these states and all `peers` as
@@ -40,18 +43,24 @@ pub fn write_restored_directory<'a>(
     Box::pin(async move {
         let options = StorageOptions::default();
         let storage = Storage::open(platform.clone(), cluster, node, options.clone()).await?;
-        let voters = peers.keys().copied().collect();
         let nodes: BTreeMap<u64, Peer> = peers
             .iter()
             .map(|(node, address)| (*node, Peer::new(address)))
             .collect();
-        let membership =
-            Membership::new(vec![voters], nodes).expect("every voter was given with its address");
+        let membership_of = |is_lost: bool| {
+            let (mut voters, mut nodes) = (peers.keys().copied().collect(), nodes.clone());
+            if is_lost {
+                voters = BTreeSet::from([node_id::LOST]);
+                nodes.insert(node_id::LOST, Peer::new(""));
+            }
+            Membership::new(vec![voters], nodes).expect("every voter was given with its address")
+        };
         for RestoredGroup {
             group,
             last,
             parts,
             feed_end,
+            is_lost,
         } in groups
         {
             write_beginning(&*platform.disk, group, feed_end).await?;
@@ -62,7 +71,7 @@ pub fn write_restored_directory<'a>(
             let id = codec::log_id(at);
             let meta = SnapshotMeta {
                 last_log_id: Some(id),
-                last_membership: StoredMembership::new(Some(id), membership.clone()),
+                last_membership: StoredMembership::new(Some(id), membership_of(is_lost)),
             };
             let (mut log, snapshots) = storage.group(group);
             let failed = |source| {

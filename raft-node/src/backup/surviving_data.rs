@@ -14,7 +14,7 @@ use super::{LogEntry, LogPosition};
 use crate::platform::Platform;
 use crate::replay::ReplayError;
 use crate::skip_marker;
-use crate::storage::{Storage, StorageOptions};
+use crate::storage::{LogStore, Origin, SnapshotStore, Storage, StorageOptions};
 use crate::types::Membership;
 
 /// The data directory of a stopped node.
@@ -22,6 +22,7 @@ pub struct SurvivingData {
     storage: Storage,
     pub cluster: u128,
     pub node: u64,
+    pub origin: Option<Origin>,
 }
 
 /// The data of one group.
@@ -51,12 +52,14 @@ impl SurvivingData {
     pub async fn open(platform: Platform) -> Result<Self, ReplayError> {
         let owner = Storage::owner(&platform).await?;
         let (cluster, node) = owner.ok_or(ReplayError::NoIdentity)?;
+        let origin = Origin::read(&*platform.disk).await?;
         let options = StorageOptions::default();
         let storage = Storage::open(platform, cluster, node, options).await?;
         Ok(Self {
             storage,
             cluster,
             node,
+            origin,
         })
     }
 
@@ -68,9 +71,25 @@ impl SurvivingData {
 
     /// Reads a group; empty if the node never had a replica of it.
     pub async fn group(&self, group: u32) -> Result<SurvivingGroup, ReplayError> {
+        let (log, snapshots) = self.storage.group(group);
+        SurvivingGroup::read(group, log, &snapshots).await
+    }
+
+    /// Releases the data directory.
+    pub async fn close(self) {
+        self.storage.close().await;
+    }
+}
+
+impl SurvivingGroup {
+    /// Reads a replica, which may be running.
+    pub(crate) async fn read(
+        group: u32,
+        mut log: LogStore,
+        snapshots: &SnapshotStore,
+    ) -> Result<Self, ReplayError> {
         let unreadable = |source| ReplayError::Log { group, source };
-        let (mut log, snapshots) = self.storage.group(group);
-        let mut found = SurvivingGroup::default();
+        let mut found = Self::default();
         if let Some(snapshot) = snapshots.load().await? {
             found.snapshot = snapshot.meta.last_log_id.map(LogPosition::from);
             found.set_membership(snapshot.meta.last_membership.membership());
@@ -79,6 +98,10 @@ impl SurvivingData {
         found.last = found.snapshot;
         let first = found.snapshot.map_or(0, |last| last.index + 1);
         let mut entries = log.read_encoded(first.., usize::MAX);
+        if entries.first().is_some_and(|(id, _)| id.index != first) {
+            let purged = "a newer snapshot has replaced these entries: try again";
+            return Err(unreadable(std::io::Error::other(purged)));
+        }
         let skipped = skip_marker::ranges(&entries);
         skip_marker::blank_out(&mut entries, &skipped);
         for (id, payload) in entries {
@@ -106,13 +129,6 @@ impl SurvivingData {
         Ok(found)
     }
 
-    /// Releases the data directory.
-    pub async fn close(self) {
-        self.storage.close().await;
-    }
-}
-
-impl SurvivingGroup {
     fn set_membership(&mut self, membership: &Membership) {
         self.configs = membership.get_joint_config().to_vec();
         let nodes = membership.nodes();

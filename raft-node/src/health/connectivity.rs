@@ -179,6 +179,24 @@ impl Health {
         found.map(|(node, _)| *node).collect()
     }
 
+    /// Whether a member is down, or runs with an empty data directory.
+    pub(crate) fn cannot_vote(&self, node: u64) -> bool {
+        let connectivity = self.connectivity();
+        let problem = connectivity
+            .members
+            .get(&node)
+            .and_then(|it| it.problem.as_ref());
+        matches!(problem, Some(LinkProblem::Down(_))) || self.is_empty(node)
+    }
+
+    /// Whether a member has recently reported that its data directory is empty.
+    pub fn is_empty(&self, node: u64) -> bool {
+        let now = self.now();
+        self.peers()
+            .get(&node)
+            .is_some_and(|peer| peer.is_recent(now) && peer.report.is_empty)
+    }
+
     /// Whether the link to a member is not known to be down.
     pub(crate) fn answers(&self, node: u64) -> bool {
         let link = self

@@ -16,7 +16,9 @@ use crate::log_limit;
 use crate::node::Node;
 use crate::platform::Platform;
 use crate::storage::read_back::{damage, is_damage};
-use crate::storage::{ADMISSION_MARKER, IDENTITY_PATH, IdentityFile, LogFiles, StorageError};
+use crate::storage::{
+    ADMISSION_MARKER, IDENTITY_PATH, IdentityFile, LogFiles, ORIGIN_FILE, StorageError,
+};
 
 /// How long the scrubber waits for peers to send the facts of a damaged segment. They are still fetched afterwards.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(15);
@@ -126,6 +128,11 @@ impl Metadata {
             let verified = admission.verify_file(disk).await;
             return repair_if_damaged(name, verified, admission.rewrite_file(disk)).await;
         }
+        if name == ORIGIN_FILE {
+            let origins = context.links.origins();
+            let verified = origins.verify_file(disk).await;
+            return repair_if_damaged(name, verified, origins.rewrite_file(disk)).await;
+        }
         let feed = feeds(context).find(|feed| feed.first_path() == name);
         match feed {
             Some(feed) => {
@@ -139,9 +146,11 @@ impl Metadata {
 impl Source for Metadata {
     fn list(&self) -> BoxFuture<'_, io::Result<Vec<String>>> {
         let fixed = [IDENTITY_PATH, ADMISSION_MARKER].map(str::to_owned);
+        let has_origin = self.0.links.origins().own().is_some();
         let names = feeds(&self.0)
             .map(|feed| feed.first_path())
             .chain(fixed)
+            .chain(has_origin.then(|| ORIGIN_FILE.to_owned()))
             .collect();
         Box::pin(std::future::ready(Ok(names)))
     }

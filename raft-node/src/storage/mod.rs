@@ -4,6 +4,7 @@
 //!  <data directory>/identity        the owner: cluster and node        (see identity)
 //!                  /admitted        exists when the node was admitted to its cluster with an empty directory
 //!                  /node-id         the id of a replacement            (see new_id)
+//!                  /origin          the state of a restored cluster    (see origin_file)
 //!                  /scrub           progress of the scrubber           (see crate::scrub)
 //!                  /wal/*.seg       votes and entries of all groups    (see wal)
 //!                  /snapshots/*     one file per group                 (see snapshots)
@@ -34,6 +35,7 @@ mod halt_record;
 mod identity;
 pub mod log_store;
 mod new_id;
+mod origin_file;
 pub(crate) mod read_back;
 mod snapshot_format;
 pub mod snapshots;
@@ -51,6 +53,7 @@ use self::identity::Identity;
 pub(crate) use self::identity::{IdentityFile, PATH as IDENTITY_PATH};
 pub use self::log_store::LogStore;
 pub use self::new_id::{NODE_ID_FILE, assign_id};
+pub use self::origin_file::{ORIGIN_FILE, Origin};
 pub(crate) use self::snapshot_format::{SnapshotReader, read_snapshot};
 use self::snapshots::{Newest, Verify};
 pub use self::snapshots::{SnapshotData, SnapshotStore};

@@ -17,6 +17,7 @@ pub(crate) mod append_pacing;
 pub(crate) mod frame_queue;
 pub(crate) mod link;
 pub(crate) mod network;
+pub(crate) mod origins;
 pub(crate) mod responder;
 pub(crate) mod snapshot;
 pub(crate) mod sockets;

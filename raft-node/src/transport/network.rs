@@ -292,8 +292,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
         if lost {
             return Err(Unreachable::from_string("dropped by a link fault").into());
         }
-        let address = self.link.address();
-        let (config, to) = (&*self.config, (self.target, &*address));
+        let (config, to) = (&*self.config, (self.target, &*self.link));
         let transfer = self.transfers.begin();
         let file = (&self.snapshots, &snapshot.meta);
         let sending = snapshot::send(config, self.epoch, self.group, to, &vote, file);

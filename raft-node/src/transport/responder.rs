@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use super::frame_queue::FrameQueue;
-use super::peer::Frame;
+use super::peer::{Frame, Origin};
 use super::wire::{ANSWER, REFUSED, Refused};
 
 pub(crate) struct Responder {
@@ -19,6 +19,7 @@ impl Responder {
         let request = Frame {
             payload: Bytes::new(),
             trace: Bytes::new(),
+            origin: None,
             ..*request
         };
         Self {
@@ -26,6 +27,12 @@ impl Responder {
             node,
             request,
         }
+    }
+
+    /// Lets the answer carry this node's origin.
+    pub(crate) fn with_origin(mut self, origin: Option<Origin>) -> Self {
+        self.request.origin = origin;
+        self
     }
 
     pub(crate) fn accept(self, payload: Bytes) {

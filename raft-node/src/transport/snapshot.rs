@@ -12,7 +12,7 @@ use futures::{SinkExt, StreamExt, stream};
 use tokio::time::timeout;
 use tonic::{Request, Status, Streaming};
 
-use super::link::endpoint;
+use super::link::{Link, endpoint};
 use super::peer::peer_client::PeerClient;
 use super::peer::snapshot_piece::Piece;
 use super::peer::{SnapshotChunk, SnapshotHeader, SnapshotPiece};
@@ -37,13 +37,13 @@ pub(crate) async fn send(
     config: &NodeConfig,
     epoch: u64,
     group: u32,
-    (to, address): (u64, &str),
+    (to, link): (u64, &Link),
     vote: &Vote,
     (store, meta): (&SnapshotStore, &SnapshotMeta),
 ) -> Result<Vote, String> {
     let stall = Duration::from_millis(config.snapshot_timeout_ms);
     // On a slow link, a ping waits behind the pieces.
-    let endpoint = endpoint(address)?.keep_alive_timeout(stall);
+    let endpoint = endpoint(&link.address())?.keep_alive_timeout(stall);
     let channel = timeout(stall, sockets::connect(endpoint, config, to)).await;
     let channel = channel.map_err(|_| STALLED)?.map_err(|error| error.text)?;
     let unreadable = |error| report_damage(store, &error);
@@ -61,6 +61,7 @@ pub(crate) async fn send(
         parts: u32::try_from(parts).map_err(|_| "too many parts")?,
         from: config.node_id,
         to,
+        origin: link.origins().described(),
     };
     let install = Duration::from_secs(reader.file_bytes() / INSTALLED_BYTES_PER_SECOND_MIN);
     let (sender, chunks) = mpsc::channel(0);
@@ -96,8 +97,8 @@ async fn send_parts(
     let (mut parts, mut number) = (store.stream(reader), 0);
     while let Some(part) = parts.next().await {
         let part = part.map_err(|error| report_damage(store, &error))?;
-        for piece in chunks(number, part) {
-            let sent = timeout(stall, pieces.send(piece)).await;
+        for chunk in chunks(number, part) {
+            let sent = timeout(stall, pieces.send(Piece::Chunk(chunk))).await;
             if sent.map_err(|_| STALLED)?.is_err() {
                 return Ok(()); // The reply tells the reason.
             }
@@ -112,12 +113,12 @@ fn report_damage(store: &SnapshotStore, error: &StorageError) -> String {
     error.to_string()
 }
 
-fn chunks(part: u32, mut rest: Bytes) -> Vec<Piece> {
+pub(crate) fn chunks(part: u32, mut rest: Bytes) -> Vec<SnapshotChunk> {
     let mut pieces = Vec::new();
     loop {
         let bytes = rest.split_to(rest.len().min(PIECE_BYTES_MAX));
         let last = rest.is_empty();
-        pieces.push(Piece::Chunk(SnapshotChunk { part, bytes, last }));
+        pieces.push(SnapshotChunk { part, bytes, last });
         if last {
             return pieces;
         }
@@ -194,10 +195,7 @@ mod tests {
         let cut: Vec<(u32, usize, bool)> = (0..)
             .zip(parts)
             .flat_map(|(number, part)| chunks(number, part))
-            .map(|piece| match piece {
-                Piece::Chunk(chunk) => (chunk.part, chunk.bytes.len(), chunk.last),
-                Piece::Header(_) => panic!("no header among the chunks"),
-            })
+            .map(|chunk| (chunk.part, chunk.bytes.len(), chunk.last))
             .collect();
         let full = PIECE_BYTES_MAX;
         assert_eq!(

@@ -15,7 +15,9 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodRouter, get, post};
 use axum::{Json, Router};
 use bytes::BytesMut;
+use cluster::SYSTEM_GROUP;
 use futures::future::join_all;
+use raft_node::ReadError;
 use raft_node::backup::{ExportError, SnapshotFile};
 use raft_node::blobs::{BlobError, BlobKey, BlobKind};
 use serde::{Deserialize, Serialize};
@@ -28,6 +30,8 @@ use crate::backup_violations::Violation;
 /// Approximate size of one response.
 const PIECE_BYTES: usize = 1 << 20;
 const READ_INDEX_TIMEOUT: Duration = Duration::from_secs(5);
+/// The same for a shard that has no majority according to the links.
+const LOST_SHARD_TIMEOUT: Duration = Duration::from_millis(500);
 /// Snapshot files that are kept open, at most one per group. All are closed when there are more.
 const OPEN_FILES_MAX: usize = 8_192;
 
@@ -70,6 +74,9 @@ pub struct GroupCommitIndex {
     pub group: u32,
     /// Every entry that was acknowledged before the request has at most this index.
     pub index: u64,
+    /// The shard has no majority, so `index` is only the last entry that this node or a peer has applied. Only with `?lost_shards=true`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_unconfirmed: bool,
 }
 
 /// Response of `GET /admin/backup/base?group=G`.
@@ -104,19 +111,46 @@ pub(super) fn router(admin: Arc<Admin>) -> Router {
     router.with_state(Backups::new(admin))
 }
 
-async fn marks(State(backups): State<Arc<Backups>>) -> Response {
+#[derive(Deserialize)]
+struct MarksQuery {
+    /// Whether the caller understands [`GroupCommitIndex::is_unconfirmed`].
+    #[serde(default)]
+    lost_shards: bool,
+}
+
+async fn marks(State(backups): State<Arc<Backups>>, Query(query): Query<MarksQuery>) -> Response {
     let Admin { config, node, .. } = &*backups.admin;
     let (client, shards) = (node.client(), backups.admin.shards());
     // Shards that are being added have no data yet.
     let is_used = |group: &u32| *group <= u32::from(shards);
+    let lost = node.lost_majorities();
+    let is_lost = |group: u32| {
+        query.lost_shards && group != SYSTEM_GROUP && lost.iter().any(|it| it.group == group)
+    };
     let requests = node.groups().into_iter().filter(is_used).map(|group| {
         let client = client.clone();
-        async move { (group, client.read_index(group, READ_INDEX_TIMEOUT).await) }
+        let timeout = match is_lost(group) {
+            true => LOST_SHARD_TIMEOUT,
+            false => READ_INDEX_TIMEOUT,
+        };
+        async move { (group, client.read_index(group, timeout).await) }
     });
     let mut groups = Vec::new();
     for (group, answer) in join_all(requests).await {
+        let mark = |index, is_unconfirmed| GroupCommitIndex {
+            group,
+            index,
+            is_unconfirmed,
+        };
         match answer {
-            Ok(index) => groups.push(GroupCommitIndex { group, index }),
+            Ok(index) => groups.push(mark(index, false)),
+            Err(ReadError::NoLeader) if is_lost(group) => {
+                let mut index = node.applied(group).map_or(0, |it| it.borrow().index);
+                while let Some(last) = node.backup_entries_of_peers(group, index + 1).await.pop() {
+                    index = last.at.index;
+                }
+                groups.push(mark(index, true));
+            }
             Err(error) => {
                 let detail = format!("group {group}: {error}; try again, or use another node");
                 return problem(StatusCode::SERVICE_UNAVAILABLE, "NO_LEADER", detail);
@@ -197,7 +231,11 @@ async fn log(State(backups): State<Arc<Backups>>, Query(query): Query<LogQuery>)
     let LogQuery { group, from, upto } = query;
     let node = &backups.admin.node;
     match node.backup_entries(group, from, upto, PIECE_BYTES) {
-        Ok(entries) => {
+        Ok(mut entries) => {
+            if entries.is_empty() && node.lost_majorities().iter().any(|it| it.group == group) {
+                entries = node.backup_entries_of_peers(group, from).await;
+                entries.retain(|entry| entry.at.index <= upto);
+            }
             let mut bytes = BytesMut::with_capacity(PIECE_BYTES);
             entries.iter().for_each(|entry| entry.encode_to(&mut bytes));
             octets(Body::from(bytes.freeze()))

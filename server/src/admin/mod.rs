@@ -15,6 +15,7 @@ mod events;
 mod gate;
 mod init;
 mod keys;
+mod member_warnings;
 mod members;
 #[cfg(not(madsim))]
 mod page;

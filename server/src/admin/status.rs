@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
-use raft_node::health::{LinkProblem, PeerClock, Service};
+use raft_node::health::{PeerClock, Service};
 use raft_node::storage::SpaceLevel;
 use raft_node::{Halt, Health};
 use serde::{Deserialize, Serialize};
 
-use super::Admin;
 use super::clock::GROUP_CLOCK_OFFSET_MS_MAX;
+use super::{Admin, member_warnings};
 use crate::config::{Config, Role};
 
 /// Response of `GET /admin/status`.
@@ -51,6 +51,9 @@ pub struct HealthView {
     /// Whether this node lacks links in both directions with a majority.
     #[serde(default)]
     pub is_cut_off: bool,
+    /// This node's groups of which half of the voters or more are down or empty.
+    #[serde(default)]
+    pub groups_without_majority: Vec<u32>,
     /// All problems, in words.
     pub warnings: Vec<String>,
 }
@@ -93,6 +96,9 @@ impl StatusView {
     pub(super) fn of(admin: &Admin) -> Self {
         let groups = admin.node.status();
         let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
+        let lost = admin.node.lost_majorities();
+        health.groups_without_majority = lost.iter().map(|lost| lost.group).collect();
+        health.warnings.extend(member_warnings::of(admin, &lost));
         health.warnings.extend(groups.iter().filter_map(|status| {
             let (group, Halt { index, reason, .. }) = (status.group, status.halt.as_ref()?);
             Some(format!(
@@ -166,13 +172,6 @@ fn health(health: &Health, clock_warn_ms: u64) -> HealthView {
     if connectivity.is_cut_off {
         warnings.push("this node is cut off from the majority and cannot sell: check its network and firewall, or start the other nodes".to_owned());
     }
-    for member in connectivity.members.values() {
-        match member.problem {
-  None => {}
-  Some(LinkProblem::Down(_)) if !connectivity.is_cut_off => warnings.push(format!("{member}: check its host and network, and start it. If its data is lost, run `usher start --replace` there")),
-  Some(_) => warnings.push(member.to_string()),
- }
-    }
     for (service, command) in [
         (Service::Payments, "payments check"),
         (Service::Mail, "mail check"),
@@ -209,6 +208,7 @@ fn health(health: &Health, clock_warn_ms: u64) -> HealthView {
         clocks: clocks.collect(),
         clock_is_far: health.clock_is_far(),
         is_cut_off: connectivity.is_cut_off,
+        groups_without_majority: Vec::new(),
         stuck,
         warnings,
     }

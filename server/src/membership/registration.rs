@@ -4,7 +4,8 @@
 //! accepted or rejected for good; the placement reconciler then gives it replicas. A founding member
 //! registers only its zone, if it has one: the reconciler registers everything else about it.
 //!
-//! With `bootstrap` or `replace`, an empty node claims an id that was never used instead (ADR 0108).
+//! With `bootstrap` or `replace`, an empty node claims an id that was never used instead (ADR 0108). A node whose data
+//! directory returns after such a replacement ends when it has no vote left.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -13,7 +14,7 @@ use std::time::Duration;
 use catalogue::{CatalogueCommand, CatalogueOutcome, CatalogueRejection};
 use cluster::SYSTEM_GROUP;
 use cluster::members::{NodeRecord, NodeRole};
-use raft_node::{BootstrapError, Client, Entrance, Node, node_id, watch};
+use raft_node::{BootstrapError, Client, Entrance, Node, Succession, node_id, watch};
 
 use crate::background_task::BackgroundTask;
 use crate::config::Config;
@@ -35,6 +36,8 @@ pub fn shards_to_register(role: NodeRole, shards: u16) -> u16 {
 pub enum Unregistered {
     /// The cluster will never accept it, for this reason.
     Rejected(String),
+    /// Its data is that of a node which was replaced; with the explanation.
+    Replaced(String),
     /// The cluster has given it this id. It has to stop, store the id, and start again.
     NewId(u64),
 }
@@ -97,10 +100,9 @@ struct Registration {
 impl Registration {
     async fn run(&self, client: Client, replicas: &Replicas) -> Result<(), Unregistered> {
         if !self.claims_id || client.entrance().await == Entrance::Admitted {
-            return self
-                .register(client, replicas)
-                .await
-                .map_err(Unregistered::Rejected);
+            let registered = self.register(&client, replicas).await;
+            registered.map_err(Unregistered::Rejected)?;
+            return self.check_not_replaced(&client).await;
         }
         let claimed = self.claim(&client).await;
         let claimed = claimed.map_err(|reason| {
@@ -111,6 +113,43 @@ impl Registration {
             true => client.admit().await.map_err(Unregistered::Rejected),
             false => Err(Unregistered::NewId(claimed)),
         }
+    }
+
+    /// Returns when it is known that no other node has taken this node's place. While it runs, none can.
+    async fn check_not_replaced(&self, client: &Client) -> Result<(), Unregistered> {
+        loop {
+            match client.succession().await {
+                Some(Succession::NotReplaced) => return Ok(()),
+                Some(Succession::Complete { successor }) => {
+                    return Err(Unregistered::Replaced(format!(
+                        "node {} was replaced by node {successor}, which ran here without this data directory, so this data is out \
+                         of date. Run `usher start --replace`, or move the data aside: the node then gets it from the others",
+                        self.node
+                    )));
+                }
+                // Its groups may need its votes.
+                Some(Succession::Begun { .. }) | None => tokio::time::sleep(RETRY_PAUSE).await,
+            }
+        }
+    }
+
+    /// Why this node may not replace its former self now.
+    async fn obstacle(client: &Client) -> Option<String> {
+        // Twice, because peers take a moment to notice the nodes that have failed together with this one.
+        for pause in [Duration::ZERO, RETRY_PAUSE] {
+            tokio::time::sleep(pause).await;
+            match client.groups_needing_former_data().await {
+                Some(groups) if groups.is_empty() => {}
+                Some(groups) => {
+                    return Some(format!(
+                        "the data directory is empty, and groups {groups:?} have no majority without this node's data. If its disk is \
+                         only not mounted, start it with the disk. Otherwise see `usher cluster status` at a core node"
+                    ));
+                }
+                None => return Some("no peer with data answers".to_owned()),
+            }
+        }
+        None
     }
 
     /// Tries this node's id and those of its replacements, until one is granted. An id whose answer was lost is skipped.
@@ -149,7 +188,7 @@ impl Registration {
                 },
             };
             if logged != reason {
-                tracing::info!(node, reason, "not registered yet");
+                tracing::warn!(node, reason, "not registered yet");
                 logged = reason;
             }
             tokio::time::sleep(RETRY_PAUSE).await;
@@ -157,6 +196,12 @@ impl Registration {
     }
 
     async fn propose_claim(&self, client: &Client, node: u64) -> Result<CatalogueOutcome, String> {
+        // The first id is granted only to a new node. A later one retires the former data for good.
+        if node != self.node
+            && let Some(obstacle) = Self::obstacle(client).await
+        {
+            return Err(obstacle);
+        }
         let command = catalogue::codec::encode_command(&CatalogueCommand::ClaimNode {
             node,
             record: self.record.clone(),
@@ -171,7 +216,7 @@ impl Registration {
     }
 
     /// Returns when nothing is left to register, or the reason why the cluster will never accept this node.
-    async fn register(&self, client: Client, replicas: &Replicas) -> Result<(), String> {
+    async fn register(&self, client: &Client, replicas: &Replicas) -> Result<(), String> {
         if !self.joins && self.record.zone.is_empty() {
             return Ok(());
         }

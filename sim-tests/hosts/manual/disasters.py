@@ -20,7 +20,10 @@ def recover(machines: Machines, sale: Sale) -> None:
     machines.kill("n1")
     machines.wipe("n2")
     machines.wipe("n3")
-    machines.shell.follow("lost-majority", "Recover from the surviving nodes")
+    for code in blocks("lost-majority", "Recover from the surviving nodes"):
+        # The page expects errors from the lost machines.
+        is_for_lost = code.startswith("for host in")
+        machines.shell.run(code, status=int(is_for_lost), keep_going=is_for_lost)
     assert list(machines.admin.nodes("votes").values()) == [GROUPS] * 3, machines.admin.members()
     sale.check("n3.example", held=2)
     sale.buy(held)
@@ -39,8 +42,8 @@ def restore(machines: Machines, sale: Sale) -> None:
     machines.kill("n3")
     backups.chmod(0o755)
 
-    stop, new_id, write, list_payments, return_payments, start = blocks("restore", "Restore into a new cluster")
-    for code in [stop, new_id, write]:
+    stop, new_id, choose, write, list_payments, return_payments, start = blocks("restore", "Restore into a new cluster")
+    for code in [stop, new_id, choose, write]:
         # The page expects an error from the lost machine.
         shell.run(code, keep_going=code == stop)
     assert lost in shell.run(list_payments, status=1)

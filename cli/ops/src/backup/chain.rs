@@ -136,7 +136,7 @@ impl Chain {
                 })?;
                 backup.check_state(record, &state)?;
             }
-            check_consistency(&state)?;
+            check_consistency(&state, &backup.manifest.lost_shards)?;
         }
         self.check_complete(&state)?;
         Ok(state)
@@ -185,13 +185,19 @@ impl Chain {
 
 /// Checks that the groups fit together. A violated invariant is no error: the cluster has it as well, and a
 /// backup with it is better than none ([`ClusterState::violations`]).
-pub(super) fn check_consistency(state: &ClusterState) -> Result<(), BackupError> {
+///
+/// Returns those of `lost_shards` that lack entries on which other groups depend.
+pub(super) fn check_consistency(
+    state: &ClusterState,
+    lost_shards: &BTreeSet<u32>,
+) -> Result<BTreeSet<u32>, BackupError> {
     let unmet = cut::unmet_dependencies(&state.replicas);
-    let strict = unmet.iter().find(|dependency| dependency.is_strict());
-    match strict.map(Dependency::to_string) {
-        Some(problem) => Err(BackupError::Inconsistent(problem)),
-        None => Ok(()),
-    }
+    let strict = unmet.into_iter().filter(Dependency::is_strict);
+    let lagging = strict.map(|dependency| match dependency.required_group() {
+        shard if lost_shards.contains(&shard) => Ok(shard),
+        _ => Err(BackupError::Inconsistent(dependency.to_string())),
+    });
+    lagging.collect()
 }
 
 /// The reason why `later` does not begin where `earlier` ends.

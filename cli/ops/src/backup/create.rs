@@ -11,6 +11,8 @@
 //!    reachable node has are listed in the manifest.
 //! 6. The log files are truncated at the cut, and the manifest is written.
 //! 7. The nodes are told which invariants the saved state violates, and raise an alarm if there are any.
+//!
+//! A shard without a majority has no commit index. Its longest copy is saved, and the manifest names the shard.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -26,7 +28,8 @@ use super::cluster_state::ClusterState;
 use super::files::missing_file;
 use super::log_file::{self, Reader};
 use super::manifest::{
-    self, FORMAT, FORMAT_WITHOUT_FILES, GroupRecord, Manifest, MissingFile, Part, Previous,
+    self, FORMAT, FORMAT_WITH_FILES, FORMAT_WITHOUT_FILES, GroupRecord, Manifest, MissingFile,
+    Part, Previous,
 };
 use super::sources::{CommitIndexes, Nodes};
 use super::{BackupError, cut, digest};
@@ -49,6 +52,8 @@ struct Download {
     required: CommitIndexes,
     /// Index of the first entry of each group's log file.
     first_entries: BTreeMap<u32, u64>,
+    /// See [`Manifest::lost_shards`].
+    lost_shards: BTreeSet<u32>,
 }
 
 /// How often a full backup is started again, because a log was purged or a node restarted during the
@@ -157,7 +162,12 @@ async fn take(
                 sources.view.cluster_id
             )));
         }
-        let since = match chain.newest().manifest.shards == sources.view.shards {
+        let earlier = &chain.newest().manifest;
+        let since = match earlier.shards == sources.view.shards {
+            // A repaired shard may continue another copy than the saved one.
+            true if !earlier.lost_shards.is_subset(&sources.lost_shards()) => {
+                Err("a shard has a majority again since the previous backup".to_owned())
+            }
             true => download_since(dir, nodes, chain).await?.map_err(|group| {
                 format!("the log of group {group} no longer reaches back to the previous backup")
             }),
@@ -175,6 +185,7 @@ async fn take(
     let Download {
         required,
         first_entries,
+        lost_shards,
     } = match download {
         Some(download) => download,
         None => download_full(dir, nodes, &sources).await?,
@@ -210,7 +221,7 @@ async fn take(
         let why = "shards were added during the backup: take it again";
         return Err(BackupError::Cluster(why.to_owned()));
     }
-    chain::check_consistency(&state)?;
+    chain::check_consistency(&state, &lost_shards)?;
 
     let (files, missing_files) =
         download_files(dir, nodes, previous.as_ref(), &state, used).await?;
@@ -221,8 +232,9 @@ async fn take(
     }
     let manifest = Manifest {
         format: match files.is_empty() && missing_files.is_empty() {
+            _ if !lost_shards.is_empty() => FORMAT,
             true => FORMAT_WITHOUT_FILES,
-            false => FORMAT,
+            false => FORMAT_WITH_FILES,
         },
         created_at,
         cluster_id: required.view.cluster_id,
@@ -234,6 +246,7 @@ async fn take(
         violations: state.violations(),
         files,
         missing_files,
+        lost_shards,
     };
     let hash = manifest.write(dir)?;
     let mut not_alarmed = nodes.report(&manifest.violations).await;
@@ -300,6 +313,7 @@ async fn try_download_full(
         }
     }
     Ok(Some(Download {
+        lost_shards: &required.lost_shards() | &limit.lost_shards(),
         required,
         first_entries,
     }))
@@ -324,6 +338,7 @@ async fn download_since(
         first_entries.insert(group, first);
     }
     Ok(Ok(Download {
+        lost_shards: &required.lost_shards() | &limit.lost_shards(),
         required,
         first_entries,
     }))

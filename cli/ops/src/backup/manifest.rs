@@ -8,6 +8,7 @@
 //! Persisted: fields are never renamed and never change their meaning. A change that an older release must
 //! not ignore raises [`FORMAT`].
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -19,8 +20,10 @@ use uuid::Uuid;
 use super::files::is_hash_of;
 use super::{BackupError, digest};
 
-/// The format of a backup with [`Manifest::files`] or [`Manifest::missing_files`], and the newest one that this release reads.
-pub const FORMAT: u32 = 2;
+/// The format of a backup with [`Manifest::lost_shards`], and the newest one that this release reads.
+pub const FORMAT: u32 = 3;
+/// The format of other backups with [`Manifest::files`] or [`Manifest::missing_files`].
+pub const FORMAT_WITH_FILES: u32 = 2;
 /// The format of other backups, which earlier releases read as well.
 pub const FORMAT_WITHOUT_FILES: u32 = 1;
 pub const FILE: &str = "manifest.json";
@@ -56,6 +59,9 @@ pub struct Manifest {
     /// The files that the state refers to, and that neither a node nor a backup that this one continues had.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_files: Vec<MissingFile>,
+    /// The shards that had no majority. Their copies may lack acknowledged entries, also ones on which other groups depend.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub lost_shards: BTreeSet<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -19,6 +19,8 @@
 //! [`reconcile`] returns money that moved after the cut.
 
 #[cfg(not(madsim))]
+mod access;
+#[cfg(not(madsim))]
 mod bucket;
 #[cfg(not(madsim))]
 pub mod chain;
@@ -26,6 +28,8 @@ pub mod cluster_state;
 #[cfg(not(madsim))]
 pub mod create;
 pub mod cut;
+#[cfg(not(madsim))]
+pub mod data_dir;
 #[cfg(not(madsim))]
 mod digest;
 #[cfg(not(madsim))]
@@ -65,6 +69,8 @@ mod sources;
 #[cfg(not(madsim))]
 pub mod transfer;
 
+#[cfg(not(madsim))]
+pub use access::Access;
 #[cfg(not(madsim))]
 pub use erased::ErasedPeople;
 #[cfg(not(madsim))]

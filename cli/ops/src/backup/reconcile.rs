@@ -404,6 +404,7 @@ async fn undo(
 /// The state in a restored data directory whose node was never started.
 async fn load(config: &Config) -> Result<Replicas, BackupError> {
     let dir = &config.data_dir;
+    super::data_dir::check_not_interrupted(dir)?;
     if !dir.join("identity").exists() {
         let why = format!(
             "data_dir: {} is not a node's data directory. Restore it first",
@@ -473,7 +474,7 @@ async fn check_not_running(config: &Config) -> Result<(), BackupError> {
 }
 
 /// The keys of personal data that these settings give.
-pub(super) fn people_secrets(config: &Config) -> Result<Arc<PeopleSecrets>, BackupError> {
+pub(crate) fn people_secrets(config: &Config) -> Result<Arc<PeopleSecrets>, BackupError> {
     let secret = config.root_secret();
     let secret = secret.map_err(|error| BackupError::Invalid(error.to_string()))?;
     let origin = config.origin_cluster_id().to_string();

@@ -4,22 +4,27 @@
 //! old cluster cannot join it. An additional entry after the system group's cut records the *origin cluster*
 //! in the catalogue: the id under which payment keys and signing keys were first derived, and still are.
 //!
-//! Each directory is written under a temporary name and then renamed, so it is complete or does not exist.
+//! Every directory records the [`Origin`], a hash of the written state, by which nodes that were restored differently refuse each
+//! other (ADR 0119).
+//!
+//! A shard whose copy lags behind the other groups is restored as it was: without a majority, until an operator repairs it. It would
+//! otherwise sell seats again that orders in other shards have.
 
-use std::collections::BTreeMap;
-use std::fs;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use catalogue::restores::RESTORE_ACTION;
 use catalogue::{Actor, AuditEntry, CatalogueCommand, Restore, version};
 use cluster::SYSTEM_GROUP;
+use cluster::members::{GroupPlacement, NodeRecord};
 use ledger::Ledger;
 use people::People;
 use people::secrets::Purpose;
 use raft_node::Stamp;
 use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};
 use raft_node::platform::Platform;
+use raft_node::storage::Origin;
 use server::backup_violations::Violation;
 use server::config::{Config, Role};
 use sha2::{Digest, Sha256};
@@ -31,10 +36,28 @@ use super::files::{Files, archive_key};
 use super::manifest::{Manifest, sync_dir};
 use super::reconcile::people_secrets;
 use super::restore_point::{self, RestorePoint};
-use super::{BackupError, ErasedPeople};
+use super::{Access, BackupError, ErasedPeople, data_dir};
 
-/// Suffix of a data directory that is not complete yet.
-const INCOMPLETE: &str = "restoring";
+/// The result of a restore.
+#[derive(Clone, Debug)]
+pub struct Restored {
+    pub groups: Vec<GroupSummary>,
+    /// The same on all nodes that can form one cluster.
+    pub origin: Origin,
+    /// The shards that stay without a majority until they are repaired.
+    pub lagging_shards: BTreeSet<u32>,
+    pub access: Access,
+}
+
+/// The contents of the data directories of a new cluster.
+pub struct Contents<'a> {
+    pub state: &'a ClusterState,
+    /// Those to which the state refers are copied.
+    pub files: &'a Files,
+    pub origin: &'a Origin,
+    /// See [`Restored::lagging_shards`].
+    pub lagging_shards: &'a BTreeSet<u32>,
+}
 
 /// A group as it was restored.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,21 +80,21 @@ pub async fn restore(
     configs: &[Config],
     at: Option<RestorePoint>,
     erased: Option<&ErasedPeople>,
-) -> Result<Vec<GroupSummary>, BackupError> {
+) -> Result<Restored, BackupError> {
     let chain = Chain::open(from)?;
     let manifest = &chain.newest().manifest;
     check_one_cluster(configs)?;
     for config in configs {
         check_compatible(config, manifest)?;
-        check_vacant(&config.data_dir)?;
+        data_dir::check_vacant(&config.data_dir)?;
     }
     let mut state = chain.load()?;
     check_secret(&configs[0], &state)?;
     if let Some(at) = at {
         state = restore_point::load(&chain, at)?;
-        chain::check_consistency(&state)?;
         chain.check_complete(&state)?;
     }
+    let lagging_shards = chain::check_consistency(&state, &manifest.lost_shards)?;
     let has_people = |people: &People, _, _| people.has_personal_data();
     if erased.is_none() && state.replicas.people.read(has_people) {
         return Err(BackupError::Invalid(
@@ -92,7 +115,7 @@ pub async fn restore(
         digest: state.digest(group),
         violation: violation_of(group).cloned(),
     });
-    let restored = restored.collect();
+    let groups = restored.collect();
     let entry = audit_entry(
         configs[0].cluster_id,
         RESTORE_ACTION,
@@ -103,10 +126,107 @@ pub async fn restore(
     if let Some(erased) = erased {
         erased.apply(&mut state)?;
     }
-    for config in configs {
-        write_data_dir(config, &state, &files).await?;
+    if !lagging_shards.is_empty() {
+        place_members(&mut state, &configs[0])?;
     }
-    Ok(restored)
+    let source = describe_source(&chain, at, erased);
+    let origin = origin_of(&state, &configs[0], source);
+    let access = Access::of(&state, &*people_secrets(&configs[0])?);
+    let contents = Contents {
+        state: &state,
+        files: &files,
+        origin: &origin,
+        lagging_shards: &lagging_shards,
+    };
+    for config in configs {
+        write_data_dir(config, &contents).await?;
+    }
+    Ok(Restored {
+        groups,
+        origin,
+        lagging_shards,
+        access,
+    })
+}
+
+/// Names the backup, and the options that change the restored state.
+fn describe_source(
+    chain: &Chain,
+    at: Option<RestorePoint>,
+    erased: Option<&ErasedPeople>,
+) -> String {
+    let backup = chain.newest();
+    let name = backup.dir.file_name().unwrap_or_default().display();
+    let (time, hash) = (&backup.manifest.created_at, &backup.hash[..12]);
+    let point = at.map_or(String::new(), |at| format!(", {at}"));
+    let erased = erased.map_or(0, ErasedPeople::len);
+    format!("backup {name} of {time} (manifest sha256 {hash}{point}, {erased} erased people)")
+}
+
+/// The origin of a cluster that begins with `state`, and with the `peers` of `config` as its voters.
+pub fn origin_of(state: &ClusterState, config: &Config, source: String) -> Origin {
+    let mut hash = Sha256::new();
+    for replica in state.groups.values() {
+        let last = replica
+            .last()
+            .map_or([0, 0], |last| [last.term, last.index]);
+        last.iter()
+            .for_each(|number| hash.update(number.to_be_bytes()));
+        hash.update(replica.machine().digest());
+    }
+    config
+        .peer_map()
+        .keys()
+        .for_each(|node| hash.update(node.to_be_bytes()));
+    let hash = hash.finalize();
+    let id = u64::from_be_bytes(std::array::from_fn(|at| hash[at]));
+    let voters: Vec<u64> = config.peer_map().into_keys().collect();
+    let source = format!("{source}, for nodes {voters:?}");
+    Origin { id, source }
+}
+
+/// Registers the nodes and records the first placement. A running cluster does that only when every group has a leader.
+fn place_members(state: &mut ClusterState, config: &Config) -> Result<(), BackupError> {
+    let (peers, shards) = (config.peer_map(), state.shards_in_catalogue());
+    let mut commands = Vec::new();
+    for (&node, peer) in &peers {
+        let record = NodeRecord {
+            peer: peer.clone(),
+            ..NodeRecord::default()
+        };
+        let supports = version::NEWEST;
+        commands.push(CatalogueCommand::AddNode {
+            node,
+            record,
+            shards,
+            supports,
+        });
+    }
+    let placement = GroupPlacement {
+        voters: peers.keys().copied().collect(),
+        leader: None,
+    };
+    commands.push(CatalogueCommand::SetPlacement {
+        expected: 0,
+        replication: u8::try_from(peers.len()).unwrap_or(u8::MAX),
+        groups: state
+            .groups
+            .keys()
+            .map(|group| (*group, placement.clone()))
+            .collect(),
+    });
+    for command in &commands {
+        state.append(catalogue::codec::encode_command(command))?;
+    }
+    let is_placed = state
+        .replicas
+        .catalogue
+        .read(|it, _, _| it.registry().placement().version > 0);
+    let why =
+        "peers: these nodes cannot all be voters. Restore on fewer nodes, and add the others later";
+    is_placed
+        .then_some(())
+        .ok_or_else(|| BackupError::Invalid(why.to_owned()))
 }
 
 /// Checks that the files describe different nodes of one cluster.
@@ -184,40 +304,8 @@ fn check_secret(config: &Config, state: &ClusterState) -> Result<(), BackupError
         .ok_or_else(|| BackupError::Invalid(why.to_owned()))
 }
 
-/// Checks that a restore overwrites nothing.
-fn check_vacant(dir: &Path) -> Result<(), BackupError> {
-    let refused = |path: &Path, reason: &str| {
-        Err(BackupError::NotEmpty {
-            path: path.to_owned(),
-            reason: reason.to_owned(),
-        })
-    };
-    let is_vacant = match fs::read_dir(dir) {
-        Ok(mut listed) => listed.next().is_none(),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => true,
-        Err(error) => return Err(BackupError::file(dir)(error)),
-    };
-    if dir.join("identity").exists() {
-        return refused(
-            dir,
-            "it is the data directory of a node. Restore into a new directory, or remove this one first",
-        );
-    }
-    if !is_vacant {
-        return refused(dir, "it is not empty. Restore into a new directory");
-    }
-    let incomplete = with_suffix(dir, INCOMPLETE);
-    match incomplete.exists() {
-        true => refused(
-            &incomplete,
-            "an earlier restore was interrupted. Remove this directory and try again",
-        ),
-        false => Ok(()),
-    }
-}
-
-/// A path in the same parent directory: `node-1.restoring`.
-pub(crate) fn with_suffix(dir: &Path, suffix: &str) -> PathBuf {
+/// A path in the same parent directory: `erased.json.new`.
+pub(super) fn with_suffix(dir: &Path, suffix: &str) -> PathBuf {
     let mut name = dir.file_name().unwrap_or_default().to_owned();
     name.push(".");
     name.push(suffix);
@@ -335,13 +423,23 @@ impl ClusterState {
     }
 }
 
-/// Writes the data directory of one node, with a replica of every group and those of `files` to which the state refers.
-pub async fn write_data_dir(
+/// Writes the data directory of one node, with a replica of every group.
+pub async fn write_data_dir(config: &Config, contents: &Contents<'_>) -> Result<(), BackupError> {
+    stage_data_dir(config, contents).await?;
+    data_dir::install_staged(&config.data_dir)
+}
+
+/// Writes the node's files into the staging folder of its data directory, and returns that folder.
+pub(crate) async fn stage_data_dir(
     config: &Config,
-    state: &ClusterState,
-    files: &Files,
-) -> Result<(), BackupError> {
-    let (dir, incomplete) = (&config.data_dir, with_suffix(&config.data_dir, INCOMPLETE));
+    contents: &Contents<'_>,
+) -> Result<PathBuf, BackupError> {
+    let Contents {
+        state,
+        files,
+        origin,
+        lagging_shards,
+    } = contents;
     let groups = state.groups.iter().map(|(&group, replica)| {
         let last = replica.last();
         last.map(|last| RestoredGroup {
@@ -349,27 +447,25 @@ pub async fn write_data_dir(
             last,
             parts: replica.machine().save(),
             feed_end: replica.machine().feed_end(),
+            is_lost: lagging_shards.contains(&group),
         })
         .ok_or_else(|| BackupError::Inconsistent(format!("group {group} is empty")))
     });
     let groups = groups.collect::<Result<Vec<_>, _>>()?;
-    let platform = Platform::os(&incomplete).map_err(BackupError::file(&incomplete))?;
+    let staging = data_dir::begin_staging(&config.data_dir)?;
+    let platform = Platform::os(&staging).map_err(BackupError::file(&staging))?;
     let peers: BTreeMap<u64, String> = config.peer_map();
     let cluster = config.cluster_id.as_u128();
-    let written = write_restored_directory(platform, cluster, config.node_id, &peers, groups).await;
-    written.map_err(|source| BackupError::WriteDataDir {
-        path: incomplete.clone(),
+    let written = async {
+        origin.write(&*platform.disk).await?;
+        write_restored_directory(platform, cluster, config.node_id, &peers, groups).await
+    };
+    written.await.map_err(|source| BackupError::WriteDataDir {
+        path: staging.clone(),
         source,
     })?;
-    files.copy_to(&incomplete, &server::blobs::referenced(&state.replicas))?;
-    // Removes only an empty directory; anything else makes this fail.
-    match fs::remove_dir(dir) {
-        Ok(()) => {}
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
-        Err(error) => return Err(BackupError::file(dir)(error)),
-    }
-    fs::rename(&incomplete, dir).map_err(BackupError::file(dir))?;
-    sync_parent(dir)
+    files.copy_to(&staging, &server::blobs::referenced(&state.replicas))?;
+    Ok(staging)
 }
 
 /// Makes the renaming of `path` durable.

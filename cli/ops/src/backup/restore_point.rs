@@ -6,6 +6,7 @@
 //! point is then refused, and the error names the next possible one.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::str::FromStr;
 
 use jiff::Timestamp;
@@ -21,6 +22,16 @@ pub enum RestorePoint {
     Entry { group: u32, index: u64 },
     /// The latest time stamp to restore.
     Time(Timestamp),
+}
+
+impl fmt::Display for RestorePoint {
+    /// As on the command line.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Entry { group, index } => write!(f, "--at {group}={index}"),
+            Self::Time(time) => write!(f, "--time {time}"),
+        }
+    }
 }
 
 impl FromStr for RestorePoint {

@@ -50,6 +50,9 @@ pub struct Report {
     pub taken: Option<String>,
     /// The reason why it is a full one ahead of the schedule.
     pub full_because: Option<String>,
+    /// The shards of which it has only a copy, because they have no majority.
+    #[serde(default)]
+    pub lost_shards: Vec<u32>,
     pub warning: Option<String>,
 }
 
@@ -143,6 +146,7 @@ async fn try_run(job: &Job, report: &mut Report) -> Result<(), BackupError> {
     report.newest_s = Some(job.now_s);
     report.taken = Some(name.to_string());
     report.full_because = created.full_because;
+    report.lost_shards = created.manifest.lost_shards.into_iter().collect();
     Ok(())
 }
 

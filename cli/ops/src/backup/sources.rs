@@ -1,6 +1,7 @@
 //! Choice of the nodes from which a backup is downloaded: the first listed ones that can read the commit index of every group.
+//! A shard that has no majority comes from the node with the longest copy.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -45,6 +46,18 @@ pub(super) struct GroupSource {
     pub(super) index: u64,
     /// Position in [`Nodes`] of a node that has a replica of the group.
     pub(super) node: usize,
+    /// The shard has no majority, and `index` is the end of the longest copy.
+    is_unconfirmed: bool,
+}
+
+impl CommitIndexes {
+    pub(super) fn lost_shards(&self) -> BTreeSet<u32> {
+        let lost = self
+            .groups
+            .iter()
+            .filter(|(_, source)| source.is_unconfirmed);
+        lost.map(|(group, _)| *group).collect()
+    }
 }
 
 impl Nodes {
@@ -97,7 +110,7 @@ impl Nodes {
             });
         }
         let mut errors = BTreeMap::new();
-        let (mut first, mut groups) = (None, BTreeMap::new());
+        let (mut first, mut groups, mut incomplete) = (None, BTreeMap::new(), None);
         while let Some((node, answer)) = answers.next().await {
             let view = match answer {
                 Ok(view) => view,
@@ -114,24 +127,39 @@ impl Nodes {
                 )));
             }
             for mark in &view.groups {
-                let index = mark.index;
-                groups
-                    .entry(mark.group)
-                    .or_insert(GroupSource { index, node });
+                let (index, is_unconfirmed) = (mark.index, mark.is_unconfirmed);
+                let offered = GroupSource {
+                    index,
+                    node,
+                    is_unconfirmed,
+                };
+                let chosen = groups.entry(mark.group).or_insert(offered);
+                if chosen.is_unconfirmed && (!is_unconfirmed || index > chosen.index) {
+                    *chosen = offered;
+                }
             }
             let view = first.get_or_insert(view).clone();
             let Some(missing) =
                 (0..=u32::from(view.shards)).find(|group| !groups.contains_key(group))
             else {
-                self.preferred.store(node, Ordering::Relaxed);
-                return Ok(CommitIndexes { view, groups });
+                let found = CommitIndexes {
+                    view,
+                    groups: groups.clone(),
+                };
+                if found.lost_shards().is_empty() {
+                    self.preferred.store(node, Ordering::Relaxed);
+                    return Ok(found);
+                }
+                // Another node may reach the shard's leader, or have a longer copy.
+                incomplete = Some(found);
+                continue;
             };
             let name = self.clients[node].name();
             let reason =
                 format!("{name} has no replica of group {missing}. Name more nodes (--admin)");
             errors.insert(node, BackupError::Cluster(reason));
         }
-        Err(self.combine(errors.into_values().collect()))
+        incomplete.ok_or_else(|| self.combine(errors.into_values().collect()))
     }
 
     /// Waits briefly for a node that is starting. The client itself waits for elections.
@@ -141,7 +169,7 @@ impl Nodes {
         let mut is_retry = false;
         loop {
             let error = match client
-                .get_json::<CommitIndexesView>("/admin/backup/marks")
+                .get_json::<CommitIndexesView>("/admin/backup/marks?lost_shards=true")
                 .await
             {
                 Ok(view) if view.shards >= shards_min => return Ok(view),

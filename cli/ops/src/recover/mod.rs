@@ -2,8 +2,8 @@
 //! (ADR 0012).
 //!
 //! ```text
-//!  survivors' directories ─► for each group, the most advanced log ─► applied to its end
-//!                            ─► rolled back where a group depends on lost entries ─► a data directory
+//!  survivors' directories ─┬► for each group, the most advanced log ─► applied to its end
+//!  members that still run ─┘ ─► rolled back where a group depends on lost entries ─► a data directory
 //! ```
 //! All entries of the chosen logs are used, also those that the survivor did not know to be committed,
 //! because a client may have received an answer that depends on them. Entries that no survivor has are lost,
@@ -11,10 +11,11 @@
 //!
 //! Like a restored cluster, the new one has its own id, so nodes of the old cluster cannot join it, and
 //! continues the origin cluster's keys. It begins with one node; others join it. Nothing is deleted: the old
-//! data directory is kept beside the new one.
+//! files are kept in a folder of the data directory.
 
 mod record;
 mod rollback;
+mod running;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,16 +26,23 @@ pub use raft_node::backup::SurvivingGroup;
 use raft_node::backup::{LogPosition, OfflineReplicaError, SurvivingData};
 use raft_node::platform::Platform;
 use raft_node::replay::ReplayError;
+use raft_node::storage::Origin;
 use server::config::{Config, Peer, Role};
 use uuid::Uuid;
 
 pub use self::record::Record;
 use self::rollback::SurvivingLog;
-use crate::backup::BackupError;
+use self::running::Others;
+pub use self::running::UnreadMember;
 use crate::backup::cluster_state::ClusterState;
 use crate::backup::files::Files;
 use crate::backup::manifest::blob_file;
-use crate::backup::restore::{self, with_suffix};
+use crate::backup::reconcile::people_secrets;
+use crate::backup::restore::{self, Contents};
+use crate::backup::{Access, BackupError, data_dir};
+
+/// The data of each group, by node.
+type Survivors = BTreeMap<u64, BTreeMap<u32, SurvivingGroup>>;
 
 /// Why nothing was recovered. After any error but [`Self::Write`] and [`Self::File`] nothing was changed.
 #[derive(Debug, thiserror::Error)]
@@ -55,6 +63,11 @@ pub enum RecoverError {
          (docs/operators/membership.md, \"Replace a node\")"
     )]
     NotNeeded { survivors: BTreeSet<u64> },
+    #[error(
+        "nodes {running:?} run and are a majority of the system group, so the cluster still sells. Repair each lost shard with \
+         `usher cluster repair-shard` (docs/operators/lost-shard.md), or stop the core nodes first"
+    )]
+    StillRunning { running: BTreeSet<u64> },
     #[error("group {group}: {source}")]
     Apply {
         group: u32,
@@ -88,6 +101,8 @@ pub struct RecoveredGroup {
     pub left_out: u64,
     /// Time of the last entry that is kept, in ms since the epoch. Answers given later may be lost.
     pub last_at_ms: u64,
+    /// Whether a majority of its voters was read, so that the log has every acknowledged entry.
+    pub is_complete: bool,
 }
 
 /// A recovery that is possible, but not made yet.
@@ -97,12 +112,16 @@ pub struct Recovery {
     pub warnings: Vec<String>,
     /// Nodes whose data was found.
     pub survivors: BTreeSet<u64>,
+    /// Those of them that still run in the old cluster.
+    pub running: BTreeSet<u64>,
+    /// The members that can have more.
+    pub unread: Vec<UnreadMember>,
     config: Config,
     state: ClusterState,
     files: Files,
 }
 
-/// Reads the data directory of `config`'s node and the directories `also` of other surviving nodes, and
+/// Reads the data directory of `config`'s node, the directories `also` of other surviving nodes and the members that still run, and
 /// determines what can be recovered. Writes nothing.
 pub async fn inspect(config: Config, also: &[PathBuf]) -> Result<Recovery, RecoverError> {
     inspect_truncated(config, also, &|_, data| data).await
@@ -115,8 +134,9 @@ pub async fn inspect_truncated(
     also: &[PathBuf],
     truncate: &dyn Fn(u32, SurvivingGroup) -> SurvivingGroup,
 ) -> Result<Recovery, RecoverError> {
-    let mut survivors: BTreeMap<u64, BTreeMap<u32, SurvivingGroup>> = BTreeMap::new();
-    let (node, groups) = read_data_dir(&config.data_dir, &config).await?;
+    data_dir::check_not_interrupted(&config.data_dir)?;
+    let mut survivors = Survivors::new();
+    let (node, origin, groups) = read_data_dir(&config.data_dir, &config).await?;
     if node != config.node_id {
         return Err(RecoverError::Invalid(format!(
             "{}: this is the data directory of node {node}, but the configuration is for node {}",
@@ -126,7 +146,17 @@ pub async fn inspect_truncated(
     }
     survivors.insert(node, groups);
     for dir in also {
-        let (node, groups) = read_data_dir(dir, &config).await?;
+        let (node, other, groups) = read_data_dir(dir, &config).await?;
+        if let Some((own, other)) = origin
+            .as_ref()
+            .zip(other)
+            .filter(|(own, other)| own.id != other.id)
+        {
+            return Err(RecoverError::Invalid(format!(
+                "{}: it was restored from another state than this node. It has {other}. This node has {own}",
+                dir.display()
+            )));
+        }
         if survivors.insert(node, groups).is_some() {
             return Err(RecoverError::Invalid(format!(
                 "{}: the data directory of node {node} is named twice",
@@ -134,23 +164,35 @@ pub async fn inspect_truncated(
             )));
         }
     }
-    let nodes: BTreeSet<u64> = survivors.keys().copied().collect();
+    let mut nodes: BTreeSet<u64> = survivors.keys().copied().collect();
+    let others = Others::read(&config, origin.as_ref(), &mut survivors).await;
+    let running = others.running();
+    nodes.extend(&running);
     let mut logs = BTreeMap::new();
     let mut groups = Vec::new();
-    let mut have_majority = true;
+    let (mut incomplete, mut still_runs) = (BTreeMap::new(), false);
     let stored = survivors.values().flat_map(BTreeMap::keys).max();
     let shards = stored.and_then(|last| u16::try_from(*last).ok());
     let shards = shards.unwrap_or(0).max(config.shards);
     for group in SYSTEM_GROUP..=u32::from(shards) {
-        let (node, data) = most_advanced(&survivors, group)?;
-        let data = truncate(group, data);
-        have_majority &= data.has_majority(&nodes);
-        groups.push(describe(group, node, &data));
+        let (node, data) = best_copy(&survivors, group).ok_or_else(|| no_data(group))?;
+        let data = truncate(group, data.clone());
+        let is_complete = data.has_majority(&nodes);
+        if !is_complete {
+            incomplete.insert(group, data.members.keys().copied().collect());
+        }
+        still_runs |= group == SYSTEM_GROUP && data.has_majority(&running);
+        groups.push(describe(group, node, &data, is_complete));
         logs.insert(group, SurvivingLog::new(data));
     }
-    if have_majority {
+    if incomplete.is_empty() {
         return Err(RecoverError::NotNeeded { survivors: nodes });
     }
+    if still_runs {
+        return Err(RecoverError::StillRunning { running });
+    }
+    let unread = others.unread(&incomplete);
+    nodes.extend(survivors.keys());
     let mut state = ClusterState::empty(shards);
     let unmet = rollback::apply_consistently(&mut state, &mut logs)?;
     if state.shards_in_catalogue() > shards {
@@ -177,16 +219,18 @@ pub async fn inspect_truncated(
         groups,
         warnings,
         survivors: nodes,
+        running,
+        unread,
         config,
         state,
     })
 }
 
-/// The node that owns a data directory, and its data of every group.
+/// The node that owns a data directory, its origin, and its data of every group.
 async fn read_data_dir(
     dir: &Path,
     config: &Config,
-) -> Result<(u64, BTreeMap<u32, SurvivingGroup>), RecoverError> {
+) -> Result<(u64, Option<Origin>, BTreeMap<u32, SurvivingGroup>), RecoverError> {
     let unreadable = |source| RecoverError::DataDir {
         path: dir.to_owned(),
         source,
@@ -212,23 +256,19 @@ async fn read_data_dir(
     for group in found.groups() {
         groups.insert(group, found.group(group).await.map_err(unreadable)?);
     }
-    let node = found.node;
+    let (node, origin) = (found.node, found.origin.clone());
     found.close().await;
-    Ok((node, groups))
+    Ok((node, origin, groups))
 }
 
 /// The survivor whose log of a group would win an election: by last term, then by last index.
-fn most_advanced(
-    survivors: &BTreeMap<u64, BTreeMap<u32, SurvivingGroup>>,
-    group: u32,
-) -> Result<(u64, SurvivingGroup), RecoverError> {
+fn best_copy(survivors: &Survivors, group: u32) -> Option<(u64, &SurvivingGroup)> {
     let found = survivors.iter().filter_map(|(node, groups)| {
         let data = groups.get(&group)?;
         Some((data.last?, *node, data))
     });
     let best = found.max_by_key(|(last, node, _)| (*last, Reverse(*node)));
-    let (_, node, data) = best.ok_or_else(|| no_data(group))?;
-    Ok((node, data.clone()))
+    best.map(|(_, node, data)| (node, data))
 }
 
 fn no_data(group: u32) -> RecoverError {
@@ -238,7 +278,7 @@ fn no_data(group: u32) -> RecoverError {
     ))
 }
 
-fn describe(group: u32, node: u64, data: &SurvivingGroup) -> RecoveredGroup {
+fn describe(group: u32, node: u64, data: &SurvivingGroup, is_complete: bool) -> RecoveredGroup {
     let last = data
         .last
         .map_or((0, 0), |LogPosition { term, index }| (term, index));
@@ -252,20 +292,26 @@ fn describe(group: u32, node: u64, data: &SurvivingGroup) -> RecoveredGroup {
         snapshot: data.snapshot.map_or(0, |last| last.index),
         left_out: 0,
         last_at_ms: 0,
+        is_complete,
     }
 }
 
 pub struct NewCluster {
     /// Configuration of its only node.
     pub config: Config,
-    /// Where the old data directory was moved to.
+    /// Where the old cluster's files were moved to.
     pub old_data_dir: PathBuf,
+    pub access: Access,
 }
 
 impl Recovery {
-    /// Replaces the node's data directory by that of the first node of a new cluster. The old directory is
-    /// moved aside.
-    pub async fn execute(mut self, cluster_id: Uuid) -> Result<NewCluster, RecoverError> {
+    /// Replaces the node's data directory by that of the first node of a new cluster. The old files are
+    /// moved aside. `save_config` gets the new settings before that; if it fails, nothing is changed.
+    pub async fn execute(
+        mut self,
+        cluster_id: Uuid,
+        save_config: impl FnOnce(&Config) -> Result<(), String>,
+    ) -> Result<NewCluster, RecoverError> {
         let mut old = self.config.clone();
         // The new cluster begins with the ids of the settings and the certificates.
         if old
@@ -275,7 +321,7 @@ impl Recovery {
         {
             old.set_id(raft_node::node_id::first(old.node_id));
         }
-        let old_data_dir = with_suffix(&old.data_dir, "before-recovery");
+        let old_data_dir = old.data_dir.join(data_dir::BEFORE_RECOVERY);
         if old_data_dir.exists() {
             return Err(RecoverError::Invalid(format!(
                 "{}: the data directory of an earlier recovery is still here. Move it away first",
@@ -283,7 +329,7 @@ impl Recovery {
             )));
         }
         let address = old.peer_map().remove(&old.node_id).unwrap_or_default();
-        let mut new = Config {
+        let new = Config {
             cluster_id,
             lineage: Some(old.origin_cluster_id()),
             peers: vec![Peer {
@@ -294,7 +340,6 @@ impl Recovery {
             bootstrap: false,
             replace: false,
             role: Role::Core,
-            data_dir: with_suffix(&old.data_dir, "recovered"),
             ..old.clone()
         };
         let entry = restore::audit_entry(
@@ -308,19 +353,32 @@ impl Recovery {
             old.origin_cluster_id(),
             &entry,
         )?;
-        restore::write_data_dir(&new, &self.state, &self.files).await?;
-        Record::new(&self, cluster_id).write(&new.data_dir)?;
-        let rename = |from: &Path, to: &Path| {
-            let path = from.to_owned();
-            std::fs::rename(from, to).map_err(|source| RecoverError::File { path, source })
+        let access = Access::of(&self.state, &*people_secrets(&new)?);
+        let source = format!(
+            "the data of nodes {:?} of cluster {}",
+            self.survivors, old.cluster_id
+        );
+        let contents = Contents {
+            state: &self.state,
+            files: &self.files,
+            origin: &restore::origin_of(&self.state, &new, source),
+            lagging_shards: &BTreeSet::new(),
         };
-        rename(&old.data_dir, &old_data_dir)?;
-        rename(&new.data_dir, &old.data_dir)?;
-        restore::sync_parent(&old.data_dir)?;
-        new.data_dir = old.data_dir;
+        let staged = async {
+            let staging = restore::stage_data_dir(&new, &contents).await?;
+            Record::new(&self, cluster_id).write(&staging)?;
+            save_config(&new).map_err(RecoverError::Invalid)
+        };
+        if let Err(error) = staged.await {
+            data_dir::discard_staged(&new.data_dir)?;
+            return Err(error);
+        }
+        data_dir::move_aside(&new.data_dir, data_dir::BEFORE_RECOVERY)?;
+        data_dir::install_staged(&new.data_dir)?;
         Ok(NewCluster {
             config: new,
             old_data_dir,
+            access,
         })
     }
 

@@ -8,7 +8,7 @@ use std::path::Path;
 use serde::Serialize;
 use uuid::Uuid;
 
-use super::{RecoverError, RecoveredGroup, Recovery};
+use super::{RecoverError, RecoveredGroup, Recovery, UnreadMember};
 
 const FILE: &str = "recovery.json";
 
@@ -25,6 +25,8 @@ pub struct Record {
     pub release: &'static str,
     /// Nodes whose data was used.
     pub survivors: BTreeSet<u64>,
+    /// Members that could have had more.
+    pub unread: Vec<UnreadMember>,
     pub groups: Vec<RecoveredGroup>,
     /// See [`Recovery::warnings`].
     pub doubts: Vec<String>,
@@ -38,6 +40,7 @@ impl Record {
             at: jiff::Timestamp::now().to_string(),
             release: env!("CARGO_PKG_VERSION"),
             survivors: recovery.survivors.clone(),
+            unread: recovery.unread.clone(),
             groups: recovery.groups.clone(),
             doubts: recovery.warnings.clone(),
         }

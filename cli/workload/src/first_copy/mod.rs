@@ -86,7 +86,13 @@ pub fn fill<'a>(
         orders::add(&mut state, count).map_err(Error::Failed)?;
         std::fs::remove_dir_all(&dir)?;
         let config = Config::load(&dir.with_extension("toml"))?;
-        restore::write_data_dir(&config, &state, &Files::default()).await?;
+        let contents = restore::Contents {
+            state: &state,
+            files: &Files::default(),
+            origin: &restore::origin_of(&state, &config, "generated orders".to_owned()),
+            lagging_shards: &std::collections::BTreeSet::new(),
+        };
+        restore::write_data_dir(&config, &contents).await?;
         drop(state);
         progress.print("starting the node");
         cluster.start_node(0)?;

@@ -19,6 +19,7 @@ use trace::TraceContext;
 pub(crate) use self::connection::{CONNECT_TIMEOUT, endpoint};
 use self::connection::{SILENT_TICKS, keep_connected};
 use super::frame_queue::{FrameQueue, NotSent};
+use super::origins::Origins;
 use super::peer::Frame;
 use super::traffic::Traffic;
 use super::wire::{ANSWER, Kind, REFUSED, Refused};
@@ -55,6 +56,7 @@ pub(crate) struct Links {
     links: Mutex<BTreeMap<u64, Arc<Link>>>,
     refusing: watch::Sender<BTreeSet<u64>>,
     started: Instant,
+    origins: Arc<Origins>,
 }
 
 impl Links {
@@ -66,7 +68,12 @@ impl Links {
             links: Mutex::new(BTreeMap::new()),
             refusing: watch::channel(BTreeSet::new()).0,
             started: Instant::now(),
+            origins: Arc::default(),
         })
+    }
+
+    pub(crate) fn origins(&self) -> &Arc<Origins> {
+        &self.origins
     }
 
     /// Peers whose address refused the last connection, so that no process listens there.
@@ -132,6 +139,7 @@ struct Shared {
     traffic: Arc<Traffic>,
     peer: u64,
     state: Mutex<State>,
+    origins: Arc<Origins>,
     refusing: watch::Sender<BTreeSet<u64>>,
 }
 
@@ -176,6 +184,7 @@ impl Link {
                 address: address.to_owned(),
                 ..State::default()
             }),
+            origins: links.origins.clone(),
             refusing: links.refusing.clone(),
         });
         let dialer = Task::spawn(keep_connected(shared.clone()));
@@ -188,6 +197,10 @@ impl Link {
 
     pub(crate) fn address(&self) -> String {
         self.shared.state().address.clone()
+    }
+
+    pub(crate) fn origins(&self) -> &Origins {
+        &self.shared.origins
     }
 
     /// Adds an address to which the peer has moved.
@@ -322,6 +335,10 @@ impl Shared {
                     Kind::Propose => trace::current().map_or_else(Bytes::new, encode_trace),
                     _ => Bytes::new(),
                 },
+                origin: match kind {
+                    Kind::Health => self.origins.described(),
+                    _ => self.origins.id_only(),
+                },
             },
         );
         match sent {
@@ -336,6 +353,9 @@ impl Shared {
     fn take_answer(&self, frame: Frame) {
         if frame.epoch != self.epoch || frame.kind & ANSWER == 0 {
             return;
+        }
+        if frame.origin.is_some() {
+            self.origins.record(self.peer, frame.origin.as_ref());
         }
         let waiting = {
             let mut state = self.state();
