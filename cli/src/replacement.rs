@@ -14,11 +14,12 @@ use crate::CliError;
 const READ_MODEL: &str = "read-model";
 /// What a node stores; operators may keep other files beside it. In this order, an interrupted move leaves a directory that is
 /// still refused as damaged.
-const STORED: [&str; 13] = [
+const STORED: [&str; 14] = [
     "admitted",
     "wal",
     "snapshots",
     "halts",
+    "evidence",
     "feed",
     "archives",
     "archive-index",

@@ -13,6 +13,7 @@ mod certificates;
 mod clocks;
 mod debian_package;
 mod debug_bundle;
+mod differing_replicas;
 mod fronts;
 mod full_disk;
 mod gate_page;

@@ -126,6 +126,11 @@ async fn a_selling_cluster_gets_shard_nodes_and_shards_and_is_verified_and_resto
         top.contains("-  front") && top.contains("4  shard"),
         "{top}"
     );
+    let checked = succeed(&["cluster", "check", "--admin", &core]).await;
+    assert!(
+        checked.contains("group 4: 6 replicas are equal"),
+        "{checked}"
+    );
     let provider = cluster.provider.address.to_string();
     let mut verify = vec!["verify", "--provider", &provider];
     verify.extend(all.iter().map(String::as_str));

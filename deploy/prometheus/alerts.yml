@@ -119,6 +119,20 @@ groups:
         annotations:
           summary: 'group {{ $labels.group }} on {{ $labels.instance }} has halted at entry {{ $value | printf "%.0f" }}, which panics'
           remedy: "a restart does not help: docs/operators/halted-group.md"
+      - alert: UsherReplicaDiffers
+        expr: usher_raft_differing_entry > 0
+        labels: { severity: page }
+        annotations:
+          summary: 'the state of group {{ $labels.group }} on {{ $labels.instance }} has differed from other replicas at entry {{ $value | printf "%.0f" }}'
+          remedy: "run usher cluster status and usher verify, and keep the evidence: docs/operators/differing-replicas.md"
+      - alert: UsherReplicaQuarantined
+        # A rebuild ends sooner.
+        expr: usher_raft_quarantined > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "group {{ $labels.group }} on {{ $labels.instance }} does not serve, because its replicas differ"
+          remedy: "start the other voters of the group, or choose a replica: docs/operators/differing-replicas.md"
       - alert: UsherReplicaShowsOldThings
         # The age is unknown, and has no series, while a replica has not heard from a leader since its start.
         expr: usher_raft_age_seconds > 5 or usher_raft_leads unless on (job, instance, group) usher_raft_age_seconds

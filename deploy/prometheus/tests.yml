@@ -40,6 +40,8 @@ tests:
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "0x480" }
       - { series: 'usher_settings_exposed{job="usher", instance="a", kind="mail"}', values: "0x480" }
       - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="0"}', values: "0x480" }
+      - { series: 'usher_raft_differing_entry{job="usher", instance="a", group="0"}', values: "0x480" }
+      - { series: 'usher_raft_quarantined{job="usher", instance="a", group="0"}', values: "0x480" }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 5m
@@ -109,6 +111,23 @@ tests:
               summary: "group 2 on a has halted at entry 12345678, which panics"
               remedy: "a restart does not help: docs/operators/halted-group.md"
 
+  - name: the alarm about a difference outlasts the rebuild, which raises none of its own
+    interval: 15s
+    input_series:
+      - { series: 'usher_raft_differing_entry{job="usher", instance="a", group="2"}', values: "0 12345678x40" }
+      - { series: 'usher_raft_quarantined{job="usher", instance="a", group="2"}', values: "0 1x8 0x32" }
+    alert_rule_test:
+      - alertname: UsherReplicaDiffers
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: { severity: page, job: usher, instance: a, group: "2" }
+            exp_annotations:
+              summary: "the state of group 2 on a has differed from other replicas at entry 12345678"
+              remedy: "run usher cluster status and usher verify, and keep the evidence: docs/operators/differing-replicas.md"
+      - alertname: UsherReplicaQuarantined
+        eval_time: 2m
+        exp_alerts: []
+
   - name: an exporter that keeps up, one that falls behind, and one that has exited
     interval: 15s
     input_series:
@@ -173,6 +192,8 @@ tests:
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "1x480" }
       - { series: 'usher_settings_exposed{job="usher", instance="a", kind="listeners"}', values: "1x480" }
       - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="2"}', values: "4711x480" }
+      - { series: 'usher_raft_differing_entry{job="usher", instance="a", group="1"}', values: "815x480" }
+      - { series: 'usher_raft_quarantined{job="usher", instance="a", group="1"}', values: "1x480" }
       - { series: 'usher_backup_violation{job="usher", instance="a", shard="1", invariant="one status"}', values: "1x480" }
       - { series: 'usher_certificate_expires_seconds{job="usher", instance="a", file="node.pem"}', values: "100000x480" }
       - { series: 'usher_api_keys_refused_total{job="usher", instance="a", kind="unknown"}', values: "0+60x480" }
@@ -200,6 +221,8 @@ tests:
           - { labels: '{alertname="UsherFilesMissing"}', value: 1 }
           - { labels: '{alertname="UsherScrubOverdue"}', value: 1 }
           - { labels: '{alertname="UsherGroupHalted"}', value: 1 }
+          - { labels: '{alertname="UsherReplicaDiffers"}', value: 1 }
+          - { labels: '{alertname="UsherReplicaQuarantined"}', value: 1 }
           - { labels: '{alertname="UsherGroupHasNoLeader"}', value: 1 }
           - { labels: '{alertname="UsherGroupStuck"}', value: 1 }
           - { labels: '{alertname="UsherInvariantViolated"}', value: 1 }

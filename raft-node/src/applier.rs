@@ -8,23 +8,27 @@
 //! If the state machine panics, the replica [halts](crate::halt). openraft counts the following entries as
 //! applied; [`Applied`] does not.
 
+mod quarantine;
+
 use std::io;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use bytes::Bytes;
 use futures::{Stream, StreamExt};
-use openraft::storage::{EntryResponder, RaftStateMachine};
+use openraft::storage::{ApplyResponder, EntryResponder, RaftStateMachine};
 use openraft::{AsyncRuntime, EntryPayload, OptionalSend, RaftSnapshotBuilder};
 use probes::planted;
 
+pub(crate) use self::quarantine::HiddenState;
+use crate::check::{Checks, is_checkpoint};
 use crate::entry_observer::{AppliedEntry, AppliedProposal, EntryObserver, RestoredState};
 use crate::error::StartError;
 use crate::feed::{Facts, Feed, Files};
 use crate::halt::{self, Halt};
 use crate::machine::{self, FrozenState, Machine, UnsupportedEntry};
 use crate::runtime::UsherRuntime;
-use crate::storage::{HaltRecord, LogStore, SnapshotData, SnapshotStore};
+use crate::storage::{HaltRecord, LogStore, QuarantineFiles, SnapshotData, SnapshotStore, codec};
 use crate::types::{
     Batch, Entry, LogId, Outcomes, SnapshotMeta, SnapshotOf, StoredMembership, TypeConfig,
 };
@@ -75,6 +79,11 @@ impl Replica {
         self.lock().skipped.clone()
     }
 
+    /// See [`Machine::is_checkable`].
+    pub(crate) fn is_checkable(&self) -> bool {
+        self.lock().machine.is_checkable()
+    }
+
     /// See [`Machine::first_command`].
     pub(crate) fn first_command(&self) -> Option<Bytes> {
         self.lock().machine.first_command()
@@ -98,6 +107,17 @@ impl Replica {
 }
 
 impl Inner {
+    fn next_index(&self) -> u64 {
+        self.last.map_or(0, |last| last.index() + 1)
+    }
+
+    fn snapshot_meta(&self) -> SnapshotMeta {
+        SnapshotMeta {
+            last_log_id: self.last,
+            last_membership: self.membership.clone(),
+        }
+    }
+
     fn applied(&self) -> Applied {
         Applied {
             index: index_of(&self.last),
@@ -168,7 +188,10 @@ pub struct Applier {
     /// could, because the other replicas have skipped them.
     marked: Vec<u64>,
     /// While the replica is halted: the last entry that openraft has passed, and the membership as of it.
-    passed: Option<(LogId, StoredMembership)>,
+    passed: Option<(Option<LogId>, StoredMembership)>,
+    checks: Arc<Checks>,
+    /// The state is not copied at checkpoints before this index.
+    next_checkpoint: u64,
     observer: Option<Arc<dyn EntryObserver>>,
 }
 
@@ -178,8 +201,8 @@ impl Applier {
         group: u32,
         mut machine: Box<dyn Machine>,
         (log, snapshots, feed_files): (LogStore, SnapshotStore, Arc<Files>),
-        halt: watch::Sender<Option<Halt>>,
-        halt_record: HaltRecord,
+        (halt, halt_record): (watch::Sender<Option<Halt>>, HaltRecord),
+        checks: Arc<Checks>,
         observer: Option<Arc<dyn EntryObserver>>,
     ) -> Result<(Self, Replica, watch::Receiver<Applied>), StartError> {
         let mut last = None;
@@ -226,7 +249,9 @@ impl Applier {
         let replica = Replica {
             inner: Arc::new(Mutex::new(inner)),
         };
-        let applier = Self {
+        let snapshot = last.as_ref().map(codec::entry_id);
+        let quarantine = QuarantineFiles::read(checks.files.disk(), group, snapshot).await?;
+        let mut applier = Self {
             group,
             replica: replica.clone(),
             log,
@@ -237,8 +262,13 @@ impl Applier {
             halt_record,
             marked: marked.iter().map(|range| *range.start()).collect(),
             passed: None,
+            checks,
+            next_checkpoint: 0,
             observer,
         };
+        if let Some(record) = quarantine.filter(|_| !planted!(QuarantineForgotten)) {
+            applier.hide(record);
+        }
         Ok((applier, replica, receiver))
     }
 
@@ -284,7 +314,7 @@ impl Applier {
             tracing::warn!(group = self.group, %error, "the record of the halt is unavailable");
             awaited
         });
-        self.passed = Some((log_id, self.replica.lock().membership.clone()));
+        self.passed = Some((Some(log_id), self.replica.lock().membership.clone()));
         self.halt.publish(Some(Halt {
             index,
             term,
@@ -292,6 +322,7 @@ impl Applier {
             has_state,
             is_unanswered,
             is_left_behind: false,
+            quarantine: None,
         }));
     }
 
@@ -322,11 +353,11 @@ impl Applier {
         let Some((last, membership)) = &mut self.passed else {
             return false;
         };
-        *last = entry.log_id;
+        *last = Some(entry.log_id);
         if let EntryPayload::Membership(changed) = &entry.payload {
             *membership = StoredMembership::new(Some(entry.log_id), changed.clone());
         }
-        let halted_at = self.halt.borrow().as_ref().map(|halt| halt.index);
+        let halted_at = self.halt.borrow().as_ref().and_then(Halt::panicked_at);
         let Some(first) = skipped_from(entry).filter(|first| Some(*first) == halted_at) else {
             return false;
         };
@@ -350,123 +381,58 @@ impl Applier {
         }
     }
 
-    fn notify_observer(&self, entry: &Entry, applied: Applied, outcomes: &Outcomes, awaited: bool) {
-        let Some(observer) = &self.observer else {
-            return;
-        };
-        let entry = match &entry.payload {
-            EntryPayload::Normal(batch) => Some(machine_entry(entry.log_id, batch, awaited)),
-            _ => None,
-        };
-        observer.replicated(AppliedEntry {
-            group: self.group,
-            index: applied.index,
-            term: applied.term,
-            entry,
-            outcomes: &outcomes.0,
-            digest: &|| self.replica.digest().1,
-        });
-        // Only the node that proposed an entry has callers to answer.
-        if let Some(entry) = entry.filter(|_| awaited) {
-            observer.applied(AppliedProposal {
-                group: self.group,
-                entry,
-                outcomes: &outcomes.0,
-            });
+    async fn apply_entry(
+        &mut self,
+        entry: Entry,
+        responder: Option<ApplyResponder<TypeConfig>>,
+    ) -> io::Result<()> {
+        let (group, index) = (self.group, entry.log_id.index());
+        if self.passed.is_none() && self.marked.contains(&index) {
+            let reason = "an operator is skipping it".to_owned();
+            self.halt_at(entry.log_id, reason, true, false).await;
         }
-    }
-}
-
-impl RaftStateMachine<TypeConfig> for Applier {
-    type SnapshotData = SnapshotData;
-    type SnapshotBuilder = SnapshotBuilder;
-
-    async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
-        if let Some((last, membership)) = &self.passed {
-            return Ok((Some(*last), membership.clone()));
+        // A responder that is dropped tells its callers that the outcome is unknown.
+        if self.passed.is_some() {
+            if let (true, Some(responder)) = (self.pass(&entry), responder) {
+                responder.send(Outcomes::default());
+            }
+            return Ok(());
         }
-        let inner = self.replica.lock();
-        Ok((inner.last, inner.membership.clone()))
-    }
-
-    async fn apply<S>(&mut self, mut entries: S) -> Result<(), io::Error>
-    where
-        S: Stream<Item = Result<EntryResponder<TypeConfig>, io::Error>> + Unpin + OptionalSend,
-    {
-        while let Some(next) = entries.next().await {
-            let (entry, responder) = next?;
-            let (group, index) = (self.group, entry.log_id.index());
-            if self.passed.is_none() && self.marked.contains(&index) {
-                let reason = "an operator is skipping it".to_owned();
-                self.halt_at(entry.log_id, reason, true, false).await;
+        if let Some(first) = skipped_from(&entry) {
+            return Err(io::Error::other(format!(
+                "this replica has applied entry {first}, which the others have skipped: replace this node"
+            )));
+        }
+        let (outcomes, applied, facts) = match self.step(&entry, responder.is_some())? {
+            Step::Applied(outcomes, applied, facts) => (outcomes, applied, facts),
+            Step::Panicked(reason, empty) => {
+                tracing::error!(group, index, reason, "an entry panicked: this group halts");
+                self.halt_at(entry.log_id, reason, false, responder.is_some())
+                    .await;
+                drop(responder);
+                self.rebuild(index, empty).await?;
+                return Ok(());
             }
-            // A responder that is dropped tells its callers that the outcome is unknown.
-            if self.passed.is_some() {
-                if let (true, Some(responder)) = (self.pass(&entry), responder) {
-                    responder.send(Outcomes::default());
-                }
-                continue;
-            }
-            if let Some(first) = skipped_from(&entry) {
-                return Err(io::Error::other(format!(
-                    "this replica has applied entry {first}, which the others have skipped: replace this node"
-                )));
-            }
-            let (outcomes, applied, facts) = match self.step(&entry, responder.is_some())? {
-                Step::Applied(outcomes, applied, facts) => (outcomes, applied, facts),
-                Step::Panicked(reason, empty) => {
-                    tracing::error!(group, index, reason, "an entry panicked: this group halts");
-                    self.halt_at(entry.log_id, reason, false, responder.is_some())
-                        .await;
-                    drop(responder);
-                    self.rebuild(index, empty).await?;
-                    continue;
-                }
-            };
-            // Before the entry is published: a caller that was answered finds its facts.
-            if let Some(facts) = facts {
-                self.feed.append(facts).await?;
-            }
-            self.notify_observer(&entry, applied, &outcomes, responder.is_some());
-            tracing::trace!(group = self.group, index = applied.index, "applied");
-            self.applied.publish(applied);
-            if let Some(responder) = responder {
-                responder.send(outcomes);
-            }
+        };
+        // Before the entry is published: a caller that was answered finds its facts.
+        if let Some(facts) = facts {
+            self.feed.append(facts).await?;
+        }
+        if is_checkpoint(&entry.payload) {
+            self.submit_checkpoint(entry.log_id);
+        }
+        self.notify_observer(&entry, applied, &outcomes, responder.is_some());
+        tracing::trace!(group = self.group, index = applied.index, "applied");
+        self.applied.publish(applied);
+        if let Some(responder) = responder {
+            responder.send(outcomes);
         }
         Ok(())
     }
 
-    /// A halted replica builds no snapshot: openraft would purge the entries that it has not applied.
-    async fn try_create_snapshot_builder(&mut self, _force: bool) -> Option<SnapshotBuilder> {
-        match self.passed {
-            Some(_) => None,
-            None => Some(self.get_snapshot_builder().await),
-        }
-    }
-
-    async fn get_snapshot_builder(&mut self) -> SnapshotBuilder {
-        if !planted!(SnapshotBeforeFeed) {
-            self.feed.seal();
-        }
-        let inner = self.replica.lock();
-        SnapshotBuilder {
-            group: self.group,
-            meta: SnapshotMeta {
-                last_log_id: inner.last,
-                last_membership: inner.membership.clone(),
-            },
-            state: Some(inner.machine.freeze()),
-            snapshots: self.snapshots.clone(),
-            feed: self.feed.clone(),
-        }
-    }
-
-    async fn install_snapshot(
-        &mut self,
-        meta: &SnapshotMeta,
-        data: SnapshotData,
-    ) -> Result<(), io::Error> {
+    /// Replaces the state by another replica's snapshot.
+    async fn load(&mut self, meta: &SnapshotMeta, data: SnapshotData) -> io::Result<Applied> {
+        self.drop_doubtful_facts().await?;
         self.feed.seal();
         self.feed.write().await?;
         // It must be durable before openraft purges the log up to it.
@@ -505,6 +471,88 @@ impl RaftStateMachine<TypeConfig> for Applier {
             index = applied.index,
             "installed a snapshot"
         );
+        Ok(applied)
+    }
+
+    fn notify_observer(&self, entry: &Entry, applied: Applied, outcomes: &Outcomes, awaited: bool) {
+        let Some(observer) = &self.observer else {
+            return;
+        };
+        let entry = match &entry.payload {
+            EntryPayload::Normal(batch) => Some(machine_entry(entry.log_id, batch, awaited)),
+            _ => None,
+        };
+        observer.replicated(AppliedEntry {
+            group: self.group,
+            index: applied.index,
+            term: applied.term,
+            entry,
+            outcomes: &outcomes.0,
+            digest: &|| self.replica.digest().1,
+        });
+        // Only the node that proposed an entry has callers to answer.
+        if let Some(entry) = entry.filter(|_| awaited) {
+            observer.applied(AppliedProposal {
+                group: self.group,
+                entry,
+                outcomes: &outcomes.0,
+            });
+        }
+    }
+}
+
+impl RaftStateMachine<TypeConfig> for Applier {
+    type SnapshotData = SnapshotData;
+    type SnapshotBuilder = SnapshotBuilder;
+
+    async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
+        if let Some((last, membership)) = &self.passed {
+            return Ok((*last, membership.clone()));
+        }
+        let inner = self.replica.lock();
+        Ok((inner.last, inner.membership.clone()))
+    }
+
+    async fn apply<S>(&mut self, mut entries: S) -> Result<(), io::Error>
+    where
+        S: Stream<Item = Result<EntryResponder<TypeConfig>, io::Error>> + Unpin + OptionalSend,
+    {
+        while let Some(next) = entries.next().await {
+            let (entry, responder) = next?;
+            self.apply_entry(entry, responder).await?;
+        }
+        Ok(())
+    }
+
+    /// A halted replica builds no snapshot: openraft would purge the entries that it has not applied.
+    async fn try_create_snapshot_builder(&mut self, _force: bool) -> Option<SnapshotBuilder> {
+        match self.passed {
+            Some(_) => None,
+            None => Some(self.get_snapshot_builder().await),
+        }
+    }
+
+    async fn get_snapshot_builder(&mut self) -> SnapshotBuilder {
+        if !planted!(SnapshotBeforeFeed) {
+            self.feed.seal();
+        }
+        let inner = self.replica.lock();
+        SnapshotBuilder {
+            group: self.group,
+            meta: inner.snapshot_meta(),
+            state: Some(inner.machine.freeze()),
+            snapshots: self.snapshots.clone(),
+            feed: self.feed.clone(),
+        }
+    }
+
+    async fn install_snapshot(
+        &mut self,
+        meta: &SnapshotMeta,
+        data: SnapshotData,
+    ) -> Result<(), io::Error> {
+        let applied = self.load(meta, data).await?;
+        self.end_quarantine().await;
         self.resume(applied);
         Ok(())
     }

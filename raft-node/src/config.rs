@@ -90,6 +90,9 @@ pub struct NodeConfig {
     /// Time without progress after which a group that has work is reported as stuck. If only this process can
     /// be the cause, the node ends after four times as long. Default 30,000; 0 disables the watchdog.
     pub stuck_after_ms: u64,
+    /// Time between two comparisons of a group's replicas. It is longer while hashing would take more than 1 % of the time.
+    /// Default 300,000; 0 disables periodic checks.
+    pub check_every_ms: u64,
     /// Size and retention of the groups' feeds.
     pub feed: crate::feed::FeedOptions,
     /// Certificates for mutual TLS between nodes. Default none: the node then trusts every process that can
@@ -151,6 +154,7 @@ impl NodeConfig {
             clock_offset_warn_ms: 500,
             clock_offset_max_ms: 5_000,
             stuck_after_ms: 30_000,
+            check_every_ms: 300_000,
             feed: crate::feed::FeedOptions::default(),
             tls: None,
             faults: None,

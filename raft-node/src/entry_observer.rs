@@ -72,6 +72,9 @@ pub trait EntryObserver: Send + Sync {
     /// This node starts to propose as the leader of `group` in `term`.
     fn elected(&self, _group: u32, _term: u64) {}
 
+    /// A replica stops because its state has differed at a checkpoint.
+    fn quarantined(&self, _group: u32, _checkpoint: u64) {}
+
     /// A replica is about to be opened while the node runs.
     fn opening(&self, _group: u32, _stored: StoredPromises) {}
 

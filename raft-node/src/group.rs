@@ -9,6 +9,7 @@ use openraft::{ReadPolicy, ServerState};
 use probes::planted;
 
 use crate::applier::{Applied, Raft, Replica, index_of};
+use crate::check::Checks;
 use crate::config::NodeConfig;
 use crate::failover::EndedLease;
 use crate::feed::Feed;
@@ -37,6 +38,7 @@ pub(crate) struct Group {
     pub(crate) replica: Replica,
     pub(crate) applied: watch::Receiver<Applied>,
     pub(crate) halt: watch::Sender<Option<Halt>>,
+    pub(crate) checks: Arc<Checks>,
     /// Term plus named entry of the last skip marker that this node has proposed.
     pub(crate) skip_attempt: AtomicU64,
     pub(crate) leader: watch::Receiver<Leader>,

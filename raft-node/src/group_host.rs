@@ -17,7 +17,7 @@ use crate::leader::{LeaderTasks, Supervisor};
 use crate::machine::Machine;
 use crate::open_groups::{OpenedGroup, Opening};
 use crate::tasks::Task;
-use crate::{failover, freshness, halt_survey, log_limit, watch};
+use crate::{check, failover, freshness, halt_survey, log_limit, watch};
 
 pub(crate) struct GroupHost {
     opening: Opening,
@@ -65,6 +65,7 @@ impl GroupHost {
             Task::spawn(failover::watch_leader(client.clone(), group.clone())),
             Task::spawn(log_limit::run(group.clone())),
             Task::spawn(halt_survey::run(client.clone(), group.clone())),
+            Task::spawn(check::run(client.clone(), group.clone())),
         ];
         self.tasks().insert(group.id, tasks);
     }

@@ -8,6 +8,8 @@
 //! stores entries, but applies none, proposes none and builds no snapshot, so the log keeps entry N. It goes
 //! on when a corrected release applies the entry, when the leader sends a later snapshot, or at a
 //! [skip marker](crate::skip_marker).
+//!
+//! A replica that a [check](crate::check) has quarantined is halted too, but has no state.
 
 use std::any::Any;
 use std::io;
@@ -35,6 +37,25 @@ pub struct Halt {
     pub is_unanswered: bool,
     /// Whether a majority of the voters has applied the entry, so that the group works without this replica.
     pub is_left_behind: bool,
+    /// Set if the cause is no panic, but a difference between the replicas.
+    pub quarantine: Option<Quarantine>,
+}
+
+/// The stage of a replica whose state differs from that of others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Quarantine {
+    /// Its state is wrong, and is replaced by a peer's.
+    Rebuilding,
+    /// No state is known to be right. It waits for a further voter or for an operator.
+    NoMajority,
+}
+
+impl Halt {
+    /// Index of the entry that has panicked; `None` in a quarantine.
+    #[must_use]
+    pub fn panicked_at(&self) -> Option<u64> {
+        self.quarantine.is_none().then_some(self.index)
+    }
 }
 
 /// Runs `apply`, and returns the payload of its panic as the error. In the simulator a panic fails the run.

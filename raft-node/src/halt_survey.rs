@@ -51,7 +51,7 @@ impl Survey {
                 Ok(replica) if replica.halted_at == Some(halt.index) => {
                     survey.is_unanswered |= replica.is_unanswered;
                 }
-                Ok(replica) if replica.applied >= halt.index => {
+                Ok(replica) if replica.applied >= halt.index && !replica.is_quarantined => {
                     survey.ahead.insert(node);
                 }
                 _ => {
@@ -100,7 +100,9 @@ pub(crate) async fn run(client: Client, group: Arc<Group>) {
     loop {
         halts.eventually(Option::is_some).await;
         while let Some(halt) = group.halted() {
-            compare(&client, &group, &halt).await;
+            if halt.quarantine.is_none() {
+                compare(&client, &group, &halt).await;
+            }
             let resumed = halts.eventually(Option::is_none);
             // After the timeout the members are asked again.
             let _ = tokio::time::timeout(INTERVAL, resumed).await;
@@ -122,7 +124,7 @@ async fn compare(client: &Client, group: &Group, halt: &Halt) {
     let voters: BTreeSet<u64> = group.raft.voter_ids().collect();
     let running: Vec<u64> = voters.intersection(&survey.ahead).copied().collect();
     group.halt.publish_if(|halt| {
-        if let Some(halt) = halt {
+        if let Some(halt) = halt.as_mut().filter(|halt| halt.quarantine.is_none()) {
             halt.is_left_behind = 2 * running.len() > voters.len();
         }
         // No task waits for this field.
@@ -137,7 +139,8 @@ async fn compare(client: &Client, group: &Group, halt: &Halt) {
     }
 }
 
-/// Replaces the log by a snapshot, so that new members and older releases never meet the skipped entries.
+/// Replaces the log by a snapshot, so that new members and older releases never meet the skipped entries. After a
+/// quarantine, it also makes openraft learn of the replica's snapshot.
 async fn purge_skipped(group: &Group) {
     let applied = group.applied.borrow().index;
     let mut metrics = group.raft.data_metrics();

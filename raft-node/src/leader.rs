@@ -13,6 +13,7 @@ use openraft::ServerState;
 
 use crate::client::Client;
 use crate::group::{Group, Leader};
+use crate::halt::Halt;
 use crate::platform::Platform;
 use crate::proposer::{ClockCommands, Proposer};
 use crate::stamper::Stamper;
@@ -136,21 +137,34 @@ impl Supervisor {
             };
             let proposing = proposer.run(group.raft.clone(), stamper.clone(), commands);
             let ticks = propose_ticks(group.clone(), stamper.clone());
-            let mut running = vec![Task::spawn(proposing), Task::spawn(ticks)];
-            let given = tasks.eventually(Option::is_some).await;
-            for task in given.unwrap_or_default() {
-                let lead = Leadership {
-                    group: group.id,
-                    term,
-                    client: client.clone(),
-                    stamper: stamper.clone(),
-                };
-                running.push(Task::spawn(task.run(lead)));
-            }
-            // The tasks run until this one is dropped.
-            std::future::pending::<()>().await;
-            drop(running);
+            let _own = [Task::spawn(proposing), Task::spawn(ticks)];
+            let given = tasks.eventually(Option::is_some).await.unwrap_or_default();
+            let lead = Leadership {
+                group: group.id,
+                term,
+                client,
+                stamper,
+            };
+            run_tasks(&given, &lead).await;
         }
+    }
+}
+
+/// Runs the application's tasks until the future is dropped. They also read the node's first group, so they pause while its state
+/// is hidden.
+async fn run_tasks(tasks: &[Arc<dyn LeaderTask>], lead: &Leadership) {
+    let context = &lead.client.context;
+    let first = context.config.groups.first();
+    let Some(mut halts) = first.and_then(|id| Some(context.groups.get(*id)?.halt.receiver()))
+    else {
+        return;
+    };
+    let is_hidden = |halt: &Option<Halt>| halt.as_ref().is_some_and(|halt| !halt.has_state);
+    loop {
+        halts.eventually(|halt| !is_hidden(halt)).await;
+        let start = |task: &Arc<dyn LeaderTask>| Task::spawn(task.run(lead.clone()));
+        let _running: Vec<Task> = tasks.iter().map(start).collect();
+        halts.eventually(is_hidden).await;
     }
 }
 

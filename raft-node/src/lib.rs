@@ -16,6 +16,7 @@ pub mod applier;
 pub mod backup;
 mod batch_window;
 pub mod blobs;
+mod check;
 pub mod client;
 pub mod config;
 mod context;
@@ -69,13 +70,14 @@ mod watchdog;
 
 pub use admission::Entrance;
 pub use applier::Applied;
+pub use check::{CheckReport, Finding, ReplicaReport};
 pub use client::Client;
 pub use config::NodeConfig;
 pub use error::{
     AdminError, Failure, InitializeError, OpenError, ProposeError, ReadError, StartError,
 };
 pub use group::Leader;
-pub use halt::Halt;
+pub use halt::{Halt, Quarantine};
 pub use health::Health;
 pub use leader::{LeaderTask, Leadership};
 pub use machine::{Entry, Machine, RestoreError, Stamp, UnsupportedEntry};

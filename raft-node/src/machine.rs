@@ -6,6 +6,7 @@
 //! [`Stamp`].
 
 use bytes::Bytes;
+use sha2::{Digest, Sha256};
 
 /// Time and randomness of one log entry, set by the leader that proposes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,6 +103,12 @@ pub trait Machine: Send + 'static {
     /// A stable hash of the whole state. Replicas that have applied the same index must have equal digests.
     fn digest(&self) -> [u8; 32];
 
+    /// Whether every replica runs a release that compares states and respects a quarantine. Such a state machine implements
+    /// [`Machine::discard`].
+    fn is_checkable(&self) -> bool {
+        false
+    }
+
     /// Encodes the whole state as parts of bounded size, for [`Machine::restore`].
     fn save(&self) -> Vec<Bytes>;
 
@@ -120,7 +127,7 @@ pub trait Machine: Send + 'static {
         self.restore(parts.collect::<Result<_, _>>()?)
     }
 
-    /// Called after [`Machine::apply`] has panicked. Hides the state from all readers until
+    /// Called after [`Machine::apply`] has panicked, or when the state differs. Hides the state from all readers until
     /// [`Machine::restore`], and returns an empty machine without readers, in which the state before the entry
     /// is rebuilt. With `None` the panic is not contained, and the node fails.
     fn discard(&mut self) -> Option<Box<dyn Machine>> {
@@ -165,6 +172,10 @@ impl Machine for Box<dyn Machine> {
         (**self).digest()
     }
 
+    fn is_checkable(&self) -> bool {
+        (**self).is_checkable()
+    }
+
     fn save(&self) -> Vec<Bytes> {
         (**self).save()
     }
@@ -196,6 +207,21 @@ pub type EncodedParts<'a> = Box<dyn Iterator<Item = Bytes> + Send + 'a>;
 pub trait FrozenState: Send + Sync {
     /// The parts that [`Machine::save`] would have returned. Called again if the disk was full.
     fn parts(&self) -> EncodedParts<'_>;
+
+    /// The hash by which replicas are compared. A state whose parts depend on its history needs its own.
+    fn digest(&self) -> [u8; 32] {
+        digest_of_parts(self.parts())
+    }
+}
+
+/// SHA-256 of the parts, each preceded by its length.
+pub fn digest_of_parts(parts: impl IntoIterator<Item = Bytes>) -> [u8; 32] {
+    let mut hash = Sha256::new();
+    for part in parts {
+        hash.update((part.len() as u64).to_be_bytes());
+        hash.update(part);
+    }
+    hash.finalize().into()
 }
 
 impl FrozenState for Vec<Bytes> {

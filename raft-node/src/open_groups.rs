@@ -8,6 +8,7 @@ use std::sync::atomic::AtomicU64;
 use futures::future::{BoxFuture, join_all};
 
 use crate::applier::{Applier, Raft};
+use crate::check::Checks;
 use crate::config::NodeConfig;
 use crate::error::StartError;
 use crate::failover::EndedLease;
@@ -17,7 +18,7 @@ use crate::group::{Group, Leader};
 use crate::machine::Machine;
 use crate::platform::Platform;
 use crate::proposal_queue::ProposalQueue;
-use crate::storage::{DiskSpace, HaltRecord, LogStore, Storage};
+use crate::storage::{DiskSpace, HaltRecord, LogStore, QuarantineFiles, Storage};
 use crate::transport::link::Links;
 use crate::transport::network::Factory;
 use crate::watch;
@@ -73,12 +74,16 @@ impl Opening {
         let (config, snapshot_turn) = (self.config.clone(), self.snapshot_turn.clone());
         let (log, snapshots) = self.storage.group(id);
         let (halt, _) = watch::channel(None);
+        let checks = Checks::new(QuarantineFiles::new(&self.platform, &self.disk_space, id));
         let opened = Applier::open(
             id,
             machine,
             (log.clone(), snapshots.clone(), self.feed_files.clone()),
-            halt.clone(),
-            HaltRecord::new(self.platform.disk.clone(), id),
+            (
+                halt.clone(),
+                HaltRecord::new(self.platform.disk.clone(), id),
+            ),
+            checks.clone(),
             config.entry_observer.clone(),
         );
         let (applier, replica, applied) = opened.await?;
@@ -92,6 +97,7 @@ impl Opening {
             voters: known_voters,
             snapshots: snapshots.clone(),
             transfers: Arc::default(),
+            checks: checks.clone(),
         };
         let proposals = ProposalQueue::new(
             id,
@@ -110,6 +116,7 @@ impl Opening {
                 replica,
                 applied,
                 halt,
+                checks,
                 skip_attempt: AtomicU64::new(0),
                 leader,
                 ended_lease: EndedLease::default(),

@@ -18,6 +18,7 @@ use trace::TraceContext;
 
 use crate::admission::Admission;
 use crate::blobs::Blobs;
+use crate::check::state_copy;
 use crate::config::NodeConfig;
 use crate::front::FRONT;
 use crate::front_requests::{self, Fronts};
@@ -386,17 +387,30 @@ async fn install_snapshot(
     let group = check_snapshot(context, caller, &header)?;
     let refuse = |error: &dyn std::fmt::Display| Status::invalid_argument(error.to_string());
     let meta = codec::decode_snapshot_meta(header.meta).map_err(|error| refuse(&error))?;
-    let vote = wire::vote_from_wire(header.vote).map_err(|error| refuse(&error))?;
+    // A copy of the state has no vote.
+    let vote = wire::vote_from_wire(header.vote).ok();
+    if vote.is_none() && !group.checks.is_quarantined() {
+        return Err(Status::failed_precondition("this replica needs no copy"));
+    }
     let file = (&group.snapshots, &meta);
     let received = snapshot::receive_parts(&context.config, &mut pieces, file, header.parts);
-    let snapshot = SnapshotOf {
-        snapshot: received.await?,
-        meta,
+    let snapshot = received.await?;
+    let own = match vote {
+        Some(vote) => {
+            let snapshot = SnapshotOf { snapshot, meta };
+            let installed = group.raft.install_full_snapshot(vote, snapshot).await;
+            installed
+                .map_err(|error| Status::unavailable(error.to_string()))?
+                .vote
+        }
+        None => {
+            let installed = state_copy::install(&group, meta, snapshot).await;
+            installed.map_err(Status::unavailable)?;
+            group.metrics().vote
+        }
     };
-    let installed = group.raft.install_full_snapshot(vote, snapshot).await;
-    let reply = installed.map_err(|error| Status::unavailable(error.to_string()))?;
     Ok(SnapshotReply {
-        vote: Some(wire::vote_to_wire(&reply.vote)),
+        vote: Some(wire::vote_to_wire(&own)),
     })
 }
 

@@ -166,6 +166,8 @@ pub(crate) struct ProposalQueue {
     disk_space: Arc<DiskSpace>,
     state: Mutex<State>,
     arrived: Notify,
+    /// Makes the proposer append a [checkpoint](crate::check).
+    pub(crate) checkpoint_wanted: Notify,
 }
 
 impl ProposalQueue {
@@ -182,6 +184,7 @@ impl ProposalQueue {
             disk_space,
             state: Mutex::new(State::default()),
             arrived: Notify::new(),
+            checkpoint_wanted: Notify::new(),
         })
     }
 

@@ -64,13 +64,21 @@ impl Proposer {
             pipeline.ready().await;
             let (mut commands, mut replies) = match first.take() {
                 Some(command) => (vec![command], vec![ReplyTo::Discard]),
-                None => self.next_batch(&mut window).await,
+                None => tokio::select! {
+                    biased;
+                    () = self.queue.checkpoint_wanted.notified() => (Vec::new(), Vec::new()),
+                    batch = self.next_batch(&mut window) => batch,
+                },
             };
             let reset = clock.reset.as_ref();
             let resets = reset.is_some_and(|reset| commands.contains(reset));
             let NextStamp { stamp, has_stepped } = stamper.stamp(resets);
             // To the state machine, a step forward is an outage.
             if has_stepped && let Some(command) = &clock.first {
+                // With a command, this entry is no checkpoint.
+                if commands.is_empty() {
+                    self.queue.checkpoint_wanted.notify_one();
+                }
                 commands.insert(0, command.clone());
                 replies.insert(0, ReplyTo::Discard);
             }

@@ -41,8 +41,12 @@ pub struct GroupStatus {
     pub digest: Option<(u64, [u8; 32])>,
     /// Why consensus has stopped; `None` while it runs.
     pub stopped: Option<String>,
-    /// The entry at which the state machine has panicked; `None` while it applies entries.
+    /// Why the replica applies no entries; `None` while it does.
     pub halt: Option<Halt>,
+    /// Index of the newest checkpoint at which the state was equal to the majority's; 0 if there was none since the start.
+    pub equal_at: u64,
+    /// Index of the checkpoint at which the state has differed, while the replica is quarantined or has the evidence.
+    pub differed_at: Option<u64>,
 }
 
 impl GroupStatus {
@@ -77,6 +81,8 @@ impl GroupStatus {
             digest: None,
             stopped,
             halt: group.halted(),
+            equal_at: group.checks.equal_at(),
+            differed_at: group.checks.differed_at(),
         }
     }
 

@@ -2,6 +2,7 @@
 
 mod blobs;
 mod certificates;
+mod checks;
 mod clocks;
 mod failover;
 mod halts;

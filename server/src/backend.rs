@@ -66,6 +66,11 @@ impl NodeBackend {
         self.readiness.drain();
     }
 
+    /// Whether the system group's state is hidden, so that every event and key would seem to be unknown.
+    pub(crate) fn is_rebuilding(&self) -> bool {
+        self.replicas.catalogue.is_discarded()
+    }
+
     /// To be called before the state is read: the state is at least as new as this.
     pub(crate) fn freshness(&self, shard: ShardId) -> Freshness {
         let (index, age_ms) = self.node.begin_read(shard.0.into());

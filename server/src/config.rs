@@ -259,6 +259,7 @@ pub struct RaftTiming {
     pub election_min_ms: u64,
     pub election_max_ms: u64,
     pub snapshot_every_entries: u64,
+    pub check_every_s: u32,
 }
 
 impl Default for RaftTiming {
@@ -268,6 +269,7 @@ impl Default for RaftTiming {
             election_min_ms: 500,
             election_max_ms: 1_000,
             snapshot_every_entries: 20_000,
+            check_every_s: 300,
         }
     }
 }

@@ -17,8 +17,8 @@ use people::{People, PeopleCommand};
 use raft_node::feed::Facts;
 use raft_node::machine::{
     EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
+    digest_of_parts,
 };
-use sha2::{Digest, Sha256};
 
 use super::ledgers::{Ledgers, SharedLedger};
 use super::node_config::WrapMachine;
@@ -211,6 +211,10 @@ impl Machine for LedgerMachine {
         self.ledger.read(|ledger, _, _| ledger.digest())
     }
 
+    fn is_checkable(&self) -> bool {
+        self.ledger.read(|ledger, _, _| ledger.version()) >= version::REPLICAS_COMPARED
+    }
+
     fn save(&self) -> Vec<Bytes> {
         self.freeze().parts().collect()
     }
@@ -352,18 +356,17 @@ impl Machine for SystemMachine {
     }
 
     fn digest(&self) -> [u8; 32] {
-        let mut hash = Sha256::new();
         self.people.read(|people, _, _| {
             self.catalogue.read(|catalogue, _, _| {
                 // Without the header, which contains the position in the log.
-                for part in catalogue::codec::system_parts(catalogue, people::codec::parts(people))
-                {
-                    hash.update((part.len() as u64).to_be_bytes());
-                    hash.update(part);
-                }
-            });
-        });
-        hash.finalize().into()
+                let people = people::codec::parts(people);
+                digest_of_parts(catalogue::codec::system_parts(catalogue, people))
+            })
+        })
+    }
+
+    fn is_checkable(&self) -> bool {
+        self.catalogue.read(|catalogue, _, _| catalogue.version()) >= version::REPLICAS_COMPARED
     }
 
     fn save(&self) -> Vec<Bytes> {
@@ -417,6 +420,10 @@ impl FrozenState for FrozenLedger {
     fn parts(&self) -> EncodedParts<'_> {
         Box::new(std::iter::once(self.header.clone()).chain(proto::snapshot::parts(&self.ledger)))
     }
+
+    fn digest(&self) -> [u8; 32] {
+        self.ledger.digest()
+    }
 }
 
 /// As [`FrozenLedger`], for the system group.
@@ -430,6 +437,10 @@ impl FrozenState for FrozenSystem {
     fn parts(&self) -> EncodedParts<'_> {
         let parts = catalogue::codec::system_parts(&self.catalogue, self.people.parts());
         Box::new(std::iter::once(self.header.clone()).chain(parts))
+    }
+
+    fn digest(&self) -> [u8; 32] {
+        digest_of_parts(self.parts().skip(1))
     }
 }
 

@@ -24,7 +24,7 @@ use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::{Registry, Unit};
 use raft_node::storage::{SpaceLevel, WalCounters};
 use raft_node::transport::traffic::Traffic;
-use raft_node::{GroupStatus, Health, Node, Role};
+use raft_node::{GroupStatus, Halt, Health, Node, Role};
 
 pub(crate) use self::archive::archive_metrics;
 pub(crate) use self::blobs::blob_metrics;
@@ -50,7 +50,7 @@ struct PeerLabel {
 /// Name, help and value of a gauge.
 type GaugeOf<T> = (&'static str, &'static str, fn(&T) -> i64);
 
-const GROUP_GAUGES: [GaugeOf<GroupStatus>; 11] = [
+const GROUP_GAUGES: [GaugeOf<GroupStatus>; 14] = [
     ("leads", "1 if this node leads the group, else 0", |group| {
         (group.role == Role::Leader).into()
     }),
@@ -62,7 +62,28 @@ const GROUP_GAUGES: [GaugeOf<GroupStatus>; 11] = [
     (
         "halted_entry",
         "Index of the entry that panicked and at which this node's replica has halted; 0 while it applies entries",
-        |group| gauge(group.halt.as_ref().map_or(0, |halt| halt.index)),
+        |group| gauge(group.halt.as_ref().and_then(Halt::panicked_at).unwrap_or(0)),
+    ),
+    (
+        "equal_entry",
+        "Index of the last entry at which a check found this node's replica equal to the majority; 0 if none has since the start",
+        |group| gauge(group.equal_at),
+    ),
+    (
+        "differing_entry",
+        "Index of the entry at which a check found that this node's replica differs; 0 once it is rebuilt and the evidence is removed",
+        |group| gauge(group.differed_at.unwrap_or(0)),
+    ),
+    (
+        "quarantined",
+        "1 while this node's replica does not serve because its state differs, else 0",
+        |group| {
+            group
+                .halt
+                .iter()
+                .any(|halt| halt.quarantine.is_some())
+                .into()
+        },
     ),
     (
         "leader",
@@ -406,6 +427,8 @@ mod tests {
                 digest: None,
                 stopped: None,
                 halt: None,
+                equal_at: 5,
+                differed_at: None,
             };
             consensus(&[group], &[(1, 1_500)].into(), registry);
             group_clocks(&[(1, 86_400_000)].into(), registry);

@@ -65,6 +65,7 @@ pub(super) fn node_config(
     node_config.election_max_ms = config.raft.election_max_ms;
     node_config.snapshot_every_entries = config.raft.snapshot_every_entries;
     node_config.keep_log_entries = config.raft.snapshot_every_entries / 4;
+    node_config.check_every_ms = u64::from(config.raft.check_every_s) * 1_000;
     node_config.keep_free_bytes = config.health.keep_free_mib << 20;
     node_config.clock_offset_warn_ms = config.health.clock_warn_ms;
     node_config.clock_offset_max_ms = config.health.clock_lead_max_ms;

@@ -12,7 +12,7 @@ use cluster::members::{NodeRole, NodeState};
 use raft_node::health::{Health, Service, Unfit};
 use raft_node::platform::tls::Tls;
 use raft_node::storage::SpaceLevel;
-use raft_node::{GroupStatus, Node, watch};
+use raft_node::{GroupStatus, Node, Quarantine, watch};
 use tokio::time::Instant;
 
 use super::machines::Replicas;
@@ -72,7 +72,7 @@ impl Readiness {
             miss("draining", "this node is stopping".to_owned());
         }
         if replicas.catalogue.is_discarded() {
-            let detail = "the state of group 0 is being rebuilt after a panic";
+            let detail = "the state of group 0 is being rebuilt";
             miss("halted", detail.to_owned());
             return found;
         }
@@ -110,7 +110,12 @@ impl Readiness {
                 miss("consensus", format!("group {id} has stopped: {reason}"));
             } else if let Some(halt) = group.halt {
                 // A group that has halted on most nodes must not take all of them out of the load balancer.
-                if halt.is_left_behind {
+                if halt.quarantine == Some(Quarantine::Rebuilding) {
+                    miss(
+                        "halted",
+                        format!("the state of group {id} is being rebuilt"),
+                    );
+                } else if halt.is_left_behind {
                     let index = halt.index;
                     let detail = format!(
                         "group {id} has halted at entry {index} here, and goes on at other nodes: run their release"

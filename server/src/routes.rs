@@ -121,7 +121,7 @@ impl Public {
         response
     }
 
-    /// Refuses requests while the system group's state is rebuilt after a panic. Otherwise every event and every
+    /// Refuses requests while the system group's state is rebuilt. Otherwise every event and every
     /// key would seem to be unknown.
     fn refusal(&self, request: &Request) -> Option<Response> {
         let is_rebuilding = self.replicas.as_ref()?.catalogue.is_discarded();

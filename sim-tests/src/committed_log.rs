@@ -50,6 +50,7 @@ struct Inner {
     digests: BTreeMap<(u32, u64), [u8; 32]>,
     safety: Safety,
     replica_differences: Vec<String>,
+    quarantines: Vec<(usize, u32, u64)>,
 }
 
 impl CommittedLog {
@@ -82,6 +83,15 @@ impl CommittedLog {
 
     pub fn opening(&self, node: usize, group: u32, stored: StoredPromises) {
         self.lock().safety.opening(node, group, stored);
+    }
+
+    pub fn quarantined(&self, node: usize, group: u32, checkpoint: u64) {
+        self.lock().quarantines.push((node, group, checkpoint));
+    }
+
+    /// Node, group and checkpoint of each replica that was quarantined.
+    pub fn quarantines(&self) -> Vec<(usize, u32, u64)> {
+        self.lock().quarantines.clone()
     }
 
     /// A replica has started from a snapshot or empty.

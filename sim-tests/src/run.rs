@@ -37,7 +37,8 @@ use crate::workload::{self, EventOnSale, Person, consumer};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
 use crate::world::scale_out::ScaleOut;
 use crate::world::{
-    RunningNode, World, accounts, archivist, backups, drills, fronts, operator, rolling_upgrade,
+    RunningNode, World, accounts, archivist, backups, corrupted_state, drills, fronts, operator,
+    rolling_upgrade,
 };
 use crate::{feed_watch, timeline, unfinished_refunds};
 
@@ -202,6 +203,9 @@ pub async fn run(plan: Plan) -> Verdict {
 
     let ended = ended(&world, &history);
     let (crash_counts, crashes, _) = injector.results();
+    if violations.is_empty() {
+        violations.extend(corrupted_state::run(&world, &history).await);
+    }
     if violations.is_empty() {
         violations.extend(drills::run(&world, &history).await);
     }
@@ -720,6 +724,7 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         sections: event.sections.clone(),
         raft_violations: log.raft_violations(),
         replica_differences: log.replica_differences(),
+        quarantines: log.quarantines(),
         outcome_differences: replayed.outcome_differences,
         shard_disagreements: replayed.shard_disagreements,
         state_differences: replayed.state_differences,

@@ -10,6 +10,8 @@ pub mod archivist;
 pub mod backups;
 mod captures;
 pub mod connectivity;
+pub mod corrupted_state;
+mod corruptible_machine;
 pub mod crash_injector;
 pub mod drills;
 pub mod faults;

@@ -104,5 +104,7 @@ pub const NODES_REPLACED: u16 = 5;
 pub const SESSION_MACS: u16 = 5;
 /// The version from which on a buyer's first order chooses their home shard, and every feature works across shards.
 pub const TRANSACTIONS: u16 = ledger::version::TRANSACTIONS;
+/// The version from which on replicas compare their states. An earlier release would serve a quarantined one.
+pub const REPLICAS_COMPARED: u16 = 6;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

@@ -1,6 +1,7 @@
 //! `usher cluster`: shows and changes the members of a cluster.
 
 mod change;
+mod check;
 pub mod members;
 mod reset_clock;
 mod scrub;
@@ -60,6 +61,15 @@ pub enum Args {
     /// It waits for the report. The node continues if the command is interrupted. Exit code 1: a file could not be
     /// checked or repaired.
     Scrub(scrub::Args),
+    /// Compares the states of all replicas now, each group at one log entry.
+    ///
+    /// Sales go on meanwhile. A replica that differs from the majority stops serving, and is rebuilt. Exit code 1: a replica
+    /// differs, or was not compared.
+    Check(check::Args),
+    /// Resumes a group that has halted because no majority of its replicas is equal.
+    ///
+    /// The named voter goes on with the state in its files, and the other replicas replace theirs by it.
+    TrustReplica(check::Trust),
     /// Makes a group that has halted at an entry go on without that entry.
     ///
     /// For a defect that makes an entry panic, when there is no corrected release yet. It is refused unless
@@ -85,6 +95,8 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::MoveLeader(args) => change::move_leader(args).await,
         Args::ResetClock(args) => reset_clock::run(args).await,
         Args::Scrub(args) => scrub::run(args).await,
+        Args::Check(args) => check::run(args).await,
+        Args::TrustReplica(args) => check::trust(args).await,
         Args::SkipEntry(args) => skip_entry::run(args).await,
         Args::Upgrade(args) => upgrade::run(args).await,
     }

@@ -31,6 +31,7 @@ const DOCUMENT: &str = concat!(
     include_str!("../../../docs/operators/scrub.md"),
     include_str!("../../../docs/operators/clocks.md"),
     include_str!("../../../docs/operators/halted-group.md"),
+    include_str!("../../../docs/operators/differing-replicas.md"),
 );
 const SETTINGS: &str = "Create and check a settings file";
 const INITIALIZE: &str = "Initialize a cluster by hand";
@@ -58,6 +59,8 @@ fn every_procedure_is_tested() {
     let mut headings: Vec<&str> = found.iter().map(|found| &*found.heading).collect();
     let tested_elsewhere = [
         crate::halted_group::PROCEDURE,
+        crate::differing_replicas::CHECK,
+        crate::differing_replicas::TRUST,
         crate::clocks::PROCEDURE,
         crate::scrub::PROCEDURE,
         // In `machines.rs`.

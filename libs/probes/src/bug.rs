@@ -56,6 +56,16 @@ bugs! {
         /// The outcomes of commands in the same log entry are returned to the wrong callers.
         AnswersSwapped,
     }
+    "checks" {
+        /// A leader ignores that its state differs from the majority's.
+        LeaderNeverDiffers,
+        /// A quarantined replica serves its state again after a restart.
+        QuarantineForgotten,
+        /// A rebuilt replica keeps the facts that followed from its wrong state.
+        WrongFactsKept,
+        /// Digests are compared although they are of different checkpoints.
+        DigestsOfAnyIndex,
+    }
     "members" {
         /// A change of voters is planned when only half of the voters are ready, not a majority.
         PlanCountsHalfAsQuorum,

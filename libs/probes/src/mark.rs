@@ -216,6 +216,8 @@ marks! {
     AcknowledgementLost,
     /// A door without a connection has admitted somebody with a ticket that was used.
     TicketUsedTwice,
+    /// A check found a replica equal to the majority of its voters.
+    ReplicaFoundEqual,
     /// (From the log) a group changed its leader while seats were pinned.
     LeaderChangedWhilePinned,
     /// (From the log) a reservation was repeated under a later leader than the first.

@@ -1,8 +1,11 @@
 //! Gives a backup the newest snapshot file of a running node, and the log entries that the node has applied.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 
 use super::{LogEntry, LogPosition};
+use crate::group::Group;
 use crate::node::Node;
 use crate::skip_marker;
 use crate::snapshot_file::SnapshotFile;
@@ -12,6 +15,8 @@ use crate::storage::{EntryId, StorageError};
 pub enum ExportError {
     #[error("this node has no running replica of group {0}")]
     NoGroup(u32),
+    #[error("this node's replica of group {0} differs from others: use another node")]
+    Quarantined(u32),
     /// The entry was purged from the log. The backup must begin with a newer snapshot.
     #[error("entry {wanted} of group {group} is no longer in the log, which begins at {first}")]
     Purged { group: u32, wanted: u64, first: u64 },
@@ -20,14 +25,18 @@ pub enum ExportError {
 }
 
 impl Node {
+    fn exported(&self, id: u32) -> Result<Arc<Group>, ExportError> {
+        match self.context.group(id) {
+            None => Err(ExportError::NoGroup(id)),
+            Some(group) if group.checks.is_quarantined() => Err(ExportError::Quarantined(id)),
+            Some(group) => Ok(group),
+        }
+    }
+
     /// The newest snapshot of a group; `None` when there is none yet, so that the log still holds every
     /// entry.
     pub async fn backup_snapshot(&self, group: u32) -> Result<Option<SnapshotFile>, ExportError> {
-        let group = self
-            .context
-            .group(group)
-            .ok_or(ExportError::NoGroup(group))?;
-        Ok(group.snapshots.open_newest().await?)
+        Ok(self.exported(group)?.snapshots.open_newest().await?)
     }
 
     /// The entries from `from` up to `upto` that this replica has applied, and which are therefore committed.
@@ -40,10 +49,7 @@ impl Node {
         upto: u64,
         bytes_max: usize,
     ) -> Result<Vec<LogEntry>, ExportError> {
-        let held = self
-            .context
-            .group(group)
-            .ok_or(ExportError::NoGroup(group))?;
+        let held = self.exported(group)?;
         let upto = upto.min(held.applied.borrow().index);
         if from > upto {
             return Ok(Vec::new());

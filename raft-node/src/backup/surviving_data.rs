@@ -5,21 +5,23 @@
 //! the log, as a start of the node would. Nothing else is changed.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use bytes::Bytes;
 use openraft::EntryPayload;
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 
 use super::{LogEntry, LogPosition};
-use crate::platform::Platform;
+use crate::platform::{Disk, Platform};
 use crate::replay::ReplayError;
 use crate::skip_marker;
-use crate::storage::{Storage, StorageOptions};
+use crate::storage::{EntryId, QuarantineFiles, Storage, StorageOptions};
 use crate::types::Membership;
 
 /// The data directory of a stopped node.
 pub struct SurvivingData {
     storage: Storage,
+    disk: Arc<dyn Disk>,
     pub cluster: u128,
     pub node: u64,
 }
@@ -45,16 +47,19 @@ pub struct SurvivingGroup {
     pub parts: Option<Vec<Bytes>>,
     /// The entries behind the snapshot, committed or not. Those that an operator has skipped are blank.
     pub entries: Vec<LogEntry>,
+    /// Whether the replica was quarantined because its state differs from that of the majority.
+    pub is_outvoted: bool,
 }
 
 impl SurvivingData {
     pub async fn open(platform: Platform) -> Result<Self, ReplayError> {
         let owner = Storage::owner(&platform).await?;
         let (cluster, node) = owner.ok_or(ReplayError::NoIdentity)?;
-        let options = StorageOptions::default();
+        let (options, disk) = (StorageOptions::default(), platform.disk.clone());
         let storage = Storage::open(platform, cluster, node, options).await?;
         Ok(Self {
             storage,
+            disk,
             cluster,
             node,
         })
@@ -77,6 +82,11 @@ impl SurvivingData {
             found.parts = Some(snapshot.snapshot);
         }
         found.last = found.snapshot;
+        let snapshot = found
+            .snapshot
+            .map(|LogPosition { term, index }| EntryId { term, index });
+        let quarantine = QuarantineFiles::read(&*self.disk, group, snapshot).await?;
+        found.is_outvoted = quarantine.is_some_and(|record| record.is_outvoted);
         let first = found.snapshot.map_or(0, |last| last.index + 1);
         let mut entries = log.read_encoded(first.., usize::MAX);
         let skipped = skip_marker::ranges(&entries);

@@ -143,6 +143,8 @@ impl Files {
         if names.is_empty() {
             return Ok(());
         }
+        self.cache()
+            .retain(|((of, name), _)| *of != group || !names.contains(name));
         let disk = &self.platform.disk;
         for name in names {
             match disk.remove(&name.path(group)).await {

@@ -26,6 +26,8 @@ pub(super) struct Index {
     lost: Vec<Range<u64>>,
     damaged: u64,
     pub(super) awaits_import: bool,
+    /// No fact is read, because the replica is quarantined.
+    pub(super) is_hidden: bool,
 }
 
 /// Changes of files that follow from changes of the index.
@@ -56,6 +58,7 @@ impl Index {
             lost: Vec::new(),
             damaged: 0,
             awaits_import,
+            is_hidden: false,
         }
     }
 
@@ -112,6 +115,9 @@ impl Index {
     }
 
     pub(super) fn locate(&self, number: u64) -> Result<Location<'_>, FeedError> {
+        if self.is_hidden {
+            return Err(FeedError::Unavailable);
+        }
         if number >= self.tail_first() {
             let has_it = number < self.end;
             return Ok(Location::Memory(if has_it { &self.tail } else { &[] }));
@@ -199,6 +205,21 @@ impl Index {
             self.seal();
             self.end = end;
         }
+    }
+
+    /// Drops the facts from `end` on, with the whole segments that contain them. Returns these segments.
+    pub(super) fn rewind(&mut self, end: u64) -> Vec<SegmentName> {
+        let end = end.max(self.first());
+        self.seal();
+        let dropped = self.segments.values().filter(|name| name.end > end);
+        let dropped: Vec<SegmentName> = dropped.copied().collect();
+        for name in &dropped {
+            self.segments.remove(&name.first);
+            self.unwritten.remove(&name.first);
+        }
+        self.lost.retain(|lost| lost.end <= end);
+        self.end = self.end.min(end);
+        dropped
     }
 
     pub(super) fn seal(&mut self) {

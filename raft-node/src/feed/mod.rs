@@ -250,6 +250,22 @@ impl Feed {
         self.index().skip_to(end);
     }
 
+    /// While the feed is hidden, it gives no facts to readers and peers.
+    pub(crate) fn set_hidden(&self, is_hidden: bool) {
+        self.index().is_hidden = is_hidden;
+    }
+
+    /// Deletes the facts from number `end` on, durably.
+    pub(crate) async fn rewind(&self, end: u64) -> io::Result<()> {
+        let feed = self.clone();
+        let work = async move {
+            let _writing = feed.0.writing.lock().await;
+            let dropped = feed.index().rewind(end);
+            feed.0.files.remove(feed.0.group, &dropped).await
+        };
+        self.0.files.run(work).await
+    }
+
     /// Returns when all sealed segments are durable. On a full disk it waits for space.
     pub(crate) async fn write(&self) -> io::Result<()> {
         let feed = self.clone();

@@ -6,6 +6,7 @@ use std::time::Duration;
 use openraft::ServerState;
 
 use crate::group::Group;
+use crate::halt::Halt;
 use crate::transport::peer;
 use crate::transport::wire::{Reason, Refused};
 
@@ -29,10 +30,12 @@ pub struct GroupDescription {
     pub release: String,
     /// Index of the last entry that the answering replica has applied.
     pub applied: u64,
-    /// Index of the entry at which the answering replica has halted.
+    /// Index of the entry that has panicked on the answering replica.
     pub halted_at: Option<u64>,
     /// See [`Halt::is_unanswered`](crate::Halt::is_unanswered).
     pub is_unanswered: bool,
+    /// Whether the answering replica has stopped because its state differs.
+    pub is_quarantined: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -99,7 +102,8 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         last_log_index: last,
         supports: group.config.supports,
         release: group.config.release.clone(),
-        halted_at: halt.as_ref().map_or(0, |halt| halt.index),
+        halted_at: halt.as_ref().and_then(Halt::panicked_at).unwrap_or(0),
+        is_quarantined: group.checks.is_quarantined(),
         is_unanswered: halt.is_some_and(|halt| halt.is_unanswered),
     })
 }
@@ -131,6 +135,7 @@ impl GroupDescription {
             applied,
             halted_at: (wire.halted_at != 0).then_some(wire.halted_at),
             is_unanswered: wire.is_unanswered,
+            is_quarantined: wire.is_quarantined,
         }
     }
 }

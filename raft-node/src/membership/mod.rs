@@ -137,6 +137,7 @@ impl Client {
         let replica = &*self.context.group(group).ok_or(AdminError::Stopped)?;
         let objection = match replica.halted() {
             None => Some("this node's replica has not halted".to_owned()),
+            Some(halt) if halt.quarantine.is_some() => Some(halt.reason),
             Some(halt) if halt.index != index => Some(format!(
                 "this node's replica has halted at entry {}",
                 halt.index
@@ -220,7 +221,7 @@ impl Client {
         described(peer::AdminReply::decode(bytes).map_err(|_| AdminError::OutcomeUnknown)?)
     }
 
-    async fn administer(
+    pub(crate) async fn administer(
         &self,
         group: u32,
         call: Call,
@@ -260,7 +261,7 @@ impl Client {
         }
     }
 
-    async fn request_admin(
+    pub(crate) async fn request_admin(
         &self,
         group: &Group,
         node: u64,

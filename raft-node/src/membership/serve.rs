@@ -43,6 +43,7 @@ pub(crate) async fn serve(
                 .await
         }
         Call::MoveLeader(to) => return transfer_leadership(group, health, to).await,
+        Call::Check(request) => return Box::pin(crate::check::serve(group, request)).await,
         Call::SkipEntry(index) => {
             return Ok(wire::encode(&peer::AdminReply {
                 index: write_marker(group, index).await?,

@@ -7,6 +7,7 @@
 //!                  /scrub           progress of the scrubber           (see crate::scrub)
 //!                  /wal/*.seg       votes and entries of all groups    (see wal)
 //!                  /snapshots/*     one file per group                 (see snapshots)
+//!                  /evidence/*      states that have differed          (see quarantine_files)
 //!                  /feed/*.seg      facts of all groups                (see crate::feed)
 //!                  /archives/*      archived events                    (see crate::blobs)
 //!                  /documents/*     hall plans and pictures            (see crate::blobs)
@@ -34,6 +35,7 @@ mod halt_record;
 mod identity;
 pub mod log_store;
 mod new_id;
+mod quarantine_files;
 pub(crate) mod read_back;
 mod snapshot_format;
 pub mod snapshots;
@@ -51,6 +53,7 @@ use self::identity::Identity;
 pub(crate) use self::identity::{IdentityFile, PATH as IDENTITY_PATH};
 pub use self::log_store::LogStore;
 pub use self::new_id::{NODE_ID_FILE, assign_id};
+pub(crate) use self::quarantine_files::{QuarantineFiles, QuarantineRecord};
 pub(crate) use self::snapshot_format::{SnapshotReader, read_snapshot};
 use self::snapshots::{Newest, Verify};
 pub use self::snapshots::{SnapshotData, SnapshotStore};

@@ -203,7 +203,7 @@ impl SnapshotStore {
         Ok(SnapshotWriter::new(file, self.identity, self.group, meta))
     }
 
-    async fn write_state(
+    pub(super) async fn write_state(
         &self,
         temporary: &str,
         meta: &SnapshotMeta,

@@ -36,6 +36,7 @@ use super::link::{Call, CallError, Link, Links};
 use super::snapshot::{self, SNAPSHOT_KIND};
 use super::wire::{self, AppendRange, DecodeError, Kind};
 use crate::applier::index_of;
+use crate::check::Checks;
 use crate::config::NodeConfig;
 use crate::link_faults::{FrameInfo, Verdict};
 use crate::snapshot_transfers::Transfers;
@@ -63,6 +64,7 @@ pub(crate) struct Factory {
     pub(crate) voters: watch::Receiver<BTreeSet<u64>>,
     pub(crate) snapshots: SnapshotStore,
     pub(crate) transfers: Arc<Transfers>,
+    pub(crate) checks: Arc<Checks>,
 }
 
 impl RaftNetworkFactory<TypeConfig> for Factory {
@@ -80,6 +82,7 @@ impl RaftNetworkFactory<TypeConfig> for Factory {
             pacing_epoch: self.links.started(),
             snapshots: self.snapshots.clone(),
             transfers: self.transfers.clone(),
+            checks: self.checks.clone(),
         }
     }
 }
@@ -96,6 +99,7 @@ pub(crate) struct Network {
     pacing_epoch: Instant,
     snapshots: SnapshotStore,
     transfers: Arc<Transfers>,
+    checks: Arc<Checks>,
 }
 
 impl Network {
@@ -296,10 +300,13 @@ impl RaftNetworkV2<TypeConfig> for Network {
         let (config, to) = (&*self.config, (self.target, &*address));
         let transfer = self.transfers.begin();
         let file = (&self.snapshots, &snapshot.meta);
-        let sending = snapshot::send(config, self.epoch, self.group, to, &vote, file);
+        let sending = snapshot::send(config, self.epoch, self.group, to, Some(&vote), file);
         tokio::select! {
             biased;
             closed = cancel => Err(closed.into()),
+            () = self.checks.quarantined() => {
+                Err(Unreachable::from_string("this replica is quarantined").into())
+            }
             sent = sending => match sent {
                 Ok(vote) => {
                     transfer.complete();

@@ -29,7 +29,7 @@ const INSTALLED_BYTES_PER_SECOND_MIN: u64 = 4 << 20;
 pub(crate) const SNAPSHOT_KIND: u32 = 64;
 
 /// Sends the snapshot of `meta` and waits until it is installed. Returns the receiver's vote, which may be
-/// higher than `vote`.
+/// higher than `vote`. Without a vote it is a [copy for a quarantined replica](crate::check::state_copy).
 ///
 /// # Errors
 /// Also if the snapshot is no longer the newest, or is damaged. The next attempt then finds a new one.
@@ -38,7 +38,7 @@ pub(crate) async fn send(
     epoch: u64,
     group: u32,
     (to, address): (u64, &str),
-    vote: &Vote,
+    vote: Option<&Vote>,
     (store, meta): (&SnapshotStore, &SnapshotMeta),
 ) -> Result<Vote, String> {
     let stall = Duration::from_millis(config.snapshot_timeout_ms);
@@ -56,7 +56,7 @@ pub(crate) async fn send(
         cluster_low: config.cluster_id as u64,
         group,
         epoch,
-        vote: Some(wire::vote_to_wire(vote)),
+        vote: vote.map(wire::vote_to_wire),
         meta: codec::encode_snapshot_meta(meta),
         parts: u32::try_from(parts).map_err(|_| "too many parts")?,
         from: config.node_id,

@@ -26,13 +26,14 @@ pub const NEWER: &str = "a command of a newer release";
 pub const POISON: &str = "poison";
 
 /// Stores the index at which each command was first applied, and answers with it. `due:<ms>` makes a tick due
-/// after that many ms. Each new command is a fact.
+/// after that many ms. Each new command is a fact. `stray:<nodes>` leaves something of their own in these nodes' states.
 #[derive(Default)]
 pub struct Toy {
     first_index: BTreeMap<Bytes, u64>,
     due_ms: BTreeSet<u64>,
     facts: Option<Facts>,
     is_defective: bool,
+    node: u64,
     snapshot_delay: Arc<tokio::sync::Mutex<()>>,
 }
 
@@ -77,6 +78,11 @@ impl Machine for Toy {
             } else if let Some(ms) = text.strip_prefix("due:") {
                 self.due_ms
                     .insert(entry.stamp.at_ms + ms.parse::<u64>().unwrap());
+            }
+            let strays = text.strip_prefix("stray:");
+            if strays.is_some_and(|nodes| nodes.contains(&self.node.to_string())) {
+                self.first_index
+                    .insert(format!("of node {}", self.node).into(), entry.index);
             }
             // The leaders' own commands repeat, and each repetition counts.
             let name = match &*text {
@@ -160,6 +166,10 @@ impl Machine for Toy {
         self.restore(others)?;
         assert_eq!(filler_parts, self.filler_parts());
         Ok(())
+    }
+
+    fn is_checkable(&self) -> bool {
+        true
     }
 
     fn discard(&mut self) -> Option<Box<dyn Machine>> {
@@ -262,6 +272,7 @@ impl Cluster {
             let machines = self.groups.iter().map(|group| {
                 let machine: Box<dyn Machine> = Box::new(Toy {
                     is_defective: self.defective.contains(&node),
+                    node,
                     snapshot_delay: self.snapshot_delay.clone(),
                     ..Toy::default()
                 });

@@ -271,6 +271,7 @@ fn octets(body: Body) -> Response {
 fn export_error(error: &ExportError) -> Response {
     let (status, code) = match error {
         ExportError::NoGroup(_) => (StatusCode::NOT_FOUND, "GROUP_UNKNOWN"),
+        ExportError::Quarantined(_) => (StatusCode::SERVICE_UNAVAILABLE, "NOT_READY"),
         ExportError::Purged { .. } => (StatusCode::GONE, "LOG_GONE"),
         ExportError::Storage(_) => (StatusCode::INTERNAL_SERVER_ERROR, "BASE_UNREADABLE"),
     };

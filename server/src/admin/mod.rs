@@ -7,6 +7,7 @@ pub mod backup;
 pub mod backup_source;
 mod bootstrap;
 mod browser;
+mod check;
 mod clock;
 mod commit;
 #[cfg(not(madsim))]
@@ -47,6 +48,7 @@ use self::access::{Route, list, read, router as checked_router, write};
 pub use self::audit_log::{AuditLogView, AuditRecordView};
 pub(crate) use self::bootstrap::bootstrap;
 use self::browser::{HostNames, refuse_other_origins};
+pub use self::check::{CheckRequest, CheckView, FindingView, ReplicaCheckView, TrustRequest};
 pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
 pub use self::keys::{KeyRequest, KeyView};
@@ -131,6 +133,8 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
     read("/admin/scrub", || get(scrub::show)),
     write(Method::POST, "/admin/scrub", || post(scrub::start)),
+    write(Method::POST, "/admin/check", || post(check::check)),
+    write(Method::POST, "/admin/trust-replica", || post(check::trust)),
     write(Method::POST, "/admin/skip-entry", || post(skip_entry::skip)),
     write(Method::POST, "/admin/skip-reconciliation", || {
         post(reconciliation::skip)

@@ -7,7 +7,7 @@ use axum::Json;
 use axum::extract::State;
 use raft_node::health::{LinkProblem, PeerClock, Service};
 use raft_node::storage::SpaceLevel;
-use raft_node::{Halt, Health};
+use raft_node::{GroupStatus, Halt, Health, Quarantine};
 use serde::{Deserialize, Serialize};
 
 use super::Admin;
@@ -80,7 +80,7 @@ pub struct GroupView {
     /// Index of the last entry in the newest snapshot.
     pub snapshot: u64,
     pub voters: Vec<u64>,
-    /// Index of the entry that panicked; absent while the replica applies entries.
+    /// Index of the first entry that is not applied, after a panic or a difference; absent while the replica applies entries.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub halted_at: Option<u64>,
 }
@@ -93,12 +93,9 @@ impl StatusView {
     pub(super) fn of(admin: &Admin) -> Self {
         let groups = admin.node.status();
         let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
-        health.warnings.extend(groups.iter().filter_map(|status| {
-            let (group, Halt { index, reason, .. }) = (status.group, status.halt.as_ref()?);
-            Some(format!(
-                "group {group} has halted at entry {index}: {reason}"
-            ))
-        }));
+        health
+            .warnings
+            .extend(groups.iter().filter_map(state_warning));
         health.warnings.extend(admin.backups.warning());
         let violations = admin.violations.by_shard().into_iter();
         health.warnings.extend(violations.map(|(shard, invariant)| {
@@ -153,6 +150,34 @@ impl StatusView {
             health,
         }
     }
+}
+
+/// The warning about a replica that has halted or has differed.
+fn state_warning(status: &GroupStatus) -> Option<String> {
+    let (group, halt) = (status.group, status.halt.as_ref());
+    if let Some(Halt {
+        index,
+        reason,
+        quarantine: None,
+        ..
+    }) = halt
+    {
+        return Some(format!(
+            "group {group} has halted at entry {index}: {reason}"
+        ));
+    }
+    let index = status.differed_at?;
+    Some(match halt.and_then(|halt| halt.quarantine) {
+        Some(Quarantine::NoMajority) => format!(
+            "group {group} has halted: its replicas differ at entry {index}, and no majority is equal. Start its other voters, or choose one (usher cluster trust-replica)"
+        ),
+        Some(Quarantine::Rebuilding) => format!(
+            "this node's replica of group {group} differs from the majority at entry {index}, and is being rebuilt"
+        ),
+        None => format!(
+            "this node's replica of group {group} differed at entry {index}, and serves again. Check this machine, then move evidence/{group:08x}-* out of the data directory"
+        ),
+    })
 }
 
 fn health(health: &Health, clock_warn_ms: u64) -> HealthView {

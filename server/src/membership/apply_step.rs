@@ -141,6 +141,9 @@ async fn confirm_applied(
         .describe_replica(node, group, LEADER_TRANSFER_TIMEOUT)
         .await;
     let replica = replica.map_err(|error| error.to_string())?;
+    if replica.is_quarantined {
+        return Err(format!("the replica of node {node} is quarantined"));
+    }
     match replica.halted_at.is_some() || replica.applied + UNAPPLIED_ENTRIES_MAX >= last_log {
         true => Ok(()),
         false => Err(format!("node {node} is still applying the log")),

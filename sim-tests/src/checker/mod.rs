@@ -27,6 +27,7 @@ mod freed_seats_in_line;
 mod hold_respected;
 mod invoice_numbers;
 mod money_is_conserved;
+mod no_false_alarm;
 pub mod nothing_is_left_over;
 mod operators_are_in_audit_log;
 pub mod order_books;
@@ -224,11 +225,12 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 34] = [
+const RUN_CHECKS: [(&str, RunCheck); 35] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
     }),
+    ("no_false_alarm", no_false_alarm::check),
     ("snapshot_equals_replay", snapshot_equals_replay::check),
     ("outcomes_match_replay", outcomes_match_replay::check),
     ("answers_follow_the_log", answers_follow_the_log::check),

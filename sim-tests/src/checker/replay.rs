@@ -227,7 +227,10 @@ impl Replayer<'_> {
             buyers: self.buyers(&commands),
             commands,
         };
-        self.into.entries.push(entry);
+        // A checkpoint changes nothing, not even the ledger's clock.
+        if !batch.is_empty() {
+            self.into.entries.push(entry);
+        }
         if index.is_multiple_of(SNAPSHOT_EVERY) {
             self.through_a_snapshot(index);
             self.into.books.read_all(&self.ledger, index);

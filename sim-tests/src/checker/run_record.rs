@@ -52,6 +52,8 @@ pub struct RunRecord {
     pub raft_violations: Vec<String>,
     /// Differences between replicas at the same index.
     pub replica_differences: Vec<String>,
+    /// Node, group and checkpoint of each replica that was quarantined.
+    pub quarantines: Vec<(usize, u32, u64)>,
     /// Entries whose replay gives other outcomes than the leader sent.
     pub outcome_differences: Vec<String>,
     /// What the shards of an event contradict each other in at the end.

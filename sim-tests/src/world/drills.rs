@@ -231,7 +231,7 @@ async fn change_address(world: &World, node: usize, other: usize) -> Result<(), 
     .await
 }
 
-async fn within(
+pub(super) async fn within(
     limit: Duration,
     mut check: impl AsyncFnMut() -> Result<(), String>,
 ) -> Result<(), String> {

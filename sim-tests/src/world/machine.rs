@@ -25,6 +25,7 @@ use services::queue::challenge::ChallengeMode;
 use test_disks::sim_disk::{CrashMode, SimDisk};
 use tokio::sync::mpsc;
 
+use super::corruptible_machine::CorruptibleMachine;
 use super::crash_injector::{CrashInjector, CrashObserver};
 use super::faults::Faults;
 use super::move_crashes::MoveCrashes;
@@ -81,6 +82,8 @@ pub struct ProcessState {
     pub starts: Mutex<u64>,
     /// The process panics at the next entry of this group.
     pub panics_at: Mutex<Option<u32>>,
+    /// The group whose state machine applies this command with its next entry, although it is not in the log.
+    pub stray_command: Mutex<Option<(u32, Bytes)>>,
     /// Whether a file on its disk was damaged.
     pub corrupted: Mutex<bool>,
     /// The newest cluster version that the process's release supports, from its next start on.
@@ -164,6 +167,7 @@ impl Machine {
             state: Mutex::new(MachineState::Absent),
             starts: Mutex::new(0),
             panics_at: Mutex::new(None),
+            stray_command: Mutex::new(None),
             corrupted: Mutex::new(false),
             replaces_as: Mutex::new(None),
             moved_to: Mutex::new(None),
@@ -317,16 +321,7 @@ async fn live(
         })),
         supports: Some(supports),
         step_observer: Some(Arc::new(move |step| move_crashes.before(node, step))),
-        machines: release.map(|release| {
-            let wrap = move |group, machine| -> Box<dyn StateMachine> {
-                Box::new(EarlierMachine {
-                    release,
-                    group,
-                    machine,
-                })
-            };
-            Arc::new(wrap) as WrapMachine
-        }),
+        machines: Some(wrap_machines(release, process.clone())),
     };
     let mut config = config(&environment.scenario, node);
     if let Some(contact) = *process.contact.lock().expect(POISONED)
@@ -399,6 +394,23 @@ async fn live(
         () = serving => {}
     }
     std::future::pending().await
+}
+
+fn wrap_machines(release: Option<EarlierRelease>, process: Arc<ProcessState>) -> WrapMachine {
+    Arc::new(move |group, machine| -> Box<dyn StateMachine> {
+        match release {
+            Some(release) => Box::new(EarlierMachine {
+                release,
+                group,
+                machine,
+            }),
+            None => Box::new(CorruptibleMachine {
+                process: process.clone(),
+                group,
+                machine,
+            }),
+        }
+    })
 }
 
 pub fn config(scenario: &Scenario, node: usize) -> Config {
@@ -478,6 +490,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
             election_min_ms: 4 * scenario.heartbeat_ms,
             election_max_ms: 8 * scenario.heartbeat_ms,
             snapshot_every_entries: scenario.snapshot_every,
+            check_every_s: 10,
         },
     }
 }
@@ -546,6 +559,11 @@ impl EntryObserver for ProcessObserver {
 
     fn elected(&self, group: u32, term: u64) {
         self.crashes.elected(group, term);
+    }
+
+    fn quarantined(&self, group: u32, checkpoint: u64) {
+        let log = &self.crashes.injector.log;
+        log.quarantined(self.node, group, checkpoint);
     }
 
     fn opening(&self, group: u32, stored: StoredPromises) {

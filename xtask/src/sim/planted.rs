@@ -17,8 +17,9 @@ const PLANS: &str = "members";
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
 /// Other checkers often catch these bugs first. The search goes on until this one does, because no other bug tries it.
-const AIMS: [(Bug, &str); 8] = [
+const AIMS: [(Bug, &str); 9] = [
     (Bug::ChecksumIgnored, "raft_safety"),
+    (Bug::DigestsOfAnyIndex, "no_false_alarm"),
     (Bug::FeedNotFetched, "feeds_agree"),
     (Bug::FreedSeatCountsTwice, "capacity_is_conserved"),
     (Bug::LeaderTrustsOwnClock, "stamps_follow_majority"),

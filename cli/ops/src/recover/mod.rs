@@ -228,6 +228,12 @@ fn most_advanced(
     });
     let best = found.max_by_key(|(last, node, _)| (*last, Reverse(*node)));
     let (_, node, data) = best.ok_or_else(|| no_data(group))?;
+    if data.is_outvoted {
+        return Err(RecoverError::Invalid(format!(
+            "group {group}: the state of node {node} is known to differ from that of the majority. Recover without that node, or \
+             restore a backup"
+        )));
+    }
     Ok((node, data.clone()))
 }
 

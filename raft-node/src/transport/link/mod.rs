@@ -104,6 +104,10 @@ impl Links {
         links.keys().copied().collect()
     }
 
+    pub(crate) fn epoch(&self) -> u64 {
+        self.epoch
+    }
+
     pub(crate) fn config(&self) -> &NodeConfig {
         &self.config
     }

@@ -73,6 +73,9 @@ impl FrontService for ServiceForFronts {
 impl CoreParts {
     async fn answer(&self, query: Bytes) -> Result<Bytes, String> {
         let query = v1::FrontQuery::decode(query).map_err(|error| error.to_string())?;
+        if self.backend.is_rebuilding() {
+            return Err("it is rebuilding its state".to_owned());
+        }
         match query.kind.ok_or("its release does not know this query")? {
             Kind::Status(_) => Ok(wire::bytes(&self.status())),
             Kind::Views(query) => Ok(wire::bytes(&self.views(query).await?)),

@@ -66,7 +66,10 @@ impl Machine for CheckedLedger {
             at: Timestamp(entry.stamp.at_ms),
             entropy: entry.stamp.draw,
         };
-        self.transitions.begin_entry(stamp.at, entry.term);
+        // A checkpoint does not move the ledger's clock.
+        if !entry.commands.is_empty() {
+            self.transitions.begin_entry(stamp.at, entry.term);
+        }
         for bytes in entry.commands {
             let command = proto::decode_command(bytes).map_err(|error| UnsupportedEntry {
                 index: entry.index,
