@@ -105,13 +105,29 @@ fn check_seats(
 
 /// Shards know the same homes, and each keeper knows what the others count (P7).
 fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
-    let (mut homes, mut used, mut known) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-    for (shard, ledger) in shards {
+    let mut homes = BTreeMap::new();
+    for ledger in shards.values() {
         for (_, claimant, home) in ledger.quotas.homes_of(event) {
             if *homes.entry(claimant).or_insert(home) != home {
                 wrong.push(format!("{claimant:?} has two homes"));
             }
         }
+    }
+    let [used, known] = reported_counts(shards, event);
+    if used != known {
+        wrong.push(format!(
+            "shards count {used:?}, and their keepers know {known:?}"
+        ));
+    }
+}
+
+/// What the shards count for other keepers, and what those know of it, each by keeper, counter and counting shard.
+pub(crate) fn reported_counts(
+    shards: &Shards<'_>,
+    event: EventId,
+) -> [BTreeMap<(ShardId, Counter, ShardId), u32>; 2] {
+    let (mut used, mut known) = (BTreeMap::new(), BTreeMap::new());
+    for (shard, ledger) in shards {
         let vouchers = ledger.vouchers.counts.keys().map(|(_, counter)| *counter);
         let claimants = ledger
             .quotas
@@ -132,9 +148,5 @@ fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
                 .map(|(_, counter, from, count)| ((*shard, counter, from), count)),
         );
     }
-    if used != known {
-        wrong.push(format!(
-            "shards count {used:?}, and their keepers know {known:?}"
-        ));
-    }
+    [used, known]
 }

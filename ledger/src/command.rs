@@ -12,6 +12,7 @@ pub use crate::part::RestoreEvent;
 use crate::payment::{PaymentResult, PaymentStep};
 pub use crate::payments::RecordDispute;
 use crate::quota::Claimant;
+pub use crate::repair_step::RepairStep;
 pub use crate::reservation::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
@@ -305,6 +306,8 @@ pub enum Command {
         event: EventId,
         claims: Vec<(Claimant, ShardId)>,
     },
+    /// One step of the repair of a lost shard (see [`crate::repair`]). From cluster version 6 on.
+    Repair(Box<RepairStep>),
 }
 
 /// The content of [`Command::ChangeBuyer`].

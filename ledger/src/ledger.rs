@@ -78,6 +78,8 @@ pub struct Ledger {
     pub(crate) archive: Archive,
     pub(crate) quotas: Quotas,
     pub(crate) transactions: Transactions,
+    /// See [`Ledger::closed_since`].
+    pub(crate) closed_since: Option<Timestamp>,
     pub(crate) applied: u64,
 }
 
@@ -140,6 +142,7 @@ impl Ledger {
             archive: Archive::default(),
             quotas: Quotas::default(),
             transactions: Transactions::default(),
+            closed_since: None,
             applied: 0,
         }
     }
@@ -153,7 +156,9 @@ impl Ledger {
         let before = self.clock.now;
         let now = self.clock.advance(stamp.at);
         self.entropy = stamp.entropy;
-        self.forget_ended_orders(now);
+        if self.closed_since.is_none() {
+            self.forget_ended_orders(now);
+        }
         self.transactions.forget_old_outcomes(now);
         let outcome = self.run(command, stamp.at, before);
         self.applied += 1;
@@ -196,6 +201,7 @@ impl Ledger {
     #[rustfmt::skip] // one command a line
     pub(crate) fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
         let key = |order: &OrderId, attempt: &u8| AttemptKey { order: *order, attempt: *attempt };
+        self.check_open(command)?;
         self.check_seals(command)?;
         self.check_locks(command)?;
         match command {
@@ -260,12 +266,17 @@ impl Ledger {
             Command::Tick => self.tick(now),
             Command::ExtendHolds => self.extend_holds(before, now),
             Command::ResetClock => self.reset_clock(stamped),
-            Command::SetVersion { version } => {
-                self.record_old_codes(*version);
-                self.store_unfinished_postings(*version);
-                self.version = self.version.max(*version);
-                Ok(Receipt::VersionSet { version: self.version })
-            }
+            Command::SetVersion { version } => Ok(self.set_version(*version)),
+            Command::Repair(step) => self.repair(step, now),
+        }
+    }
+
+    pub(crate) fn set_version(&mut self, version: u16) -> Receipt {
+        self.record_old_codes(version);
+        self.store_unfinished_postings(version);
+        self.version = self.version.max(version);
+        Receipt::VersionSet {
+            version: self.version,
         }
     }
 
@@ -292,7 +303,8 @@ impl Ledger {
             self.refund_due(),
             self.transactions.next_deadline(),
         ];
-        let due = all.into_iter().flatten().min()?;
+        let due = all.into_iter().flatten().min();
+        let due = due.filter(|_| self.closed_since.is_none())?;
         let holds_exist = self
             .due
             .iter()

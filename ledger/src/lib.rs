@@ -31,6 +31,7 @@
 //! | invoice numbers | `invoices/` |
 //! | emails about orders | `mail/` |
 //! | box office, seats for the waiting list | `office/` |
+//! | repair of a lost shard | `repair/` |
 //! | sales figures and queries | `reports/` |
 //! | promo codes | `vouchers/` |
 
@@ -69,12 +70,15 @@ pub mod payments;
 pub mod queue;
 pub mod quota;
 mod quotas;
+pub mod repair;
+mod repair_step;
 pub mod reports;
 mod reservation;
 mod reset_clock;
 pub mod scan;
 pub mod seat_list;
 pub mod seats;
+pub mod shard_generation;
 pub mod slab;
 pub mod slot_index;
 mod slot_sets;

@@ -302,6 +302,9 @@ pub enum Rejection {
     /// Another transaction is about the same order or ticket, or another shard has not answered in time. A repeat may succeed.
     #[error("another change is under way")]
     Busy,
+    /// The shard has lost its voters, and its copy is being compared with the other shards. A repeat succeeds afterwards.
+    #[error("the shard is being repaired")]
+    Repairing,
 }
 
 impl Rejection {
@@ -376,6 +379,7 @@ impl Rejection {
             Self::SealStale => 66,
             Self::OrderMayBeArchived => 67,
             Self::Busy => 68,
+            Self::Repairing => 69,
         }
     }
 }

@@ -77,6 +77,8 @@ pub enum Part {
     Pending(Vec<Pending>),
     Prepared(Vec<Prepared>),
     Decided(Vec<Decided>),
+    /// Only while the shard is being repaired.
+    ClosedSince(Timestamp),
 }
 
 impl Part {
@@ -88,6 +90,7 @@ impl Part {
             | Self::WaitingRoom(_)
             | Self::Drops(_)
             | Self::LastTransaction(_)
+            | Self::ClosedSince(_)
             | Self::StagedPiece(_) => 1,
             Self::Roster(part) => part.buyers.len(),
             Self::OldCodes(codes) => codes.unsold.len() + codes.revisions.len(),

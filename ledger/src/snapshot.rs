@@ -144,6 +144,7 @@ impl Ledger {
             .chain(list_chunks(&self.earlier_terms, Part::EarlierTerms))
             .chain(self.archive.parts())
             .chain(self.cross_shard_parts())
+            .chain(self.closed_since.map(Part::ClosedSince))
             .chain(
                 self.outboxes
                     .iter()
@@ -358,6 +359,7 @@ impl Ledger {
                 .transactions
                 .decided
                 .extend(all.into_iter().map(|it| (it.number, it))),
+            Part::ClosedSince(since) => self.closed_since = Some(since),
             Part::Drops(drops) => self.archive.drops = drops,
             Part::StagedPiece(piece) => self
                 .archive

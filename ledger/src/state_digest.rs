@@ -63,6 +63,7 @@ impl Ledger {
                     locks: _,
                     run: _,
                 },
+            closed_since,
             applied,
             // Not part of the state.
             entropy: _,
@@ -147,6 +148,9 @@ impl Ledger {
             put_all(&mut digest, "pending", pending.values());
             put_all(&mut digest, "prepared", prepared.values());
             put_all(&mut digest, "decided", decided.values());
+        }
+        if let Some(since) = closed_since {
+            put_all(&mut digest, "closed since", [since].into_iter());
         }
         digest.finish()
     }

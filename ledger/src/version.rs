@@ -108,3 +108,6 @@ pub const EXCHANGES: u16 = 5;
 pub const ARCHIVE: u16 = 5;
 /// Commands can have steps in other shards. Homes can be claimed, and limits count all shards.
 pub const TRANSACTIONS: u16 = 5;
+
+/// A shard can be repaired from a copy that lags.
+pub const REPAIRS: u16 = 6;

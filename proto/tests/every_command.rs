@@ -35,7 +35,7 @@ commands! {
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
     OfficeRefund, PayOut, AbandonRefund, RecordDispute, ReissueInvoices,
     RecordScans, RenewTicket, ImportTickets, MoveTickets, ExchangeTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
-    SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment, ClaimHomes,
+    SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment, ClaimHomes, Repair,
 }
 
 /// Limits and guards that show as rejections, with a command that reaches them.

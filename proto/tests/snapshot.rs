@@ -67,6 +67,7 @@ fn name(part: &Part) -> &'static str {
         Part::Pending(_) => "pending",
         Part::Prepared(_) => "prepared",
         Part::Decided(_) => "decided",
+        Part::ClosedSince(_) => "closed since",
     }
 }
 

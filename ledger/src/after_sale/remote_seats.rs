@@ -71,7 +71,13 @@ impl Ledger {
             .filter(|it| !seats.has_granted(hold.leg, it))
         {
             seats.undo_hold(hold.leg, now, due);
-            seats.hold_promised(&for_a_moment(hold, now), held, now, due, self.version)?;
+            seats.hold_promised(
+                &for_a_moment(hold, now),
+                held.generation,
+                now,
+                due,
+                self.version,
+            )?;
             seats.pin(hold.leg, held.generation, now, due)?;
         }
         seats.sell(hold.leg, now, &mut self.tickets, due)

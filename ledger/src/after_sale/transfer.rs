@@ -116,8 +116,7 @@ impl Ledger {
             offer.ok_or(Rejection::OfferEnded)?;
             self.check_transfer(&ticket, now)?;
             self.check_recipient_limit(&ticket, buyer, &tickets)?;
-            let revision = self.tickets.revision(*id).checked_add(1);
-            revision.ok_or(Rejection::Overloaded)?;
+            self.next_revision(*id)?;
             tickets.push(ticket);
         }
         Ok(tickets)
@@ -161,8 +160,7 @@ impl Ledger {
             if self.tickets().ownership(*id).resale.is_some() {
                 return Err(Rejection::TicketOffered);
             }
-            let revision = self.tickets.revision(*id).checked_add(1);
-            revision.ok_or(Rejection::Overloaded)?;
+            self.next_revision(*id)?;
             tickets.push(ticket);
         }
         Ok(tickets)
@@ -178,9 +176,10 @@ impl Ledger {
             ..Ownership::default()
         };
         self.tickets.set_ownership(id, ownership, &mut self.due);
-        let revision = match probes::planted!(PassedOnCodeAdmits) {
-            true => self.tickets.revision(id),
-            false => self.tickets.revision(id) + 1,
+        let revision = match self.next_revision(id) {
+            Ok(next) if !probes::planted!(PassedOnCodeAdmits) => next,
+            // The caller has checked that there is a next one.
+            _ => self.tickets.revision(id),
         };
         self.tickets.set_revision(id, revision);
         probes::reached(probes::Mark::TicketPassedOn);

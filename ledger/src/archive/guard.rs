@@ -4,7 +4,7 @@ use probes::planted;
 
 use super::subject::Subject;
 use crate::command::Command;
-use crate::ids::OrderId;
+use crate::ids::{EventId, OrderId};
 use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::outcome::Rejection;
@@ -45,6 +45,10 @@ impl Ledger {
             return;
         }
         let event = Subject::of_message(message).and_then(|subject| self.event_of(subject));
+        self.break_seal_of(event);
+    }
+
+    pub(crate) fn break_seal_of(&mut self, event: Option<EventId>) {
         if let Some(event) = event.filter(|event| self.archive.is_sealed(*event))
             && let Some(mark) = self.archive.mark(event)
         {

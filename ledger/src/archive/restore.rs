@@ -130,6 +130,7 @@ fn belongs_in_slice(part: &Part) -> bool {
         | Part::Pending(_)
         | Part::Prepared(_)
         | Part::Decided(_)
+        | Part::ClosedSince(_)
         | Part::StagedPiece(_) => false,
     }
 }

@@ -77,8 +77,9 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
             // Sealed events have no entries in the due index, no holds and no paused refunds.
             | Command::Tick
             | Command::ExtendHolds
-            // Each message breaks the seal of its own subject.
+            // Each message or step breaks the seal of its own subject.
             | Command::Deliver { .. }
+            | Command::Repair(_)
             // These change no slice. Raising the version changes state only on the way to version 5, below which nothing is sealed.
             | Command::Acknowledge { .. }
             | Command::SendCredit { .. }
@@ -92,7 +93,7 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
     }
 
     /// `None` if the message is about no event.
-    pub(super) fn of_message(message: &Message) -> Option<Self> {
+    pub(crate) fn of_message(message: &Message) -> Option<Self> {
         Some(match message {
             Message::Hold(hold) => Self::Event(hold.event),
             Message::Stock { event, .. } | Message::Count { event, .. } => Self::Event(*event),
@@ -135,7 +136,7 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
 
 impl Ledger {
     /// The event to whose slice a subject belongs.
-    pub(super) fn event_of(&self, subject: Subject) -> Option<EventId> {
+    pub(crate) fn event_of(&self, subject: Subject) -> Option<EventId> {
         let of_order = |id| self.order(id).map(|order| order.event);
         match subject {
             Subject::Event(event) => Some(event),

@@ -182,7 +182,7 @@ impl Ledger {
     }
 
     /// `None` if the event is unknown. One with orders is not removed.
-    fn account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
+    pub(crate) fn account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
         Some(Account {
             buyer: order.buyer,
             issuer,

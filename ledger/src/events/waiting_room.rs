@@ -72,7 +72,7 @@ impl Ledger {
             let closed = room.closed_roster().filter(|_| room.draw().is_none())?;
             Some((*event, beacon, closed.round))
         });
-        pending.collect()
+        pending.filter(|_| self.closed_since.is_none()).collect()
     }
 
     fn record_draw(&mut self, event: EventId) {

@@ -5,6 +5,7 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::seats::TicketState;
+use crate::shard_generation;
 
 impl Ledger {
     /// Handles [`Command::RenewTicket`](crate::Command::RenewTicket).
@@ -15,7 +16,7 @@ impl Ledger {
         }
         let now = self.tickets.revision(id);
         let revision = match now == from {
-            true => from.checked_add(1).ok_or(Rejection::Overloaded)?,
+            true => self.next_revision(id)?,
             false => now,
         };
         if revision != now {
@@ -27,5 +28,11 @@ impl Ledger {
             });
         }
         Ok(Receipt::TicketRenewed { revision })
+    }
+
+    /// The revision of a ticket's next code.
+    pub(crate) fn next_revision(&self, id: TicketId) -> Result<u16, Rejection> {
+        let next = shard_generation::next_revision(self.tickets.revision(id), self.generation());
+        next.ok_or(Rejection::Overloaded)
     }
 }

@@ -94,7 +94,8 @@ impl Ledger {
 
     /// Orders about which a mail is due, except those of sealed events, in no particular order: not for decisions of the ledger.
     pub fn mails_due(&self) -> impl Iterator<Item = (&Order, MailReason)> {
-        let slots = self.mails_due.iter();
+        let limit = self.closed_since.map_or(usize::MAX, |_| 0);
+        let slots = self.mails_due.iter().take(limit);
         let orders = slots.filter_map(|slot| self.orders.try_at(*slot));
         orders.filter_map(|order| match order.mail {
             OrderMail::Due(reason) if !self.archive.is_sealed(order.event) => Some((order, reason)),

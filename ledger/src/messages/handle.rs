@@ -30,7 +30,7 @@ impl Ledger {
         })
     }
 
-    fn handle(&mut self, from: ShardId, message: &Message, now: Timestamp) {
+    pub(crate) fn handle(&mut self, from: ShardId, message: &Message, now: Timestamp) {
         match message {
             // For the shard of a leg. The answer goes to the home shard that the order id names.
             Message::Hold(hold) => {

@@ -9,6 +9,7 @@ use crate::ids::ShardId;
 use crate::limits::OUTBOX_MESSAGES_MAX;
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::shard_generation::{self, rebase};
 
 /// Messages to one shard in order, numbered without gaps from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -97,6 +98,20 @@ impl Outboxes {
             .or_default()
             .messages
             .push_back(message);
+    }
+
+    /// Numbers the messages to `to` from the base of `epoch` on. Of those after number `received`, the ones that are `kept` remain.
+    pub(crate) fn restart(
+        &mut self,
+        to: ShardId,
+        epoch: u8,
+        received: u64,
+        kept: fn(&Message) -> bool,
+    ) {
+        let before = self.boxes.entry(to).or_default();
+        let next = rebase(received, shard_generation::of(before.first)) + 1;
+        let messages = before.from(next, usize::MAX).1.filter(|it| kept(it));
+        *before = Outbox::restored(rebase(received, epoch) + 1, messages.cloned().collect());
     }
 
     /// Removes the messages up to number `through`, which the receiver has applied.

@@ -10,8 +10,8 @@ use crate::version;
 ///
 /// It is part of the idempotency keys of the order's payment calls. An order id is used again if a buyer repeats a
 /// request after its order was forgotten, and the new order must not get the provider's answers about the old one.
-/// Nothing changes it later: an order that is paid again after a restore from a backup has the same keys, so its buyer
-/// is not charged twice.
+/// A restore from a backup does not change it: an order that is paid again has the same keys, so its buyer is not charged
+/// twice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OpenedAt(u32);
 
@@ -20,6 +20,14 @@ impl OpenedAt {
         match version >= version::PAYMENTS_TOLD_APART {
             true => Self((now.0 / 1_000) as u32),
             false => Self(0),
+        }
+    }
+
+    /// The value for payments after the repair of a shard, which has accounted for all payments under the earlier keys.
+    pub(crate) fn in_generation(self, generation: u8) -> Self {
+        match self.0 {
+            0 => self,
+            seconds => Self(seconds.saturating_add(generation.into())),
         }
     }
 

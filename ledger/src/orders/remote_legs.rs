@@ -202,9 +202,9 @@ impl Ledger {
 
     fn hold_granted(&mut self, hold: &HoldLeg, held: &HeldLeg, now: Timestamp) {
         let hold = self.with_margin(hold);
-        let held = self
-            .seats
-            .hold_promised(&hold, held, now, &mut self.due, self.version);
+        let held =
+            self.seats
+                .hold_promised(&hold, held.generation, now, &mut self.due, self.version);
         // The decision has arrived long after the order's deadline. The home shard learns of the loss if it tries to pin the leg.
         if held.is_err() {
             self.seats.refuse_future_holds(hold.leg, now);

@@ -168,7 +168,7 @@ impl Attempt {
     }
 
     /// The call to the provider that is pending.
-    pub(super) fn pending_step(&self) -> Option<PaymentStep> {
+    pub(crate) fn pending_step(&self) -> Option<PaymentStep> {
         match self.state {
             AttemptState::Authorizing | AttemptState::Resuming => Some(PaymentStep::Authorize),
             AttemptState::Cancelling => Some(PaymentStep::Cancel),

@@ -143,7 +143,7 @@ impl Ledger {
     }
 
     /// Starts the authorization, after every leg was pinned.
-    fn authorize(&mut self, id: OrderId, now: Timestamp) {
+    pub(crate) fn authorize(&mut self, id: OrderId, now: Timestamp) {
         let order = self.orders.get_mut(&id).expect("the caller has found it");
         let amount = order.amount();
         if amount == 0 {

@@ -30,6 +30,7 @@ impl Ledger {
         let wanted = |order, step, attempt| {
             !self.transactions.is_pending(order) && wanted(order, step, attempt)
         };
+        let limit = self.closed_since.map_or(limit, |_| 0);
         self.payments.due(wanted).take(limit).collect()
     }
 

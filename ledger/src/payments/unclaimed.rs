@@ -17,7 +17,7 @@ use crate::payment::{PaymentResult, PaymentStep};
 impl Ledger {
     /// Makes the return of a payment pending. The worker looks the payment up first, because the report may be wrong,
     /// and then cancels it. If it cannot be cancelled, it was captured, and is refunded.
-    pub(super) fn return_unclaimed(
+    pub(crate) fn return_unclaimed(
         &mut self,
         order: OrderId,
         opened_s: u32,

@@ -106,12 +106,12 @@ impl SeatTable {
     pub(crate) fn hold_promised(
         &mut self,
         hold: &HoldLeg,
-        promised: &HeldLeg,
+        promised: Generation,
         now: Timestamp,
         due: &mut DueIndex,
         version: u16,
     ) -> Result<HeldLeg, Rejection> {
-        let before = Generation(promised.generation.0.saturating_sub(1));
+        let before = Generation(promised.0.saturating_sub(1));
         let latest = std::mem::replace(&mut self.generation, before);
         let held = self.hold(hold, now, due, true, version);
         self.generation = latest;

@@ -418,7 +418,7 @@ impl Section {
         }
     }
 
-    /// Lets a leg from a snapshot have seats that were taken out of the sale afterwards.
+    /// Lets a leg have seats that are not for sale.
     pub(super) fn make_room(&mut self, seats: &LegSeats) {
         match (seats, &self.seated) {
             (LegSeats::Numbered(seats), Some(seated)) if !seated.blocked.is_empty() => {

@@ -30,6 +30,14 @@ impl SeatTable {
 
     /// Lets the present command hold blocked seats.
     pub(crate) fn unblock(&mut self, key: SectionKey, seats: &[SeatNo]) {
+        for seat in seats {
+            let seat = SeatList::new(&[*seat]).expect("one seat");
+            self.make_room(key, &LegSeats::Numbered(seat));
+        }
+    }
+
+    /// Lets the present command hold blocked seats, or more standing places than are available.
+    pub(crate) fn make_room(&mut self, key: SectionKey, seats: &LegSeats) {
         let Some(at) = self
             .event(key.event)
             .and_then(|event| event.section(key.section))
@@ -38,11 +46,8 @@ impl SeatTable {
         };
         let section = &mut self.sections[at as usize];
         let before = section.counts();
-        for seat in seats {
-            section.offer(*seat, true);
-            let seat = SeatList::new(&[*seat]).expect("one seat");
-            self.unsettled.push((at, LegSeats::Numbered(seat)));
-        }
+        section.make_room(seats);
+        self.unsettled.push((at, *seats));
         let event = &mut self.events[section.event_at()];
         event.counts.replace(&before, &section.counts());
     }

@@ -125,6 +125,20 @@ impl SeatTable {
         }
     }
 
+    /// Schedules a report even if nothing has changed, because the last one may be lost.
+    pub(crate) fn report_stock_again(
+        &mut self,
+        event: EventId,
+        now: Timestamp,
+        due: &mut DueIndex,
+    ) {
+        if let Some(event_at) = self.event_index.get(&event) {
+            let stock = &mut self.events[*event_at as usize].stock;
+            stock.reported.available = u32::MAX;
+            stock.schedule(event, now, due);
+        }
+    }
+
     /// When the next stock report of an event is due.
     pub fn stock_due(&self, event: EventId) -> Option<Timestamp> {
         self.event(event)?.stock.due_at

@@ -214,6 +214,14 @@ impl Ledger {
         }
     }
 
+    /// Aborts the transactions with a step in another shard.
+    pub(crate) fn abort_transactions_with(&mut self, shard: ShardId) {
+        let pending = self.pending_transactions();
+        let pending = pending.filter(|it| it.shards().contains(&shard));
+        let numbers: Vec<u64> = pending.map(|it| it.number).collect();
+        numbers.iter().for_each(|number| self.abort(*number));
+    }
+
     fn abort(&mut self, number: u64) {
         if let Some(pending) = self.transactions.take_pending(number) {
             self.send_finish(number, &pending.steps, &BTreeSet::new());

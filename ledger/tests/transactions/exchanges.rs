@@ -11,7 +11,7 @@ use ledger::*;
 use super::sale::{SHARDS, Sale};
 use crate::common::names::EVENT;
 
-const SECOND_DATE: EventId = EventId(EVENT.0 + 1);
+pub const SECOND_DATE: EventId = EventId(EVENT.0 + 1);
 
 pub fn second_date(first: &EventPlan) -> EventPlan {
     let mut plan = first.clone();

@@ -7,6 +7,7 @@
 
 mod exchanges;
 mod locked_trade_in;
+mod repair;
 mod sale;
 mod steps;
 
@@ -25,11 +26,15 @@ fn run(seed: u64) -> Result<BTreeSet<&'static str>, String> {
     if catch_unwind(AssertUnwindSafe(|| sale.play())).is_ok() {
         return Ok(sale.committed);
     }
-    let log = sale.world.log.into_iter().flatten();
+    Err(format!("{}seed {seed}", log_of(&sale)))
+}
+
+fn log_of(sale: &Sale) -> String {
+    let log = sale.world.log.iter().flatten();
     let lines = log.map(|(shard, stamp, command, outcome)| {
         format!("{} {shard}: {command:?} -> {outcome:?}\n", stamp.at.0)
     });
-    Err(format!("{}seed {seed}", lines.collect::<String>()))
+    lines.collect()
 }
 
 #[test]

@@ -8,6 +8,7 @@ use ledger::message::Message;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quota::{Claimant, Counter};
+use ledger::repair::ProviderPayment;
 use ledger::seats::{Ticket, TicketState};
 use ledger::step::Step;
 use ledger::vouchers::{Discount, Voucher, VoucherCodes};
@@ -37,7 +38,11 @@ pub struct Sale {
     pub unlimited: BTreeSet<BuyerId>,
     /// Tickets that the organizer has refunded, whatever their state.
     pub refunded: BTreeSet<TicketId>,
-    homes: BTreeMap<Claimant, ShardId>,
+    /// Payments that the provider has authorized and not returned, by reference.
+    pub payments: BTreeMap<String, ProviderPayment>,
+    /// Whether entries were lost. `repair.rs` then has the checks.
+    pub has_lost_entries: bool,
+    pub homes: BTreeMap<Claimant, ShardId>,
     /// Who has returned a ticket.
     returned: BTreeMap<TicketId, BuyerId>,
 }
@@ -85,6 +90,8 @@ impl Sale {
             committed: BTreeSet::new(),
             unlimited: BTreeSet::new(),
             refunded: BTreeSet::new(),
+            payments: BTreeMap::new(),
+            has_lost_entries: false,
             homes: BTreeMap::new(),
             returned: BTreeMap::new(),
         }
@@ -168,9 +175,11 @@ impl Sale {
         if self.rng.one_in(10) {
             *ledger = restored(ledger);
         }
-        self.check_limits();
-        self.check_tickets();
-        self.check_agreement();
+        if !self.has_lost_entries {
+            self.check_limits();
+            self.check_tickets();
+            self.check_agreement();
+        }
         outcome.ok().map(drop)
     }
 
@@ -181,6 +190,7 @@ impl Sale {
                 Some((from.shard(), to, it.first(), it.messages().next()?.clone()))
             })
         });
+        let all = all.filter(|it| self.world.shard(it.1).closed_since().is_none());
         let (from, to, first, message) = self.pick(all.collect())?;
         if let Message::Finish {
             transaction,
@@ -193,7 +203,7 @@ impl Sale {
             });
             for step in steps.map(|it| &it.step) {
                 self.committed.insert(step.kind());
-                if let Step::TradeIn(exchange) = step {
+                if let (Step::TradeIn(exchange), false) = (step, self.has_lost_entries) {
                     locked_trade_in::disturb_and_commit(self.world.clone(), exchange);
                 }
             }

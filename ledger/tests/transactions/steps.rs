@@ -4,8 +4,9 @@ use ledger::command::*;
 use ledger::event::Layout;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payment::PaymentResult;
+use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::quota::Claimant;
+use ledger::repair::ProviderPayment;
 use ledger::scan::{ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::{Ticket, TicketState};
@@ -42,16 +43,37 @@ const STEPS: [(usize, Step); 14] = [
 
 impl Sale {
     pub fn play(&mut self) {
+        self.act(150);
+        self.settle();
+    }
+
+    pub fn act(&mut self, count: usize) {
         let steps = STEPS
             .iter()
             .flat_map(|(weight, step)| std::iter::repeat_n(*step, *weight));
         let steps: Vec<Step> = steps.collect();
         let pace = 2 + self.rng.below(4);
-        for _ in 0..150 {
+        for _ in 0..count {
             steps[self.rng.below(steps.len())](self);
             while !self.rng.one_in(pace) && self.deliver().is_some() {}
         }
+    }
+
+    pub fn settle(&mut self) {
         while self.deliver().or_else(|| self.call_provider()).is_some() {}
+    }
+
+    /// A step that needs no registrar, which may be closed.
+    pub fn act_during_repair(&mut self) {
+        let steps: [Step; 6] = [
+            Self::call_provider,
+            Self::resell,
+            Self::give_back,
+            Self::move_tickets,
+            Self::scan,
+            Self::wait,
+        ];
+        steps[self.rng.below(steps.len())](self);
     }
 
     fn person(&mut self) -> BuyerId {
@@ -218,15 +240,40 @@ impl Sale {
                 .flat_map(|it| it.payments_due(9))
                 .collect(),
         )?;
-        let result = match due.step == payment::PaymentStep::Authorize && self.rng.one_in(6) {
-            true => PaymentResult::Refused {
-                reason: "declined".into(),
-            },
-            false => PaymentResult::Done {
-                reference: "card".into(),
-            },
+        let reference = match due.reference.is_empty() {
+            true => format!("{} {} {}", due.order, due.attempt, due.opened_s),
+            false => due.reference.clone(),
         };
-        self.send(due.order.home(), &answer(&due, result))
+        let is_declined = due.step == PaymentStep::Authorize
+            && self.rng.one_in(6)
+            && !self.payments.contains_key(&reference);
+        if is_declined {
+            let reason = "declined".into();
+            return self.send(
+                due.order.home(),
+                &answer(&due, PaymentResult::Refused { reason }),
+            );
+        }
+        match due.step {
+            PaymentStep::Authorize | PaymentStep::Capture => {
+                let payment = ProviderPayment {
+                    order: due.order,
+                    attempt: due.attempt,
+                    opened_s: due.opened_s,
+                    reference: reference.clone(),
+                    amount: due.amount,
+                    is_captured: false,
+                };
+                let known = self.payments.entry(reference.clone()).or_insert(payment);
+                known.is_captured |= due.step == PaymentStep::Capture;
+            }
+            PaymentStep::Refund if due.has_parts => {}
+            PaymentStep::Cancel | PaymentStep::Refund => drop(self.payments.remove(&reference)),
+        }
+        self.send(
+            due.order.home(),
+            &answer(&due, PaymentResult::Done { reference }),
+        )
     }
 
     fn resell(&mut self) -> Option<()> {
@@ -394,9 +441,10 @@ impl Sale {
             .world
             .now
             .plus_ms([3_000, 3_000, 16_000][self.rng.below(3)]);
-        SHARDS
-            .into_iter()
-            .try_for_each(|shard| self.send(shard, &Command::Tick))
+        for shard in SHARDS {
+            self.send(shard, &Command::Tick);
+        }
+        Some(())
     }
 
     fn repeat(&mut self) -> Option<()> {

@@ -227,6 +227,14 @@ bugs! {
         /// A backup ends each group's log at a different moment instead of at a consistent cut.
         BackupCutNotClosed,
     }
+    "repairs" {
+        /// A repaired shard sells before it was compared with the other shards.
+        RepairedShardSellsAtOnce,
+        /// A repair takes a leg that its copy lacks for one that has ended.
+        LostLegForgotten,
+        /// A repair voids tickets without returning their money.
+        LostTicketNotRefunded,
+    }
     "archive" {
         /// A late report about an archived order is refunded as an unclaimed payment.
         ArchivedOrderRefunded,

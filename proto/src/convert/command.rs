@@ -128,4 +128,19 @@ oneof! { Command = command::Kind in Command {
     RestoreEvent(0),
     RecordLatePayment { order, step, attempt, opened_s, result, drops },
     ClaimHomes { event, claims },
+    Repair(0),
+}}
+
+oneof! { RepairStep = repair_step::Kind in RepairStep {
+    Fence { peer, epoch, received },
+    Deliver { from, number, message },
+    Handle { from, received, message },
+    Free { leg, generation },
+    Reinstate { hold, generation },
+    Resume { order, attempt, reference },
+    ReturnPayment { order, opened_s, reference },
+    EndOrder { order, is_sold },
+    Refund { order, tickets, keeps_money },
+    ClaimHomes { event, claims },
+    Open(generation),
 }}

@@ -180,4 +180,5 @@ numbered! { Rejection = Rejection {
     SealStale = 66,
     OrderMayBeArchived = 67,
     Busy = 68,
+    Repairing = 69,
 }}

@@ -284,7 +284,7 @@ fn relay(world: &mut World) -> Option<()> {
     }
 }
 
-fn deliver(world: &mut World, from: ShardId, to: ShardId, limit: usize) -> Option<u64> {
+pub fn deliver(world: &mut World, from: ShardId, to: ShardId, limit: usize) -> Option<u64> {
     let (first, messages) = world.ledger(from).outbox(to)?.from(0, limit);
     let messages: Vec<_> = messages.cloned().collect();
     if messages.is_empty() {

@@ -15,6 +15,7 @@ mod orders;
 mod payments;
 #[path = "../common/random.rs"]
 mod random;
+mod repair;
 mod reservations;
 mod tickets;
 
@@ -32,7 +33,7 @@ const BUYERS: usize = 4;
 /// Returns `None` if there was nothing to act on.
 type Action = fn(&mut World) -> Option<()>;
 
-/// All actions but those of the archive, with their ordinary weights.
+/// All actions but those of the archive and of repairs, with their ordinary weights.
 const ACTIONS: [&[(usize, Action)]; 5] = [
     events::ACTIONS,
     orders::ACTIONS,
@@ -71,6 +72,8 @@ pub struct World {
     ids_made: u64,
     /// Length of the log when the archive last tried to seal an event.
     archived_at: usize,
+    /// An earlier state of a shard, from which it can be repaired.
+    copy: Option<Ledger>,
     pub log: Vec<Entry>,
 }
 
@@ -86,6 +89,7 @@ impl World {
             focus: None,
             ids_made: 0,
             archived_at: 0,
+            copy: None,
             log: Vec::new(),
         }
     }
@@ -96,7 +100,8 @@ impl World {
         self.send_to_all(&Command::SetVersion { version });
         events::create(self);
         let mut actions = Vec::new();
-        for (weight, action) in [&ACTIONS.concat()[..], archive::ACTIONS].concat() {
+        for (weight, action) in [&ACTIONS.concat()[..], archive::ACTIONS, repair::ACTIONS].concat()
+        {
             let factor = self.one_of(&[0, 1, 1, 1, 6]);
             actions.extend(std::iter::repeat_n(action, weight * factor));
         }

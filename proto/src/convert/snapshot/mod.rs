@@ -52,6 +52,7 @@ oneof! { Part = snapshot_part::Kind {
     Pending { 0: transactions },
     Prepared { 0: steps },
     Decided { 0: transactions },
+    ClosedSince(0),
 }}
 
 messages! {

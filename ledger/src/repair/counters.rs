@@ -1,0 +1,89 @@
+//! Homes, the counts of purchase limits (P7), and credit.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::finding::Finding;
+use super::shards::{Round, Shards};
+use crate::agreement::reported_counts;
+use crate::command::RepairStep;
+use crate::credit::Account;
+use crate::event::EventPlan;
+use crate::ids::ShardId;
+use crate::limits::CLAIMS_PER_COMMAND_MAX;
+use crate::message::Message;
+use crate::quota::Claimant;
+
+/// Tells closed registrars the homes that other shards know, and keepers the counts that they have missed.
+pub(super) fn compare(
+    shards: &Shards<'_>,
+    registrar: fn(&EventPlan, Claimant) -> ShardId,
+    round: &mut Round,
+) {
+    for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
+        let event = plan.event;
+        for ledger in shards.closed() {
+            let homes = shards.all().flat_map(|it| it.quotas.homes_of(event));
+            let lost = homes.filter(|(_, claimant, _)| {
+                registrar(plan, *claimant) == ledger.shard
+                    && ledger.home_of(event, *claimant).is_none()
+            });
+            let lost: BTreeMap<_, _> = lost.map(|(_, claimant, home)| (claimant, home)).collect();
+            for claims in Vec::from_iter(lost).chunks(CLAIMS_PER_COMMAND_MAX) {
+                let claims = claims.to_vec();
+                let step = RepairStep::ClaimHomes { event, claims };
+                round.steps.push((ledger.shard, step));
+            }
+        }
+        let [used, known] = reported_counts(&shards.0, event);
+        let keys: BTreeSet<_> = used.keys().chain(known.keys()).collect();
+        for key @ (keeper, counter, from) in keys {
+            if used.get(key) == known.get(key) || !shards.may_differ(*keeper, *from) {
+                continue;
+            }
+            let Some((keeper, from)) = shards.get(*keeper).zip(shards.get(*from)) else {
+                continue;
+            };
+            let is_report = |message: &Message| matches!(message, Message::Count { event: of, counter: it, .. } if (*of, it) == (event, counter));
+            if !Shards::undelivered(from, keeper).any(|it| is_report(it.1)) {
+                let report = Message::Count {
+                    event,
+                    counter: *counter,
+                    tickets: used.get(key).copied().unwrap_or(0),
+                };
+                round.handle(from.shard, keeper, report);
+            }
+        }
+    }
+}
+
+/// Reports the accounts that do not add up. Archived orders are missing from the sums, so nothing is reported if there are any.
+pub(super) fn compare_credit(shards: &Shards<'_>, round: &mut Round) {
+    if shards.all().any(|it| it.drops() > 0) {
+        return;
+    }
+    let mut sums = BTreeMap::<Account, i128>::new();
+    let mut add = |account, amount: i128| *sums.entry(account).or_default() += amount;
+    for ledger in shards.all() {
+        for (account, amount) in ledger.balances.iter() {
+            add(account, amount.into());
+        }
+        for (_, message) in shards.all().flat_map(|to| Shards::undelivered(ledger, to)) {
+            if let Message::Credit { account, amount } = message {
+                add(*account, (*amount).into());
+            }
+        }
+        for order in ledger.orders() {
+            if let Some(credit) = order.credit()
+                && let Some(account) = ledger.account(order, credit.issuer)
+            {
+                add(
+                    account,
+                    i128::from(credit.spent) - i128::from(credit.granted),
+                );
+            }
+        }
+    }
+    let wrong = sums.into_iter().filter(|(_, surplus)| *surplus != 0);
+    let findings = wrong.map(|(account, surplus)| Finding::Credit { account, surplus });
+    round.findings.extend(findings);
+}

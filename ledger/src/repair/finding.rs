@@ -1,0 +1,90 @@
+//! Results of a repair that people have to know about.
+
+use crate::credit::Account;
+use crate::event::{EventPlan, Layout, Sale};
+use crate::ids::{EventId, OrderId, SectionKey};
+use crate::outcome::LegSeats;
+
+/// A later round can repeat a finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// The seats were sold, or may have been, and their order is lost. They have to be blocked before the round's steps free them.
+    LostSeats {
+        order: OrderId,
+        section: SectionKey,
+        seats: LegSeats,
+    },
+    /// A lost order was paid, and may have had any unsold seat of this event in the repaired shard. The sale has to be paused.
+    UnknownSeats { event: EventId },
+    /// The payment of a lost order is cancelled or refunded.
+    LostPayment { order: OrderId, reference: String },
+    /// The order was being paid, and its seats have been released or belong to another order. Its payment is returned.
+    Cancelled { order: OrderId },
+    /// These tickets were returned, moved or resold in the lost entries, and are refunded now.
+    Refunded { order: OrderId, tickets: usize },
+    /// `order` records an exchange with `other`, which does not.
+    LostExchange { order: OrderId, other: OrderId },
+    /// A standing area has more valid tickets than places. It is unknown which ones were returned in the lost entries.
+    Overbooked { section: SectionKey, tickets: u32 },
+    /// The account has this much more credit than its orders explain, in minor units.
+    Credit { account: Account, surplus: i128 },
+    /// Only some shards have archived or restored the event, so it was not compared.
+    PartlyArchived { event: EventId },
+}
+
+/// The change of an event's plan that a finding requires.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Measure {
+    Block {
+        section: SectionKey,
+        seats: LegSeats,
+    },
+    Pause {
+        event: EventId,
+    },
+}
+
+impl Finding {
+    pub fn measure(&self) -> Option<Measure> {
+        match *self {
+            Self::LostSeats { section, seats, .. } => Some(Measure::Block { section, seats }),
+            Self::UnknownSeats { event } => Some(Measure::Pause { event }),
+            _ => None,
+        }
+    }
+}
+
+impl Measure {
+    pub fn event(&self) -> EventId {
+        match self {
+            Self::Block { section, .. } => section.event,
+            Self::Pause { event } => *event,
+        }
+    }
+
+    /// Changes the plan, and leaves its version to the caller. A standing area loses places with each call, and keeps at least one.
+    pub fn apply(&self, plan: &mut EventPlan) {
+        let Self::Block { section, seats } = self else {
+            if !plan.rules.sale.is_over() {
+                plan.rules.sale = Sale::Paused;
+            }
+            return;
+        };
+        let section = plan.sections.get_mut(usize::from(section.section.0));
+        match (section.map(|it| &mut it.layout), seats) {
+            (Some(Layout::Seated(grid)), LegSeats::Numbered(seats)) => {
+                for seat in seats.as_slice() {
+                    if let (true, Err(at)) =
+                        (grid.has_seat(*seat), grid.blocked.binary_search(seat))
+                    {
+                        grid.blocked.insert(at, *seat);
+                    }
+                }
+            }
+            (Some(Layout::Standing { capacity }), LegSeats::Standing(count)) => {
+                *capacity = capacity.saturating_sub((*count).into()).max(1);
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Payments that have begun in the lost entries. They continue if the copy has their order, and are returned otherwise.
+
+use super::finding::Finding;
+use super::shards::{Round, Shards};
+use crate::command::RepairStep;
+use crate::event::Sale;
+use crate::ids::{EventId, LegKey, OrderId};
+use crate::ledger::Ledger;
+use crate::limits::LEGS_PER_ORDER_MAX;
+use crate::payments::PaymentKind;
+use crate::seats::Leg;
+
+/// A payment whose money the provider has reserved or taken, or may still reserve.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ProviderPayment {
+    pub order: OrderId,
+    pub attempt: u8,
+    /// As [`PaymentDue::opened_s`](crate::payment::PaymentDue::opened_s).
+    pub opened_s: u32,
+    pub reference: String,
+    /// Minor units.
+    pub amount: u64,
+    /// Only then can the buyer have received tickets.
+    pub is_captured: bool,
+}
+
+pub(super) fn compare(shards: &Shards<'_>, payments: &[ProviderPayment], round: &mut Round) {
+    for payment in payments {
+        let id = payment.order;
+        let home = shards
+            .get(id.home())
+            .filter(|it| shards.is_closed(it.shard));
+        let Some(home) = home.filter(|home| !knows(home, payment)) else {
+            continue;
+        };
+        let reference = payment.reference.clone();
+        let order = home.order(id);
+        let order = order.filter(|it| it.opened_s.seconds() == payment.opened_s && !it.is_sold());
+        if order.is_some_and(|it| it.may_resume(payment.attempt) && it.amount() == payment.amount) {
+            let step = RepairStep::Resume {
+                order: id,
+                attempt: payment.attempt,
+                reference,
+            };
+            round.steps.push((home.shard, step));
+            continue;
+        }
+        if payment.is_captured {
+            report_seats(shards, home, payment, round);
+        }
+        if let Some(order) = order {
+            round.end_order(order);
+        }
+        round.findings.push(Finding::LostPayment {
+            order: id,
+            reference: reference.clone(),
+        });
+        let step = RepairStep::ReturnPayment {
+            order: id,
+            opened_s: payment.opened_s,
+            reference,
+        };
+        round.steps.push((home.shard, step));
+    }
+}
+
+/// Whether an attempt accounts for the payment.
+fn knows(home: &Ledger, payment: &ProviderPayment) -> bool {
+    let attempt = |number| home.attempt(payment.order, number);
+    let mut unclaimed = PaymentKind::Unclaimed.numbers().filter_map(attempt);
+    attempt(payment.attempt).is_some_and(|it| it.opened_s.seconds() == payment.opened_s)
+        || unclaimed.any(|it| *it.reference == payment.reference)
+}
+
+/// Reports the seats that the shards have for a lost order, and the events in which it may have had others.
+fn report_seats(shards: &Shards<'_>, home: &Ledger, payment: &ProviderPayment, round: &mut Round) {
+    let order = payment.order;
+    let keys = (0..LEGS_PER_ORDER_MAX as u8).map(|leg| LegKey { order, leg });
+    let legs = keys.filter_map(|key| shards.all().find_map(|it| it.seats.leg(key)));
+    let legs: Vec<Leg> = legs.collect();
+    legs.iter().for_each(|leg| round.lose_seats(leg));
+
+    let known = home.order(order);
+    let price = |leg: &Leg| leg.price_each.saturating_mul(leg.seats.count().into());
+    let are_all = match known {
+        Some(known) => known.legs.len() == legs.len(),
+        // A promo code or credit hides a further leg only if it is worth exactly as much.
+        None => legs.iter().map(price).sum::<u64>() == payment.amount,
+    };
+    let event = known.map(|it| it.event).or(legs.first().map(|it| it.event));
+    let has_unsold_seats = |event: EventId| {
+        let mut counts = shards.closed().map(|it| it.counts(event));
+        counts.any(|it| it.available + it.held > 0)
+    };
+    for plan in home.events().map(|it| &it.plan).filter(|_| !are_all) {
+        let was_on_sale = plan.rules.sale == Sale::Open
+            || plan.rules.sale == Sale::Scheduled && plan.rules.opens_at <= home.now();
+        if was_on_sale && event.is_none_or(|it| it == plan.event) && has_unsold_seats(plan.event) {
+            let event = plan.event;
+            round.findings.push(Finding::UnknownSeats { event });
+        }
+    }
+}

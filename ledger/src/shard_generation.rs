@@ -1,0 +1,69 @@
+//! Generations of a shard, and the numbers that belong to each (ADR 0117).
+//!
+//! A shard begins in generation 0, and each repair starts the next one. The lost replicas may have handed out any number of their
+//! generation, so every counter of the shard continues at the [`base`] of the new one.
+
+/// The last generation. Its numbers stay below 2^53, so that JSON readers keep them exactly.
+pub const MAX: u8 = 63;
+
+/// A generation has 2^46 numbers, which last eleven years at 200,000 a second.
+const SPAN_BITS: u32 = 46;
+
+/// Bits of a ticket's revision that count its codes. The others are the generation that has issued the code.
+const RENEWAL_BITS: u32 = 10;
+
+/// The first number of a generation.
+pub const fn base(generation: u8) -> u64 {
+    (generation as u64) << SPAN_BITS
+}
+
+/// The generation to which a number belongs.
+pub const fn of(number: u64) -> u8 {
+    (number >> SPAN_BITS) as u8
+}
+
+/// The number with the same offset in another generation.
+pub(crate) const fn rebase(number: u64, generation: u8) -> u64 {
+    base(generation) + number % base(1)
+}
+
+/// How many new codes a ticket with this revision has received.
+pub const fn renewals(revision: u16) -> u16 {
+    revision % (1 << RENEWAL_BITS)
+}
+
+/// All revisions that a ticket can have had after at most `renewals_max` new codes, up to this generation.
+pub fn revisions(renewals_max: u16, generation: u8) -> impl Iterator<Item = u16> {
+    let firsts = (0..=u16::from(generation.min(MAX))).map(|it| it << RENEWAL_BITS);
+    let renewed = firsts.flat_map(move |first| (1..=renewals_max).map(move |it| first | it));
+    std::iter::once(0).chain(renewed)
+}
+
+/// The revisions that a ticket can have had before this one.
+pub fn revisions_before(revision: u16) -> impl Iterator<Item = u16> {
+    let generation = (revision >> RENEWAL_BITS) as u8;
+    revisions(renewals(revision), generation).filter(move |it| *it < revision)
+}
+
+/// The revision that follows `revision` in this generation; `None` after the last one.
+pub(crate) fn next_revision(revision: u16, generation: u8) -> Option<u16> {
+    let first = u16::from(generation.min(MAX)) << RENEWAL_BITS;
+    revision.max(first | renewals(revision)).checked_add(1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_later_generation_repeats_no_revision_and_keeps_counting() {
+        let lost = next_revision(2, 0).unwrap();
+        let repaired = next_revision(2, 1).unwrap();
+        assert_eq!((lost, renewals(repaired)), (3, 3));
+        assert!(revisions(200, 0).all(|it| it < repaired));
+        assert!(revisions_before(3).eq(0..3));
+        assert!(revisions_before(repaired).eq([0, 1, 2, 3, 1025, 1026]));
+        assert_eq!(next_revision(u16::MAX, 0), None);
+        assert!(base(MAX + 1) <= 1 << 53);
+    }
+}
