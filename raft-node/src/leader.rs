@@ -12,6 +12,7 @@ use futures::future::BoxFuture;
 use openraft::ServerState;
 
 use crate::client::Client;
+use crate::generation::{self, NO_LEADER};
 use crate::group::{Group, Leader};
 use crate::platform::Platform;
 use crate::proposer::{ClockCommands, Proposer};
@@ -73,9 +74,12 @@ impl Supervisor {
             let (leader, leads, voters) = {
                 let seen = metrics.borrow();
                 let leader = Leader {
-                    node: seen.current_leader,
+                    node: seen.current_leader.filter(|node| *node != NO_LEADER),
                     term: seen.vote.leader_id.term,
                 };
+                let members_at = seen.membership_config.log_id().as_ref();
+                let is_superseded = generation::is_superseded(leader.term, members_at);
+                self.group.raft.runtime_config().elect(!is_superseded);
                 let leads = seen.state == ServerState::Leader && seen.vote.committed;
                 let voters: BTreeSet<u64> = seen.membership_config.voter_ids().collect();
                 (leader, leads && leader.node == Some(node), voters)

@@ -27,6 +27,7 @@ pub mod feed;
 mod freshness;
 pub mod front;
 mod front_requests;
+pub mod generation;
 mod group;
 mod group_host;
 mod groups;

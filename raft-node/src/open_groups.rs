@@ -13,10 +13,12 @@ use crate::error::StartError;
 use crate::failover::EndedLease;
 use crate::feed::Files;
 use crate::freshness::Freshness;
+use crate::generation;
 use crate::group::{Group, Leader};
 use crate::machine::Machine;
 use crate::platform::Platform;
 use crate::proposal_queue::ProposalQueue;
+use crate::storage::codec;
 use crate::storage::{DiskSpace, HaltRecord, LogStore, Storage};
 use crate::transport::link::Links;
 use crate::transport::network::Factory;
@@ -135,11 +137,13 @@ async fn start_consensus(
 ) -> Result<Raft, String> {
     let settings = config.raft().validate();
     let settings = Arc::new(settings.map_err(|error| error.to_string())?);
+    let last = log.last_id().map(codec::log_id);
+    let is_superseded = generation::is_superseded(log.promises().term, last.as_ref());
     let raft = Raft::new(config.node_id, settings, network, log, applier).await;
     let raft = raft.map_err(|error| error.to_string())?;
     // The only voter need not wait for an election timeout.
     let voters: Vec<u64> = raft.voter_ids().collect();
-    if voters == [config.node_id] {
+    if voters == [config.node_id] && !is_superseded {
         let elected = raft.trigger().elect(false).await;
         elected.map_err(|error| error.to_string())?;
     }

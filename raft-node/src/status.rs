@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use openraft::ServerState;
 
 use crate::applier::index_of;
+use crate::generation::NO_LEADER;
 use crate::group::Group;
 use crate::halt::Halt;
 
@@ -65,7 +66,7 @@ impl GroupStatus {
         Self {
             group: group.id,
             term: metrics.current_term,
-            leader: metrics.current_leader,
+            leader: metrics.current_leader.filter(|node| *node != NO_LEADER),
             role,
             last_log_index: metrics.last_log_index.unwrap_or(0),
             log_bytes: group.log.bytes(),
@@ -73,7 +74,7 @@ impl GroupStatus {
             applied: group.applied.borrow().index,
             snapshot_index: index_of(&metrics.snapshot),
             voters: membership.voter_ids().collect(),
-            learners: membership.learner_ids().collect(),
+            learners: membership.non_write_voter_ids().collect(),
             digest: None,
             stopped,
             halt: group.halted(),

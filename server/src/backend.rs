@@ -176,7 +176,7 @@ impl Shards for NodeBackend {
                 tokio::time::sleep(RECONCILIATION_PAUSE).await;
             }
             let once = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
-            let propose = |left| crate::repeated_proposal::propose(&command, left, once);
+            let propose = |left| crate::repeated_proposal::propose(shard, &command, left, once);
             services::decision::wait_for(self, shard, deadline, propose).await
         })
     }

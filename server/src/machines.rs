@@ -15,6 +15,7 @@ use ledger::{Command, Ledger, ShardId, Timestamp};
 use people::codec::FrozenPeople;
 use people::{People, PeopleCommand};
 use raft_node::feed::Facts;
+use raft_node::generation;
 use raft_node::machine::{
     EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
 };
@@ -405,6 +406,15 @@ impl Machine for SystemMachine {
         self.people.write().discard();
         Some(Box::new(Self::default()))
     }
+}
+
+/// The first state of a generation that continues this replica.
+pub(crate) fn first_state(replica: &SharedState<Ledger>, number: u8) -> Box<dyn FrozenState> {
+    const _: () = assert!(generation::base(1) == ledger::shard_generation::base(1));
+    let (mut ledger, _, at_ms) = replica.copy();
+    ledger.begin_generation(number);
+    let header = snapshot_header::header(generation::base(number), at_ms);
+    Box::new(FrozenLedger { header, ledger })
 }
 
 /// A copy of a shard's state, which is encoded while further entries are applied (ADR 0017).

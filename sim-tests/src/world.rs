@@ -14,6 +14,7 @@ pub mod crash_injector;
 pub mod drills;
 pub mod faults;
 pub mod fronts;
+pub mod lost_shard;
 pub mod machine;
 mod move_crashes;
 pub mod operator;

@@ -199,6 +199,17 @@ pub enum CatalogueCommand {
     RecordRestore(crate::Restore),
     /// Allows refunds again after a restore. Has the receipt of [`Self::AddAuditEntry`].
     EndReconciliation,
+    /// Starts a new generation of a shard that has lost its voters, and with it a new series of its document numbers.
+    BeginRepair {
+        generation: crate::repairs::Generation,
+        restore: crate::Restore,
+    },
+    /// Lists findings of the running repair, and changes the plans of their events.
+    RecordFindings {
+        findings: Vec<crate::repairs::Finding>,
+    },
+    /// All repaired shards sell again.
+    EndRepair,
     /// Raises the cluster version (see [`crate::version`]). Releases that do not support it can no longer
     /// join.
     RaiseVersion {
@@ -276,6 +287,9 @@ impl CatalogueCommand {
                 version::AUDIT_LOG
             }
             Self::RecordRestore(_) | Self::EndReconciliation => version::RESTORES,
+            Self::BeginRepair { .. } | Self::RecordFindings { .. } | Self::EndRepair => {
+                version::REPAIRS
+            }
             Self::CreateSubscription(_)
             | Self::ChangeSubscription { .. }
             | Self::DeleteSubscription { .. }
@@ -437,6 +451,7 @@ pub enum CatalogueReceipt {
         key: KeyId,
     },
     AuditEntryAdded,
+    RepairRecorded,
 }
 
 /// Why a command changed nothing.
@@ -555,6 +570,8 @@ pub enum CatalogueRejection {
     /// The placement reconciler has not registered the members yet.
     #[error("the cluster has not placed its groups yet; try again in a moment")]
     NotPlaced,
+    #[error("another repair of the shard has begun, or the repair exceeds a limit")]
+    RepairInvalid,
     #[error(
         "each group has {replication} voters, and too few nodes would remain; \
          add a node first, or rebalance with fewer replicas. To replace a node on its own host, run `usher start --replace` there"

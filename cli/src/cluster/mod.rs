@@ -2,6 +2,7 @@
 
 mod change;
 pub mod members;
+mod repair_shard;
 mod reset_clock;
 mod scrub;
 mod skip_entry;
@@ -65,6 +66,11 @@ pub enum Args {
     /// For a defect that makes an entry panic, when there is no corrected release yet. It is refused unless
     /// all replicas have halted at this entry, so no acknowledged change is lost.
     SkipEntry(skip_entry::Args),
+    /// Continues a shard that has lost its voters for good from its best copy, while the other shards sell.
+    ///
+    /// It shows what may be missing, and asks first. The shard sells again when it agrees with the other shards and the payment
+    /// provider. The command then lists the seats, orders and payments that need attention.
+    RepairShard(repair_shard::Args),
     /// Shows the release of each node; with --finish, completes a rolling upgrade.
     Upgrade(upgrade::Args),
 }
@@ -86,6 +92,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::ResetClock(args) => reset_clock::run(args).await,
         Args::Scrub(args) => scrub::run(args).await,
         Args::SkipEntry(args) => skip_entry::run(args).await,
+        Args::RepairShard(args) => repair_shard::run(args).await,
         Args::Upgrade(args) => upgrade::run(args).await,
     }
 }

@@ -181,7 +181,6 @@ impl Ledger {
         now: Timestamp,
     ) -> Outcome {
         self.check_unlocked([Lock::Order(id)])?;
-        let keeps_money = keeps_money || planted!(LostTicketNotRefunded);
         let fee = Fee::share(if keeps_money { WHOLE } else { 0 });
         match self
             .dry_run_copy([id])

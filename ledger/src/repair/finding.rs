@@ -2,7 +2,7 @@
 
 use crate::credit::Account;
 use crate::event::{EventPlan, Layout, Sale};
-use crate::ids::{EventId, OrderId, SectionKey};
+use crate::ids::{EventId, OrderId, SectionKey, SectionNo};
 use crate::outcome::LegSeats;
 
 /// A later round can repeat a finding.
@@ -36,7 +36,8 @@ pub enum Finding {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
     Block {
-        section: SectionKey,
+        event: EventId,
+        section: SectionNo,
         seats: LegSeats,
     },
     Pause {
@@ -47,7 +48,11 @@ pub enum Measure {
 impl Finding {
     pub fn measure(&self) -> Option<Measure> {
         match *self {
-            Self::LostSeats { section, seats, .. } => Some(Measure::Block { section, seats }),
+            Self::LostSeats { section, seats, .. } => Some(Measure::Block {
+                event: section.event,
+                section: section.section,
+                seats,
+            }),
             Self::UnknownSeats { event } => Some(Measure::Pause { event }),
             _ => None,
         }
@@ -57,20 +62,19 @@ impl Finding {
 impl Measure {
     pub fn event(&self) -> EventId {
         match self {
-            Self::Block { section, .. } => section.event,
-            Self::Pause { event } => *event,
+            Self::Block { event, .. } | Self::Pause { event } => *event,
         }
     }
 
     /// Changes the plan, and leaves its version to the caller. A standing area loses places with each call, and keeps at least one.
     pub fn apply(&self, plan: &mut EventPlan) {
-        let Self::Block { section, seats } = self else {
+        let Self::Block { section, seats, .. } = self else {
             if !plan.rules.sale.is_over() {
                 plan.rules.sale = Sale::Paused;
             }
             return;
         };
-        let section = plan.sections.get_mut(usize::from(section.section.0));
+        let section = plan.sections.get_mut(usize::from(section.0));
         match (section.map(|it| &mut it.layout), seats) {
             (Some(Layout::Seated(grid)), LegSeats::Numbered(seats)) => {
                 for seat in seats.as_slice() {

@@ -1,5 +1,7 @@
 //! Payments that have begun in the lost entries. They continue if the copy has their order, and are returned otherwise.
 
+use probes::planted;
+
 use super::finding::Finding;
 use super::shards::{Round, Shards};
 use crate::command::RepairStep;
@@ -25,7 +27,7 @@ pub struct ProviderPayment {
 }
 
 pub(super) fn compare(shards: &Shards<'_>, payments: &[ProviderPayment], round: &mut Round) {
-    for payment in payments {
+    for payment in payments.iter().filter(|_| !planted!(LostPaymentKept)) {
         let id = payment.order;
         let home = shards
             .get(id.home())

@@ -13,6 +13,8 @@ use crate::quota::Claimant;
 /// The shard that decides about the home of a buyer or card.
 pub type Registrar = fn(&EventPlan, Claimant) -> ShardId;
 
+type Comparison<'a> = &'a dyn Fn(&Shards<'_>, &mut Round);
+
 /// The next corrections, and at last the steps that open the closed shards. Empty if no shard is closed.
 ///
 /// `ledgers`: all shards with the catalogue's present plans, each with all steps of earlier rounds. `payments`: those that the provider
@@ -24,7 +26,7 @@ pub fn next_round(
 ) -> Round {
     let shards = Shards(ledgers.iter().map(|it| (it.shard, *it)).collect());
     // Each comparison relies on the agreement that the earlier ones have reached.
-    let comparisons: [&dyn Fn(&Shards<'_>, &mut Round); 11] = [
+    let comparisons: [Comparison<'_>; 11] = [
         &|shards, round| messages::fence(shards, false, round),
         &|shards, round| messages::fence(shards, true, round),
         &messages::deliver,

@@ -232,8 +232,8 @@ bugs! {
         RepairedShardSellsAtOnce,
         /// A repair takes a leg that its copy lacks for one that has ended.
         LostLegForgotten,
-        /// A repair voids tickets without returning their money.
-        LostTicketNotRefunded,
+        /// A repair does not compare the shard with the payment provider.
+        LostPaymentKept,
     }
     "archive" {
         /// A late report about an archived order is refunded as an unclaimed payment.

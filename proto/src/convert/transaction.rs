@@ -57,6 +57,7 @@ messages! {
 
 patterns! {
     (Claimant, ShardId): (claimant, home) = HomeClaim { claimant, home }
+    (u64, String): (node, peer) = NodeAddress { node, peer }
     (Counter, u32): (counter, max) = CounterLimit { counter, max }
     (LegKey, Generation): (leg, generation) = Pin { leg, generation }
     (LegKey, SeatMask): (leg, seats) = ReturnSeats { leg, seats }

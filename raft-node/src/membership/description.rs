@@ -23,6 +23,7 @@ pub struct GroupDescription {
     /// Index of the entry with the latest membership.
     pub membership_index: u64,
     pub last_log_index: u64,
+    pub last_log_term: u64,
     /// The newest version of the state machines' commands that the answering node supports.
     pub supports: u32,
     /// The release of the answering node; empty from releases before 0.2.
@@ -97,6 +98,7 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         settled: stored.log_id() == metrics.committed_membership_config.log_id(),
         membership_index: stored.log_id().map_or(0, |id| id.index()),
         last_log_index: last,
+        last_log_term: group.log.last_id().map_or(0, |last| last.term),
         supports: group.config.supports,
         release: group.config.release.clone(),
         halted_at: halt.as_ref().map_or(0, |halt| halt.index),
@@ -126,6 +128,7 @@ impl GroupDescription {
             settled: wire.settled,
             membership_index: wire.membership_index,
             last_log_index: wire.last_log_index,
+            last_log_term: wire.last_log_term,
             supports: wire.supports.max(1),
             release: wire.release,
             applied,

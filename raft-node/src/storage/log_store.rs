@@ -50,6 +50,11 @@ impl LogStore {
         }
     }
 
+    /// The last entry, also if it was purged.
+    pub(crate) fn last_id(&self) -> Option<EntryId> {
+        self.wal.bounds().1
+    }
+
     /// Payload bytes of all entries.
     pub(crate) fn bytes(&self) -> u64 {
         self.wal.bytes()

@@ -22,6 +22,7 @@ mod payments;
 mod postings;
 mod reconciliation;
 mod record;
+mod repair;
 mod roles;
 mod scrub;
 mod skip_entry;
@@ -59,6 +60,7 @@ pub use self::payments::{
 };
 pub use self::postings::{PostedOrderView, PostingView, PostingsView};
 pub use self::reconciliation::ReconciliationSkipView;
+pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;
 pub use self::skip_entry::{SkipRequest, SkipView};
 pub use self::staff::{ErasedView, StaffRequest, StaffView};
@@ -125,6 +127,8 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
         post(members::rebalance)
     }),
     write(Method::POST, "/admin/shards", || post(members::add_shards)),
+    read("/admin/repair", || get(repair::show)),
+    write(Method::POST, "/admin/repair", || post(repair::begin)),
     write(Method::POST, "/admin/move-leader", || {
         post(members::move_leader)
     }),

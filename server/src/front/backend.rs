@@ -67,7 +67,7 @@ impl Shards for FrontBackend {
                 let committed = self.client.propose(shard.0.into(), bytes.clone(), left);
                 async move { decode_committed(shard, committed.await, proto::decode_outcome) }
             };
-            crate::repeated_proposal::propose(&command, deadline, once).await
+            crate::repeated_proposal::propose(shard, &command, deadline, once).await
         })
     }
 

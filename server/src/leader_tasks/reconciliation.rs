@@ -1,4 +1,4 @@
-//! Reconciles a restored cluster with its payment provider while this node leads the system group ([`services::restore`]).
+//! Reconciles repaired shards with the others, and them or a restored cluster with the payment provider, while this node leads the system group ([`services::restore`]).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,6 +14,7 @@ use crate::origin_cluster;
 /// The first pause after a failure. Each further one is twice as long.
 const PAUSE_MIN: Duration = Duration::from_millis(200);
 const PAUSE_MAX: Duration = Duration::from_secs(30);
+const REPAIR_PAUSE: Duration = Duration::from_secs(1);
 
 pub struct ReconciliationTask {
     pub context: Context,
@@ -26,30 +27,42 @@ impl LeaderTask for ReconciliationTask {
         let context = self.context.clone();
         let (replicas, config) = (self.replicas.clone(), self.config.clone());
         Box::pin(async move {
-            if lead.group != cluster::SYSTEM_GROUP
-                || config.origin_cluster_id() == config.cluster_id
-            {
+            let applied = lead.client.applied(lead.group);
+            let Some(mut applied) = applied.filter(|_| lead.group == cluster::SYSTEM_GROUP) else {
                 return;
-            }
+            };
             // With the keys of another cluster, no payment would be recognized.
             let checked =
                 origin_cluster::wait_and_check(&lead.client, &replicas.catalogue, &config);
-            if checked.await.is_err() {
+            if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
                 return;
             }
             let mut pause = PAUSE_MIN;
-            // It also becomes due when the cluster version is raised.
+            let is_repairing = || replicas.catalogue.read(|it, _, _| it.repairs().is_running);
             loop {
-                if context.backend.awaits_reconciliation()
-                    && let Err(problem) = services::restore::reconcile(&context).await
-                {
+                let index = applied.borrow().index;
+                if is_repairing() {
+                    pause = PAUSE_MIN;
+                    if let Err(problem) = services::restore::repair_shards(&context).await {
+                        tracing::warn!(?problem, "the repair of a shard has to wait");
+                        tokio::time::sleep(REPAIR_PAUSE).await;
+                    }
+                } else if !context.backend.awaits_reconciliation() {
+                    applied.eventually(|now| now.index > index).await;
+                } else if let Err(problem) = services::restore::reconcile(&context).await {
                     tracing::warn!(
                         ?problem,
                         "refunds wait until the restored state is reconciled with the provider; see `usher backup skip-reconciliation --help`"
                     );
+                    // The cause can be a lost shard, whose repair must not wait for the pause.
+                    let repair = async {
+                        while !is_repairing() {
+                            tokio::time::sleep(REPAIR_PAUSE).await;
+                        }
+                    };
+                    drop(tokio::time::timeout(pause, repair).await);
+                    pause = (pause * 2).min(PAUSE_MAX);
                 }
-                tokio::time::sleep(pause).await;
-                pause = (pause * 2).min(PAUSE_MAX);
             }
         })
     }

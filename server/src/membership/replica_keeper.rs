@@ -1,4 +1,5 @@
-//! Opens and closes this node's replicas as the placement in its catalogue says, and founds added shards (ADR 0101).
+//! Opens and closes this node's replicas as the placement in its catalogue says, and founds added shards (ADR 0101) and the
+//! generations of repaired ones (ADR 0117).
 //!
 //! A catalogue replica that is behind only repeats decisions that were right at their time: the placement keeps a replica open
 //! until its node has left the group.
@@ -7,15 +8,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use catalogue::repairs::Generation;
 use cluster::SYSTEM_GROUP;
 use cluster::members::{NodeRole, Registry};
 use ledger::ShardId;
 use probes::planted;
+use raft_node::generation::Founding;
 use raft_node::{Node, watch};
 use tokio::task::JoinHandle;
 
 use super::directory::directory;
-use crate::machines::{MachineFactory, Replicas};
+use crate::machines::{MachineFactory, Replicas, first_state};
 
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
 
@@ -87,9 +90,10 @@ impl Kept {
         }
         let catalogue = &self.replicas.catalogue;
         let read = catalogue.read(|it, _, _| {
-            (!catalogue.is_discarded()).then(|| (it.router(), it.registry().clone()))
+            let generations = it.repairs().generations.clone();
+            (!catalogue.is_discarded()).then(|| (it.router(), it.registry().clone(), generations))
         });
-        let Some((router, registry)) = read else {
+        let Some((router, registry, generations)) = read else {
             return Ok(None);
         };
         self.check_role(&registry)?;
@@ -116,6 +120,9 @@ impl Kept {
         let is_core = self.role == NodeRole::Core;
         self.node.set_has_all_groups(is_core && is_open);
         let mut is_done = is_open && self.found(&registry).await;
+        for generation in generations.values() {
+            is_done &= self.enter(generation).await;
+        }
         for group in open.difference(&wanted).filter(|_| !is_core) {
             is_done &= self.close(*group).await;
         }
@@ -178,6 +185,22 @@ impl Kept {
             }
         }
         true
+    }
+
+    async fn enter(&self, generation: &Generation) -> bool {
+        let Generation { shard, number, .. } = *generation;
+        let Some(replica) = self.replicas.ledgers.get(shard) else {
+            return true;
+        };
+        let founding = (generation.founder == self.id).then(|| Founding {
+            voters: generation.voters.iter().cloned().collect(),
+            state: Box::new(move || first_state(&replica, number)),
+        });
+        let entered = self.node.enter_generation(shard.0.into(), number, founding);
+        entered
+            .await
+            .inspect_err(|error| tracing::warn!(%shard, %error, "a generation is entered later"))
+            .is_ok()
     }
 
     async fn close(&self, group: u32) -> bool {

@@ -28,6 +28,8 @@ pub struct Rates {
     pub lose_all_of: Vec<u32>,
     /// Percentage of forwarded commands that are repeated, and their maximum delay in ms.
     pub repeated_forwarded: (u64, u64),
+    /// A group, and the ids of the only nodes that its log entries and snapshots reach.
+    pub appends_only_to: Option<(u32, Vec<u64>)>,
     /// Ids of nodes that receive no requests, and can still send their own.
     pub closed_ports: Vec<u64>,
     /// Nodes, and the services that they cannot reach.
@@ -36,6 +38,8 @@ pub struct Rates {
 
 /// The kind of frame that forwards a command to a leader, as numbered by the transport.
 const FORWARDED: u32 = 5;
+/// The kinds of frames that carry a log.
+const APPENDS: [u32; 2] = [1, 64];
 /// The bit of a kind that marks an answer.
 const ANSWER: u32 = 1 << 31;
 
@@ -92,7 +96,11 @@ impl Faults {
         let lose_forwarded_to =
             frame.kind == FORWARDED && rates.lose_forwarded_to.contains(&frame.group);
         let is_closed = frame.kind & ANSWER == 0 && rates.closed_ports.contains(&frame.to);
-        if is_closed || lose_forwarded_to || rates.lose_all_of.contains(&frame.group) {
+        let is_withheld = rates.appends_only_to.is_some_and(|(group, nodes)| {
+            group == frame.group && APPENDS.contains(&frame.kind) && !nodes.contains(&frame.to)
+        });
+        if is_closed || is_withheld || lose_forwarded_to || rates.lose_all_of.contains(&frame.group)
+        {
             return Verdict::Drop;
         }
         if frame.kind == FORWARDED && some(rates.repeated_forwarded.0) {

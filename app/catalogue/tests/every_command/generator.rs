@@ -2,6 +2,7 @@
 //! some values are stale, invalid or extreme.
 
 use bytes::Bytes;
+use catalogue::repairs::{FINDING_BYTES_MAX, Finding, Generation};
 use catalogue::{
     CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
     CorrectEvent, DRAFT_BYTES_MAX, DocumentFile, DocumentFormat, DocumentId, Draft, DraftId,
@@ -10,7 +11,10 @@ use catalogue::{
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use ledger::event::{EventRules, Layout, Sale};
-use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
+use ledger::outcome::LegSeats;
+use ledger::repair::Measure;
+use ledger::seat_list::SeatList;
+use ledger::{BuyerId, EventId, SeatNo, SectionNo, ShardId, Timestamp, examples};
 use people::HouseId;
 
 /// Declares [`Kind`]. A command that is missing in the list does not compile, and neither does a kind that is not generated.
@@ -37,7 +41,7 @@ kinds! {
     BindIdempotencyKey, ReleaseIdempotencyKey,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
     ClaimNode, SetNodeAddress, SetOriginCluster, RecordRestore,
-    EndReconciliation, RaiseVersion,
+    EndReconciliation, BeginRepair, RecordFindings, EndRepair, RaiseVersion,
     CreateKey, RevokeKey, RecordScannerContact, AddAuditEntry,
 }
 
@@ -248,6 +252,49 @@ impl Generator {
                 cuts_s: vec![self.below(8) as u32],
             }),
             Kind::EndReconciliation => Command::EndReconciliation,
+            Kind::BeginRepair => {
+                let founder = self.node();
+                let generation = Generation {
+                    shard: ShardId(self.below(4) as u16),
+                    number: self.mostly(1, &[0, 2, 63, 64]),
+                    founder,
+                    voters: vec![(self.mostly(founder, &[0]), "peer:1".to_owned())],
+                };
+                let (mark, cuts_s) = (8, vec![u32::MAX, 5]);
+                let restore = catalogue::Restore { mark, cuts_s };
+                Command::BeginRepair {
+                    generation,
+                    restore,
+                }
+            }
+            Kind::RecordFindings => {
+                let event = catalogue
+                    .events()
+                    .next()
+                    .map_or(EventId(0), |it| it.plan.event);
+                let section = SectionNo(self.below(3) as u16);
+                let numbered = SeatList::new(&[SeatNo(self.below(9) as u16)]).expect("one seat");
+                let block = |seats| {
+                    Some(Measure::Block {
+                        event,
+                        section,
+                        seats,
+                    })
+                };
+                let others = [
+                    None,
+                    block(LegSeats::Standing(200)),
+                    block(LegSeats::Numbered(numbered)),
+                ];
+                let measure = [
+                    others[self.below(3) as usize],
+                    Some(Measure::Pause { event }),
+                ][self.below(2) as usize];
+                let text = "x".repeat(self.mostly(3, &[1, 2, FINDING_BYTES_MAX + 1]));
+                let findings = vec![Finding { text, measure }];
+                Command::RecordFindings { findings }
+            }
+            Kind::EndRepair => Command::EndRepair,
             Kind::RaiseVersion => Command::RaiseVersion {
                 to: self.mostly(raise_to, &[1, 3]),
             },

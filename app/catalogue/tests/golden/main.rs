@@ -8,6 +8,7 @@ mod archive;
 mod catalogue;
 mod document_files;
 mod people;
+mod repairs;
 mod roles;
 mod subscriptions;
 

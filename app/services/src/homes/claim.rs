@@ -59,9 +59,13 @@ impl Context {
             }) {
                 Ok(home) => home,
                 // A front has no replica.
-                Err(_) => self.claims.cached(event, claimant),
+                Err(_) => self.claims.cached(event, claimant, self.restore_count()),
             }
         })
+    }
+
+    fn restore_count(&self) -> u16 {
+        self.backend.restores().len() as u16
     }
 
     /// As [`Self::known_home`]. A front asks a core node.
@@ -160,6 +164,7 @@ impl Context {
     }
 
     async fn propose_batches(self, lane: Lane) {
+        let restores = self.restore_count();
         let has_replica = self.read(lane.registrar, |_, _| ()) == Ok(());
         while let Some(batch) = self.claims.next_batch(lane) {
             let started = Instant::now();
@@ -173,7 +178,8 @@ impl Context {
                     .map(|homes| homes[at])
                     .map_err(Problem::clone);
                 if let (Ok(home), false) = (&home, has_replica) {
-                    self.claims.remember(lane.event, claim.claimant, *home);
+                    self.claims
+                        .remember(lane.event, claim.claimant, *home, restores);
                 }
                 // Fails if the request has ended.
                 let _ = claim.home.send(home);

@@ -13,7 +13,8 @@ use tokio::sync::oneshot;
 const CACHED_MAX: usize = 100_000;
 const WAITING_MAX: usize = 20 * CLAIMS_PER_COMMAND_MAX;
 
-type Homes = HashMap<(EventId, Claimant), ShardId>;
+/// Each home with the number of restores and repairs before it was learned. A later one can have lost the claim.
+type Homes = HashMap<(EventId, Claimant), (ShardId, u16)>;
 
 #[derive(Default)]
 pub(crate) struct Claims {
@@ -62,19 +63,32 @@ impl Claims {
         Some(claims)
     }
 
-    pub(super) fn cached(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
-        lock(&self.cache)
+    pub(super) fn cached(
+        &self,
+        event: EventId,
+        claimant: Claimant,
+        restores: u16,
+    ) -> Option<ShardId> {
+        let cache = lock(&self.cache);
+        let known = cache
             .iter()
-            .find_map(|homes| homes.get(&(event, claimant)).copied())
+            .find_map(|homes| homes.get(&(event, claimant)))?;
+        (known.1 == restores).then_some(known.0)
     }
 
-    pub(super) fn remember(&self, event: EventId, claimant: Claimant, home: ShardId) {
+    pub(super) fn remember(
+        &self,
+        event: EventId,
+        claimant: Claimant,
+        home: ShardId,
+        restores: u16,
+    ) {
         let mut cache = lock(&self.cache);
         if cache[0].len() >= CACHED_MAX {
             cache.swap(0, 1);
             cache[0].clear();
         }
-        cache[0].insert((event, claimant), home);
+        cache[0].insert((event, claimant), (home, restores));
     }
 }
 

@@ -81,7 +81,8 @@ fn ticket_with(context: &Context, code: ShortCode) -> Result<Option<TicketId>, P
         })?;
         context.read(shard, |ledger, _| {
             for (ticket, newest) in ledger.tickets().renewed() {
-                tickets.extend((1..=newest).map(|revision| (ticket, revision)));
+                let revisions = ledger::shard_generation::revisions_before(newest).skip(1);
+                tickets.extend(revisions.chain([newest]).map(|revision| (ticket, revision)));
             }
         })?;
         let has_code = |&(ticket, revision): &(TicketId, u16)| {

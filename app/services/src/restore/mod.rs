@@ -1,11 +1,13 @@
-//! Reconciliation of a restored cluster with its payment provider.
+//! Reconciliation of a restored cluster, or of a repaired shard, with its payment provider.
 //!
 //! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the same money
 //! again, so no refund begins until [`reconcile`] has recorded them, or an operator has skipped it. Every step can be repeated.
 //!
 //! An archived event is restored only if its file lacks such money.
 
+mod findings;
 mod lost_orders;
+mod shard_repair;
 
 use std::time::Duration;
 
@@ -18,6 +20,7 @@ use payments::{
     AttemptName, Dispute, DisputeNotice, ListedPayment, PaymentOrigin, PaymentPage, attempt_of_key,
 };
 
+pub use self::shard_repair::repair_shards;
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
 use crate::webhook::{current_sum, recorded_dispute, report_unpaid_credit};
@@ -29,7 +32,7 @@ const PAGE_TRIES_MAX: u32 = 6;
 /// Pause after the first failure of a page. Later ones are longer.
 const PAGE_PAUSE: Duration = Duration::from_millis(500);
 
-/// A payment of this cluster of which the buyer has received money back.
+/// A payment of this cluster in the provider's list.
 struct Returned {
     order: OrderId,
     attempt: AttemptName,
@@ -41,7 +44,8 @@ struct Returned {
 /// # Errors
 /// The provider or a group has not answered. The call has to be repeated.
 pub async fn reconcile(context: &Context) -> Result<(), Problem> {
-    let returned = list_returned(context).await?;
+    let has_returned = |it: &Returned| it.payment.refunded > 0 || !it.payment.disputes.is_empty();
+    let returned = list_payments(context, Timestamp(0), has_returned).await?;
     let deadline = context.config.limits.deadline;
     // Shards learn of a raised version a moment after the catalogue, and would leave out chargebacks until then.
     let cluster_version = context.backend.version();
@@ -107,7 +111,11 @@ async fn drops(context: &Context) -> Result<u64, Problem> {
     Ok(drops)
 }
 
-async fn list_returned(context: &Context) -> Result<Vec<Returned>, Problem> {
+async fn list_payments(
+    context: &Context,
+    since: Timestamp,
+    is_wanted: impl Fn(&Returned) -> bool,
+) -> Result<Vec<Returned>, Problem> {
     let router = context.router()?;
     let own = |payment: ListedPayment| {
         let order = text::parse_order(&payment.order)?;
@@ -120,10 +128,8 @@ async fn list_returned(context: &Context) -> Result<Vec<Returned>, Problem> {
     };
     let (mut returned, mut after) = (Vec::new(), None);
     loop {
-        let page = list_page(context, after.as_deref()).await?;
-        let payments = page.payments.into_iter();
-        let payments = payments.filter(|it| it.refunded > 0 || !it.disputes.is_empty());
-        returned.extend(payments.filter_map(own));
+        let page = list_page(context, since, after.as_deref()).await?;
+        returned.extend(page.payments.into_iter().filter_map(own).filter(&is_wanted));
         after = page.next;
         if after.is_none() {
             return Ok(returned);
@@ -132,10 +138,14 @@ async fn list_returned(context: &Context) -> Result<Vec<Returned>, Problem> {
 }
 
 /// One page of the provider's list. It is asked for several times, because a failure makes the whole list begin again.
-async fn list_page(context: &Context, after: Option<&str>) -> Result<PaymentPage, Problem> {
+async fn list_page(
+    context: &Context,
+    since: Timestamp,
+    after: Option<&str>,
+) -> Result<PaymentPage, Problem> {
     let mut tries = 1;
     loop {
-        match context.gateway.list(Timestamp(0), after).await {
+        match context.gateway.list(since, after).await {
             Ok(page) => return Ok(page),
             Err(why) if tries == PAGE_TRIES_MAX => {
                 let detail = format!("the provider does not list its payments: {why}");

@@ -33,6 +33,10 @@ struct SeatGrant {
 #[derive(Debug)]
 pub struct ClientRecord {
     entries: Vec<Entry>,
+    /// Indexes of the orders that were lost with a shard.
+    forgotten: HashSet<usize>,
+    /// Orders for other events than the sale's.
+    pub other_orders: Vec<ClientOrder>,
     /// By seat id.
     seats: HashMap<String, SeatGrant>,
     queue_positions: HashSet<u64>,
@@ -63,6 +67,8 @@ impl Default for ClientRecord {
         findings.judged(Promise::P6);
         Self {
             entries: Vec::new(),
+            forgotten: HashSet::new(),
+            other_orders: Vec::new(),
             seats: HashMap::new(),
             queue_positions: HashSet::new(),
             findings,
@@ -165,8 +171,24 @@ impl ClientRecord {
     }
 
     pub fn claims(&self) -> Vec<ClientOrder> {
-        let entries = self.entries.iter();
-        entries.map(|entry| entry.claim.clone()).collect()
+        self.kept().map(|(_, entry)| entry.claim.clone()).collect()
+    }
+
+    /// The orders that were not forgotten, with their indexes.
+    pub fn kept(&self) -> impl Iterator<Item = (usize, &Entry)> {
+        let entries = self.entries.iter().enumerate();
+        entries.filter(|(index, _)| !self.forgotten.contains(index))
+    }
+
+    /// Withdraws all claims of an order that was lost with its shard.
+    pub fn forget(&mut self, entry: usize) {
+        self.update_seats(entry, |seat| {
+            (seat.paid, seat.may_be_released) = (false, true)
+        });
+        if let OrderOutcome::Paid { tickets } = &self.entries[entry].claim.outcome {
+            self.tickets_verified = self.tickets_verified.saturating_sub(tickets.len() as u64);
+        }
+        self.forgotten.insert(entry);
     }
 
     /// Updates those seats of an order that were not granted to another one since.

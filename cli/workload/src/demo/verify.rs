@@ -53,8 +53,9 @@ pub async fn verify_sale(
     check_replicas(&replicas, &mut findings);
     let payments = fetch::payments(cluster.provider.address).await?;
     let claims = sale.record().claims();
+    let all_claims = [&claims[..], &sale.record().other_orders].concat();
     let evidence = Evidence {
-        orders: Some(&claims),
+        orders: Some(&all_claims),
         replica: &replicas[0],
         payments: Some(&payments),
         settled: true,
@@ -63,7 +64,7 @@ pub async fn verify_sale(
     findings.not_judged(Promise::P7, NEEDS_LOG);
     findings.not_judged(Promise::P11, "nobody has come yet");
     let counts = sale.read_counts().await.unwrap_or_default();
-    check_seat_counts(counts, &replicas, seats, &mut findings);
+    check_seat_counts((&sale.event_id, counts), &replicas, seats, &mut findings);
     check_ticket_count(sale, &claims, &mut findings);
     Ok((findings, counts))
 }
@@ -140,14 +141,15 @@ async fn lost_orders(sale: &Sale) -> Vec<String> {
 /// Indexes of the orders whose last known outcome meets a condition.
 fn orders_where(sale: &Sale, condition: impl Fn(&OrderOutcome) -> bool) -> Vec<usize> {
     let record = sale.record();
-    let entries = record.entries().iter().enumerate();
-    let matching = entries.filter(|(_, entry)| condition(&entry.claim.outcome));
+    let matching = record
+        .kept()
+        .filter(|(_, entry)| condition(&entry.claim.outcome));
     matching.map(|(index, _)| index).collect()
 }
 
 /// Checks that the public pages and every core node account for all seats. Otherwise P1 is broken.
 fn check_seat_counts(
-    counts: CountsView,
+    (event, counts): (&str, CountsView),
     replicas: &[Replica],
     seats: u64,
     findings: &mut VerificationReport,
@@ -160,7 +162,7 @@ fn check_seat_counts(
     for replica in replicas.iter().filter(|replica| !replica.is_shard_node) {
         let sections = replica.groups.iter().flat_map(|group| &group.sections);
         let (mut sum, mut sold, mut listed) = (0, 0, 0);
-        for section in sections {
+        for section in sections.filter(|section| section.event_id == event) {
             sum += section.available + section.held + section.pinned + section.sold;
             sum += section.blocked;
             sold += section.sold;

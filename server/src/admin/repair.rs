@@ -1,0 +1,211 @@
+//! `/admin/repair`: continues a shard that has lost its voters from its best copy (ADR 0117), and shows the result.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::{Query, State};
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use catalogue::repairs::Generation;
+use catalogue::{CatalogueCommand, Restore, text, version};
+use cluster::SYSTEM_GROUP;
+use futures::future::join_all;
+use ledger::{ShardId, Timestamp, shard_generation};
+use raft_node::{Client, GroupDescription, generation};
+use serde::{Deserialize, Serialize};
+
+use super::access::Identity;
+use super::commit::commit;
+use super::{Admin, problem};
+
+/// A member that does not answer within this time counts as lost.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(3);
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RepairRequest {
+    pub shard: u16,
+}
+
+/// What a repair starts from.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RepairPlanView {
+    pub shard: u16,
+    pub generation: u8,
+    /// The node with the best copy.
+    pub node: u64,
+    /// Index of that copy's last log entry.
+    pub entry: u64,
+    /// The copy has all changes up to this time, RFC 3339.
+    pub complete_until: String,
+    /// Members that did not answer, or have no usable copy. They can have later entries.
+    pub unreachable: Vec<u64>,
+    pub voters: Vec<u64>,
+}
+
+/// The latest repair.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RepairView {
+    pub is_running: bool,
+    /// The generation of each shard that was ever repaired.
+    pub generations: BTreeMap<u16, u8>,
+    pub findings: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(super) struct RepairOptions {
+    /// Only reports what the repair would start from.
+    dry_run: bool,
+}
+
+pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Json<RepairView> {
+    let repairs = admin
+        .replicas
+        .catalogue
+        .read(|it, _, _| it.repairs().clone());
+    let generations = repairs.generations.values();
+    Json(RepairView {
+        is_running: repairs.is_running,
+        generations: generations.map(|it| (it.shard.0, it.number)).collect(),
+        findings: repairs.findings,
+    })
+}
+
+pub(super) async fn begin(
+    State(admin): State<Arc<Admin>>,
+    Extension(identity): Extension<Identity>,
+    Query(options): Query<RepairOptions>,
+    Json(RepairRequest { shard }): Json<RepairRequest>,
+) -> Response {
+    let refuse = |detail| problem(StatusCode::CONFLICT, "SHARD_NOT_REPAIRED", detail);
+    if !(1..=admin.shards()).contains(&shard) {
+        let detail = format!("shard: must be from 1 to {}", admin.shards());
+        return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
+    }
+    let (view, generation) = match plan(&admin, ShardId(shard)).await {
+        Ok(planned) => planned,
+        Err(detail) => return refuse(detail),
+    };
+    if !options.dry_run {
+        let about = format!(
+            "shard {shard}, generation {}, from entry {} of node {}",
+            view.generation, view.entry, view.node
+        );
+        let entry = identity.audit_entry("shard.repair", about);
+        let restore = new_series(&admin, ShardId(shard), entry.id as u32);
+        let command = CatalogueCommand::BeginRepair {
+            generation,
+            restore,
+        };
+        if let Err(error) = commit(&admin, &entry, &command).await {
+            return error.response(|rejection| refuse(rejection.to_string()));
+        }
+    }
+    Json(view).into_response()
+}
+
+async fn plan(admin: &Admin, shard: ShardId) -> Result<(RepairPlanView, Generation), String> {
+    let client = admin.node.client();
+    let system = client.describe(SYSTEM_GROUP, ANSWER_TIMEOUT).await;
+    let system =
+        system.map_err(|_| "the system group has no leader: see `usher recover --help`")?;
+    let (cluster_version, known) = admin.replicas.catalogue.read(|it, _, _| {
+        let known = it.repairs().generations.get(&shard);
+        (it.version(), known.map_or(0, |it| it.number))
+    });
+    if cluster_version < version::REPAIRS {
+        return Err(format!(
+            "a repair needs cluster version {}, and the cluster has {cluster_version}: see `usher recover --help`",
+            version::REPAIRS
+        ));
+    }
+    let copies = describe_copies(&client, admin.config.node_id, shard.0.into()).await;
+    let is_usable = |it: &GroupDescription| it.halted_at.is_none() && !it.is_quarantined;
+    let usable = copies.iter().filter(|(_, it)| is_usable(it));
+    let best = usable.max_by_key(|(node, it)| {
+        let is_core = system.configs.iter().any(|voters| voters.contains(node));
+        (it.last_log_term, it.last_log_index, is_core)
+    });
+    let (&founder, best) = best.ok_or(format!("no node has a usable copy of shard {shard}"))?;
+    // A superseded voter can no longer elect a leader of its log.
+    let can_vote = |node: &&u64| {
+        let copy = copies.get(node);
+        copy.is_some_and(|it| generation::of(it.term) <= generation::of(best.last_log_index))
+    };
+    let mut configs = best.configs.iter();
+    if configs.all(|voters| 2 * voters.iter().filter(can_vote).count() > voters.len()) {
+        return Err(format!(
+            "most voters of shard {shard} answer, so it needs no repair: see `usher cluster status`"
+        ));
+    }
+    let newest = copies.values().map(|it| generation::of(it.term)).max();
+    let number = newest.unwrap_or(0).max(known) + 1;
+    if number > shard_generation::MAX {
+        return Err(format!(
+            "shard {shard} has had its last generation: see `usher recover --help`"
+        ));
+    }
+    let address = |(node, of): (&u64, &GroupDescription)| {
+        Some((*node, of.replicas.get(node)?.address.clone()))
+    };
+    let voters = system
+        .configs
+        .last()
+        .into_iter()
+        .flatten()
+        .map(|node| (node, &system));
+    let voters: BTreeMap<u64, String> = voters
+        .chain([(&founder, best)])
+        .filter_map(address)
+        .collect();
+    let local = admin.node.applied(shard.0.into());
+    let members = best.replicas.keys().copied();
+    let view = RepairPlanView {
+        shard: shard.0,
+        generation: number,
+        node: founder,
+        entry: best.last_log_index,
+        complete_until: text::time(Timestamp(local.map_or(0, |it| it.borrow().at_ms))),
+        unreachable: members
+            .filter(|node| !copies.get(node).is_some_and(is_usable))
+            .collect(),
+        voters: voters.keys().copied().collect(),
+    };
+    let generation = Generation {
+        shard,
+        number,
+        founder,
+        voters: voters.into_iter().collect(),
+    };
+    Ok((view, generation))
+}
+
+/// The members that answer and have a log, in the membership that this node knows.
+async fn describe_copies(client: &Client, own: u64, group: u32) -> BTreeMap<u64, GroupDescription> {
+    let describe = async |node| {
+        let copy = client.describe_replica(node, group, ANSWER_TIMEOUT).await;
+        Some((node, copy.ok().filter(|it| it.last_log_index > 0)?))
+    };
+    let members = describe(own).await.into_iter();
+    let members = members.flat_map(|(_, own)| own.replicas.into_keys());
+    join_all(members.map(describe))
+        .await
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+/// The lost entries may have issued further invoice numbers, so the shard's later documents get a series of their own.
+fn new_series(admin: &Admin, shard: ShardId, mark: u32) -> Restore {
+    let stamped = admin
+        .node
+        .applied(shard.0.into())
+        .map_or(0, |it| it.borrow().at_ms);
+    let cut_ms = admin.api.backend.now().0.saturating_sub(1_000).max(stamped);
+    let mut cuts_s = vec![u32::MAX; usize::from(shard.0) - 1];
+    cuts_s.push((cut_ms / 1_000) as u32);
+    Restore { mark, cuts_s }
+}
