@@ -522,7 +522,8 @@ async fn reconcile(config: Option<&Path>, apply: bool) -> Result<ExitCode, CliEr
         result.count(|resolution| matches!(resolution, Resolution::Undo(_))),
         result.count(|resolution| matches!(resolution, Resolution::Review(_))),
     ));
-    Ok(match result.mismatches.len() - returned - posted {
+    let left = result.count(|resolution| *resolution == Resolution::Repair);
+    Ok(match result.mismatches.len() - returned - posted - left {
         0 => ExitCode::SUCCESS,
         _ => ExitCode::FAILURE,
     })

@@ -62,6 +62,9 @@ pub struct Args {
     /// Plant a panic in one shard. The other shards go on selling, and `usher cluster skip-entry` restores it.
     #[arg(long, conflicts_with_all = ["chaos", "scale_to", "upgrade_from"])]
     pub panic: bool,
+    /// Destroy the voters of one shard, and repair it with `usher cluster repair-shard` while an event in another shard sells.
+    #[arg(long, requires = "shard_nodes", conflicts_with_all = ["chaos", "upgrade_from", "panic"])]
+    pub lose_shard: bool,
     /// Duration of a hold.
     #[arg(long, default_value_t = 20, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(5..=600))]
     pub hold_seconds: u64,
@@ -112,6 +115,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         scale_to: args.scale_to,
         upgrade_from: args.upgrade_from.clone(),
         plants_panic: args.panic,
+        loses_shard: args.lose_shard,
         hold_seconds: args.hold_seconds,
         seconds_max: args.seconds,
         dir: dir.clone(),

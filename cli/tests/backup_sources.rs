@@ -12,6 +12,7 @@ use axum::http::{StatusCode, Uri};
 use ops::admin_client::AdminClient;
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
+use ops::backup::reconcile::{Resolution, reconcile};
 use ops::backup::restore::restore;
 use server::admin::backup::CommitIndexesView;
 use server::admin::{MembersView, StatusView};
@@ -129,6 +130,9 @@ async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: Socket
     let new = successor_configs(&root.join("new"), 1, &cluster.configs[0], provider);
     let restored = restore(&dir, &new, None, None).await.expect("restored");
     assert_eq!(restored.lagging_shards, [1].into());
+    let found = reconcile(&new[0], true).await.expect("reconciled");
+    let left = found.count(|it| *it == Resolution::Repair);
+    assert!(left > 0 && left == found.mismatches.len(), "{found:?}");
     let new = TestCluster::start(new).await;
     let admin = AdminClient::new(&new.admin_names()[0]).expect("an address");
     eventually(async || {
@@ -153,5 +157,10 @@ async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: Socket
     .await;
     let members: MembersView = admin.get_json("/admin/members").await.expect("the members");
     assert_eq!(members.groups[1].wanted_voters, [1]);
+    let core = &new.admin_names()[0];
+    let repair = ["cluster", "repair-shard", "--shard", "1", "--yes"];
+    let (code, said) = usher(&[&repair[..], &["--admin", core]].concat()).await;
+    assert!(code == 0 && said.contains("returned: payment"), "{said}");
+    new.await_ready().await;
     new.stop().await;
 }

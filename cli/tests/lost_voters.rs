@@ -18,6 +18,7 @@ use crate::support::{eventually, metrics, succeed, usher};
 pub async fn run(cluster: &mut Cluster, event: &str, dir: &Path) {
     two_shard_nodes_start_without_their_disks(cluster, event, dir).await;
     a_disk_returns_after_its_node_was_replaced(cluster).await;
+    crate::lost_shard::run(cluster, event).await;
     a_core_node_that_was_down_recovers_the_orders_of_the_shard_nodes(cluster, event).await;
 }
 
@@ -46,7 +47,7 @@ fn return_disk(cluster: &mut Cluster, index: usize) {
     fs::rename(disk(cluster, index), &cluster.nodes[index].dir).unwrap();
 }
 
-async fn buy(cluster: &Cluster, index: usize, event: &str, name: &str) {
+pub async fn buy(cluster: &Cluster, index: usize, event: &str, name: &str) {
     let mut buyer = Buyer::sign_in(&[cluster.nodes[index].http], name, event)
         .await
         .unwrap();
@@ -83,7 +84,7 @@ async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event:
         .lines()
         .find(|line| line.contains("WARNING: shard 2 has no majority"));
     let is_helpful =
-        |line: &str| line.contains(": 4, 5.") && line.contains("repair-shard --shard 2");
+        |line: &str| line.contains(": 4, 5.") && line.contains("repair-shard --shard 1,2,3,4");
     assert!(code == 1 && warning.is_some_and(is_helpful), "{status}");
     eventually(async || {
         let leads = metrics(cluster.nodes[5].admin)
@@ -217,5 +218,5 @@ async fn a_core_node_that_was_down_recovers_the_orders_of_the_shard_nodes(
     }
     let new = config.replace(".toml", ".recovered.toml");
     let text = succeed(&["backup", "reconcile", "--config", &new]).await;
-    assert!(text.contains("14 consistent, 0 to be returned"), "{text}");
+    assert!(text.contains("15 consistent, 0 to be returned"), "{text}");
 }

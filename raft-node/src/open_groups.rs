@@ -8,16 +8,18 @@ use std::sync::atomic::AtomicU64;
 use futures::future::{BoxFuture, join_all};
 
 use crate::applier::{Applier, Raft};
+use crate::check_state::Checks;
 use crate::config::NodeConfig;
 use crate::error::StartError;
 use crate::failover::EndedLease;
 use crate::feed::Files;
 use crate::freshness::Freshness;
+use crate::generation;
 use crate::group::{Group, Leader};
 use crate::machine::Machine;
 use crate::platform::Platform;
 use crate::proposal_queue::ProposalQueue;
-use crate::storage::{DiskSpace, HaltRecord, LogStore, Storage};
+use crate::storage::{DiskSpace, HaltRecord, LogStore, QuarantineFiles, Storage, codec};
 use crate::transport::link::Links;
 use crate::transport::network::Factory;
 use crate::watch;
@@ -73,12 +75,16 @@ impl Opening {
         let (config, snapshot_turn) = (self.config.clone(), self.snapshot_turn.clone());
         let (log, snapshots) = self.storage.group(id);
         let (halt, _) = watch::channel(None);
+        let checks = Checks::new(QuarantineFiles::new(&self.platform, &self.disk_space, id));
         let opened = Applier::open(
             id,
             machine,
             (log.clone(), snapshots.clone(), self.feed_files.clone()),
-            halt.clone(),
-            HaltRecord::new(self.platform.disk.clone(), id),
+            (
+                halt.clone(),
+                HaltRecord::new(self.platform.disk.clone(), id),
+            ),
+            checks.clone(),
             config.entry_observer.clone(),
         );
         let (applier, replica, applied) = opened.await?;
@@ -92,6 +98,7 @@ impl Opening {
             voters: known_voters,
             snapshots: snapshots.clone(),
             transfers: Arc::default(),
+            checks: checks.clone(),
         };
         let proposals = ProposalQueue::new(
             id,
@@ -110,6 +117,7 @@ impl Opening {
                 replica,
                 applied,
                 halt,
+                checks,
                 skip_attempt: AtomicU64::new(0),
                 leader,
                 ended_lease: EndedLease::default(),
@@ -135,11 +143,13 @@ async fn start_consensus(
 ) -> Result<Raft, String> {
     let settings = config.raft().validate();
     let settings = Arc::new(settings.map_err(|error| error.to_string())?);
+    let last = log.last_id().map(codec::log_id);
+    let is_superseded = generation::is_superseded(log.promises().term, last.as_ref());
     let raft = Raft::new(config.node_id, settings, network, log, applier).await;
     let raft = raft.map_err(|error| error.to_string())?;
     // The only voter need not wait for an election timeout.
     let voters: Vec<u64> = raft.voter_ids().collect();
-    if voters == [config.node_id] {
+    if voters == [config.node_id] && !is_superseded {
         let elected = raft.trigger().elect(false).await;
         elected.map_err(|error| error.to_string())?;
     }

@@ -18,6 +18,7 @@ use trace::TraceContext;
 
 use crate::admission::Admission;
 use crate::blobs::Blobs;
+use crate::check::state_copy;
 use crate::config::NodeConfig;
 use crate::front::FRONT;
 use crate::front_requests::{self, Fronts};
@@ -42,7 +43,7 @@ use crate::transport::traffic::Traffic;
 use crate::transport::wire::{self, Kind, Reason, Refused};
 use crate::transport::{snapshot, sockets};
 use crate::types::SnapshotOf;
-use crate::{failover, majority, membership, replica_requests};
+use crate::{failover, generation, majority, membership, replica_requests};
 
 /// Requests in progress on one link. Beyond it, no further frames are read from the link.
 const REQUESTS_PER_LINK_MAX: usize = 1_024;
@@ -371,6 +372,9 @@ async fn answer(
         Kind::Vote | Kind::PreVote => {
             let own = raft.metrics().borrow().vote;
             let request = wire::vote_request_from_wire(payload, own)?;
+            if generation::is_of_superseded(&request) {
+                return Err(stopped("the candidate's log is of an earlier generation"));
+            }
             let reply = match failover::refuse_candidate(group, &request) {
                 Some(refusal) => refusal,
                 None if kind == Kind::Vote => raft.vote(request).await.map_err(stopped)?,
@@ -416,17 +420,30 @@ async fn install_snapshot(
     adopted.await.map_err(Status::permission_denied)?;
     let refuse = |error: &dyn std::fmt::Display| Status::invalid_argument(error.to_string());
     let meta = codec::decode_snapshot_meta(header.meta).map_err(|error| refuse(&error))?;
-    let vote = wire::vote_from_wire(header.vote).map_err(|error| refuse(&error))?;
+    // A copy of the state has no vote.
+    let vote = wire::vote_from_wire(header.vote).ok();
+    if vote.is_none() && !group.checks.is_quarantined() {
+        return Err(Status::failed_precondition("this replica needs no copy"));
+    }
     let file = (&group.snapshots, &meta);
     let received = snapshot::receive_parts(&context.config, &mut pieces, file, header.parts);
-    let snapshot = SnapshotOf {
-        snapshot: received.await?,
-        meta,
+    let snapshot = received.await?;
+    let own = match vote {
+        Some(vote) => {
+            let snapshot = SnapshotOf { snapshot, meta };
+            let installed = group.raft.install_full_snapshot(vote, snapshot).await;
+            installed
+                .map_err(|error| Status::unavailable(error.to_string()))?
+                .vote
+        }
+        None => {
+            let installed = state_copy::install(&group, meta, snapshot).await;
+            installed.map_err(Status::unavailable)?;
+            group.metrics().vote
+        }
     };
-    let installed = group.raft.install_full_snapshot(vote, snapshot).await;
-    let reply = installed.map_err(|error| Status::unavailable(error.to_string()))?;
     Ok(SnapshotReply {
-        vote: Some(wire::vote_to_wire(&reply.vote)),
+        vote: Some(wire::vote_to_wire(&own)),
     })
 }
 

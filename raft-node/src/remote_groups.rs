@@ -74,7 +74,13 @@ impl RemoteGroups {
     }
 
     pub(crate) fn set_directory(&self, directory: Directory) {
-        self.state().directory = directory;
+        let State {
+            directory: known,
+            searches,
+        } = &mut *self.state();
+        // The remembered leader may belong to an earlier generation.
+        searches.retain(|group, _| known.replicas.get(group) == directory.replicas.get(group));
+        *known = directory;
     }
 
     /// Makes `node` the first that is asked.

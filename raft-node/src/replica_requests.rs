@@ -44,6 +44,10 @@ pub(crate) async fn serve(
     let Some(group) = context.groups.get(request.group) else {
         return Ok(stream::empty().boxed());
     };
+    if group.checks.is_quarantined() {
+        let cause = format!("its replica of group {} differs from others", group.id);
+        return Err(Status::failed_precondition(cause));
+    }
     if request.applied_from > 0 {
         let entries = applied_entries(&group, request.applied_from, u64::MAX, APPLIED_BYTES_MAX);
         let entries = entries.map_err(|error| Status::unavailable(error.to_string()))?;

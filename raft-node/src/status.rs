@@ -6,6 +6,7 @@ use std::time::Duration;
 use openraft::ServerState;
 
 use crate::applier::index_of;
+use crate::generation::NO_LEADER;
 use crate::group::Group;
 use crate::halt::Halt;
 
@@ -44,8 +45,12 @@ pub struct GroupStatus {
     pub digest: Option<(u64, [u8; 32])>,
     /// Why consensus has stopped; `None` while it runs.
     pub stopped: Option<String>,
-    /// The entry at which the state machine has panicked; `None` while it applies entries.
+    /// Why the replica applies no entries; `None` while it does.
     pub halt: Option<Halt>,
+    /// Index of the newest checkpoint at which the state was equal to the majority's; 0 if there was none since the start.
+    pub equal_at: u64,
+    /// Index of the checkpoint at which the state has differed, while the replica is quarantined or has the evidence.
+    pub differed_at: Option<u64>,
 }
 
 impl GroupStatus {
@@ -72,7 +77,7 @@ impl GroupStatus {
         Self {
             group: group.id,
             term: metrics.current_term,
-            leader: metrics.current_leader,
+            leader: metrics.current_leader.filter(|node| *node != NO_LEADER),
             role,
             leads_majority: role == Role::Leader
                 && confirmed.is_ok_and(|it| it.confirmed_ago <= lease * 2),
@@ -86,6 +91,8 @@ impl GroupStatus {
             digest: None,
             stopped,
             halt: group.halted(),
+            equal_at: group.checks.equal_at(),
+            differed_at: group.checks.differed_at(),
         }
     }
 

@@ -159,6 +159,8 @@ async fn a_leader_that_refuses_connections_and_sends_appends_gets_its_lease_back
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     commit(&cluster.client(1), 0, "before").await;
+    // Without a log, node 2 would not know that it votes.
+    cluster.converge(0).await;
     let term = cluster.status(1, 0).term;
     elections.frames.lock().unwrap().clear();
     refused.store(true, Ordering::Relaxed);

@@ -66,6 +66,11 @@ impl NodeBackend {
         self.readiness.drain();
     }
 
+    /// Whether the system group's state is hidden, so that every event and key would seem to be unknown.
+    pub(crate) fn is_rebuilding(&self) -> bool {
+        self.replicas.catalogue.is_discarded()
+    }
+
     /// To be called before the state is read: the state is at least as new as this.
     pub(crate) fn freshness(&self, shard: ShardId) -> Freshness {
         let (index, age_ms) = self.node.begin_read(shard.0.into());
@@ -176,7 +181,7 @@ impl Shards for NodeBackend {
                 tokio::time::sleep(RECONCILIATION_PAUSE).await;
             }
             let once = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
-            let propose = |left| crate::repeated_proposal::propose(&command, left, once);
+            let propose = |left| crate::repeated_proposal::propose(shard, &command, left, once);
             services::decision::wait_for(self, shard, deadline, propose).await
         })
     }

@@ -15,10 +15,11 @@ use ledger::{Command, Ledger, ShardId, Timestamp};
 use people::codec::FrozenPeople;
 use people::{People, PeopleCommand};
 use raft_node::feed::Facts;
+use raft_node::generation;
 use raft_node::machine::{
     EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
+    digest_of_parts,
 };
-use sha2::{Digest, Sha256};
 
 use super::ledgers::{Ledgers, SharedLedger};
 use super::node_config::WrapMachine;
@@ -211,6 +212,10 @@ impl Machine for LedgerMachine {
         self.ledger.read(|ledger, _, _| ledger.digest())
     }
 
+    fn is_checkable(&self) -> bool {
+        self.ledger.read(|ledger, _, _| ledger.version()) >= version::REPLICA_CHECKS
+    }
+
     fn save(&self) -> Vec<Bytes> {
         self.freeze().parts().collect()
     }
@@ -352,18 +357,17 @@ impl Machine for SystemMachine {
     }
 
     fn digest(&self) -> [u8; 32] {
-        let mut hash = Sha256::new();
         self.people.read(|people, _, _| {
             self.catalogue.read(|catalogue, _, _| {
                 // Without the header, which contains the position in the log.
-                for part in catalogue::codec::system_parts(catalogue, people::codec::parts(people))
-                {
-                    hash.update((part.len() as u64).to_be_bytes());
-                    hash.update(part);
-                }
-            });
-        });
-        hash.finalize().into()
+                let people = people::codec::parts(people);
+                digest_of_parts(catalogue::codec::system_parts(catalogue, people))
+            })
+        })
+    }
+
+    fn is_checkable(&self) -> bool {
+        self.catalogue.read(|catalogue, _, _| catalogue.version()) >= version::REPLICA_CHECKS
     }
 
     fn save(&self) -> Vec<Bytes> {
@@ -407,6 +411,15 @@ impl Machine for SystemMachine {
     }
 }
 
+/// The first state of a generation that continues this replica.
+pub(crate) fn first_state(replica: &SharedState<Ledger>, number: u8) -> Box<dyn FrozenState> {
+    const _: () = assert!(generation::base(1) == ledger::shard_generation::base(1));
+    let (mut ledger, _, at_ms) = replica.copy();
+    ledger.begin_generation(number);
+    let header = snapshot_header::header(generation::base(number), at_ms);
+    Box::new(FrozenLedger { header, ledger })
+}
+
 /// A copy of a shard's state, which is encoded while further entries are applied (ADR 0017).
 struct FrozenLedger {
     header: Bytes,
@@ -416,6 +429,10 @@ struct FrozenLedger {
 impl FrozenState for FrozenLedger {
     fn parts(&self) -> EncodedParts<'_> {
         Box::new(std::iter::once(self.header.clone()).chain(proto::snapshot::parts(&self.ledger)))
+    }
+
+    fn digest(&self) -> [u8; 32] {
+        self.ledger.digest()
     }
 }
 
@@ -430,6 +447,10 @@ impl FrozenState for FrozenSystem {
     fn parts(&self) -> EncodedParts<'_> {
         let parts = catalogue::codec::system_parts(&self.catalogue, self.people.parts());
         Box::new(std::iter::once(self.header.clone()).chain(parts))
+    }
+
+    fn digest(&self) -> [u8; 32] {
+        digest_of_parts(self.parts().skip(1))
     }
 }
 

@@ -30,6 +30,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::SettleRefunds { .. }
         | Command::RecordDispute(_)
         | Command::Deliver { .. }
+        | Command::Repair(_)
         | Command::Tick
         // These return nothing of a paid order.
         | Command::InstallEvent(_)

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use catalogue::backend::{BackendError, Committed};
-use ledger::{Command, Outcome, Receipt, Rejection};
+use ledger::{Command, Outcome, Receipt, Rejection, ShardId};
 use tokio::time::Instant;
 
 type Proposed = Result<Committed<Outcome>, BackendError>;
@@ -25,14 +25,23 @@ fn is_repeatable(command: &Command) -> bool {
 
 /// Calls `propose` with the time that is left: once, or twice after an unknown outcome.
 pub(crate) async fn propose<F: Future<Output = Proposed>>(
+    shard: ShardId,
     command: &Command,
     deadline: Duration,
     propose: impl Fn(Duration) -> F,
 ) -> Proposed {
     let end = Instant::now() + deadline;
+    // A shard that is being repaired has decided nothing, so callers must not take its answer for a refusal.
+    let decided = |proposed: Proposed| match proposed? {
+        Committed {
+            outcome: Err(Rejection::Repairing),
+            ..
+        } => Err(BackendError::NoLeader { shard }),
+        committed => Ok(committed),
+    };
     match propose(deadline).await {
         Err(BackendError::OutcomeUnknown) if is_repeatable(command) && Instant::now() < end => {}
-        known => return known,
+        known => return decided(known),
     }
     let repeated = propose(end.saturating_duration_since(Instant::now())).await;
     // A refusal or an error says nothing about the first attempt.

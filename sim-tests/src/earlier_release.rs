@@ -2,7 +2,7 @@
 //!
 //! A simulated node of an earlier release is this program. Everything that its state machines get first goes through
 //! the schema of that release (`cli/releases/`): fields that the release does not know are ignored, and it stops at
-//! commands that it cannot decode. It has no feed: its machines report no facts, and it leaves the segments on its disk alone.
+//! commands that it cannot decode. Before cluster version 5 it has no feed: its machines report no facts, and it leaves the segments on its disk alone.
 
 use std::io;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use ledger::mail::MailReason;
 use ledger::message::Message;
 use ledger::{Command, Rejection};
 use prost::Message as _;
-use raft_node::machine::{Entry, FrozenState, Machine, RestoreError, UnsupportedEntry};
+use raft_node::machine::{Entry, Facts, FrozenState, Machine, RestoreError, UnsupportedEntry};
 use raft_node::platform::Disk;
 use raft_node::platform::disk::{DiskCapacity, File};
 
@@ -38,6 +38,7 @@ macro_rules! schema {
 schema!(version_2, "version-2");
 schema!(version_3, "version-3");
 schema!(version_4, "version-4");
+schema!(version_5, "version-5");
 
 /// A release whose nodes can be upgraded to this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +49,8 @@ pub enum EarlierRelease {
     Version3,
     /// Supports cluster version 4 at most.
     Version4,
+    /// Supports cluster version 5 at most.
+    Version5,
 }
 
 impl EarlierRelease {
@@ -57,8 +60,13 @@ impl EarlierRelease {
             2 => Some(Self::Version2),
             3 => Some(Self::Version3),
             4 => Some(Self::Version4),
+            5 => Some(Self::Version5),
             _ => None,
         }
+    }
+
+    pub fn has_feed(self) -> bool {
+        self == Self::Version5
     }
 
     /// What the release reads in a command of a group.
@@ -66,10 +74,12 @@ impl EarlierRelease {
         let read = match (self, group == SYSTEM_GROUP) {
             (Self::Version2, true) => read::<version_2::CatalogueCommand>(bytes),
             (Self::Version3, true) => read::<version_3::CatalogueCommand>(bytes),
-            (Self::Version4, true) => read_system_command(bytes),
+            (Self::Version4, true) => system_command_4(bytes),
+            (Self::Version5, true) => system_command_5(bytes),
             (Self::Version2, false) => read::<version_2::Command>(bytes),
             (Self::Version3, false) => read::<version_3::Command>(bytes),
             (Self::Version4, false) => read::<version_4::Command>(bytes),
+            (Self::Version5, false) => read::<version_5::Command>(bytes),
         }?;
         if group != SYSTEM_GROUP {
             let command = proto::decode_command(&read).map_err(|error| error.to_string())?;
@@ -83,10 +93,12 @@ impl EarlierRelease {
         match (self, group == SYSTEM_GROUP) {
             (Self::Version2, true) => read::<version_2::CataloguePart>(bytes),
             (Self::Version3, true) => read::<version_3::CataloguePart>(bytes),
-            (Self::Version4, true) => read_system_part(bytes),
+            (Self::Version4, true) => system_part_4(bytes),
+            (Self::Version5, true) => system_part_5(bytes),
             (Self::Version2, false) => read::<version_2::SnapshotPart>(bytes),
             (Self::Version3, false) => read::<version_3::SnapshotPart>(bytes),
             (Self::Version4, false) => read::<version_4::SnapshotPart>(bytes),
+            (Self::Version5, false) => read::<version_5::SnapshotPart>(bytes),
         }
     }
 
@@ -95,7 +107,7 @@ impl EarlierRelease {
         let is_known = match command {
             Command::InstallEvent(plan) => self.knows_sale(plan.rules.sale),
             Command::SetRules { rules, .. } => self.knows_sale(rules.sale),
-            Command::RecordMails { results } if self != Self::Version4 => {
+            Command::RecordMails { results } if matches!(self, Self::Version2 | Self::Version3) => {
                 let mut reasons = results.iter().map(|result| result.reason);
                 reasons.all(|reason| {
                     !matches!(reason, MailReason::RefundAndChange | MailReason::Resold)
@@ -122,6 +134,7 @@ impl EarlierRelease {
             Self::Version2 => Rejection::VersionOld.number(),
             Self::Version3 => 45,
             Self::Version4 => 60,
+            Self::Version5 => 68,
         };
         why.number() <= newest
     }
@@ -133,24 +146,31 @@ fn read<M: prost::Message + Default>(bytes: &[u8]) -> Result<Bytes, String> {
     Ok(message.encode_to_vec().into())
 }
 
-/// Like [`read`], also for the command of the people's store inside it.
-fn read_system_command(bytes: &[u8]) -> Result<Bytes, String> {
-    let command = version_4::CatalogueCommand::decode(bytes);
-    let mut command = command.map_err(|error| error.to_string())?;
-    if let Some(version_4::catalogue_command::Kind::People(inner)) = &mut command.kind {
-        *inner = read::<version_4::PeopleCommand>(inner)?.to_vec();
-    }
-    Ok(command.encode_to_vec().into())
+/// Defines functions like [`read`] for the system group, which also read the people's command or part inside.
+macro_rules! system_readers {
+    ($schema:ident, $command:ident, $part:ident) => {
+        fn $command(bytes: &[u8]) -> Result<Bytes, String> {
+            let command = $schema::CatalogueCommand::decode(bytes);
+            let mut command = command.map_err(|error| error.to_string())?;
+            if let Some($schema::catalogue_command::Kind::People(inner)) = &mut command.kind {
+                *inner = read::<$schema::PeopleCommand>(inner)?.to_vec();
+            }
+            Ok(command.encode_to_vec().into())
+        }
+
+        fn $part(bytes: &[u8]) -> Result<Bytes, String> {
+            let part = $schema::CataloguePart::decode(bytes);
+            let mut part = part.map_err(|error| error.to_string())?;
+            if let Some($schema::catalogue_part::Kind::People(inner)) = &mut part.kind {
+                *inner = read::<$schema::PeoplePart>(inner)?.to_vec();
+            }
+            Ok(part.encode_to_vec().into())
+        }
+    };
 }
 
-/// Like [`read`], also for the part of the people's store inside it.
-fn read_system_part(bytes: &[u8]) -> Result<Bytes, String> {
-    let mut part = version_4::CataloguePart::decode(bytes).map_err(|error| error.to_string())?;
-    if let Some(version_4::catalogue_part::Kind::People(inner)) = &mut part.kind {
-        *inner = read::<version_4::PeoplePart>(inner)?.to_vec();
-    }
-    Ok(part.encode_to_vec().into())
-}
+system_readers!(version_4, system_command_4, system_part_4);
+system_readers!(version_5, system_command_5, system_part_5);
 
 /// The state machine of a group on a node of an earlier release.
 pub struct EarlierMachine {
@@ -172,6 +192,22 @@ impl Machine for EarlierMachine {
             commands: &commands,
             ..entry
         })
+    }
+
+    fn take_facts(&mut self) -> Option<Facts> {
+        self.release.has_feed().then(|| self.machine.take_facts())?
+    }
+
+    fn feed_end(&self) -> u64 {
+        match self.release.has_feed() {
+            true => self.machine.feed_end(),
+            false => 1,
+        }
+    }
+
+    fn reset_clock_command(&self) -> Option<Bytes> {
+        let command = self.machine.reset_clock_command();
+        command.filter(|_| self.release == EarlierRelease::Version5)
     }
 
     fn next_due_ms(&self) -> Option<u64> {

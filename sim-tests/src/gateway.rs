@@ -8,6 +8,7 @@
 //! Its payments and running calls survive all nodes.
 
 mod disputes;
+mod listing;
 mod refunds;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -690,15 +691,7 @@ impl PaymentGateway for SimGateway {
         reference: &'a str,
     ) -> BoxFuture<'a, Result<Option<u64>, String>> {
         let payments = self.provider.payments();
-        let total = payments.get(reference).map(|payment| {
-            let is_bounced = payment
-                .dispute
-                .is_some_and(|it| it.status == DisputeStatus::Bounced);
-            match payment.state == ProviderState::Refunded && !is_bounced {
-                true => payment.price,
-                false => payment.price - payment.amount,
-            }
-        });
+        let total = payments.get(reference).map(Payment::refunded);
         Box::pin(async move {
             // A refund can fail while the answer is on its way.
             let delay = self.provider.random.between(5, 100);
@@ -738,9 +731,16 @@ impl PaymentGateway for SimGateway {
     fn list<'a>(
         &'a self,
         _: Timestamp,
-        _: Option<&'a str>,
+        after: Option<&'a str>,
     ) -> BoxFuture<'a, Result<PaymentPage, String>> {
-        Box::pin(async { Err("the simulator compares payments itself".to_owned()) })
+        Box::pin(async move {
+            let delay = self.provider.random.between(5, 100);
+            tokio::time::sleep(Duration::from_millis(delay)).await;
+            match (self.is_reachable)() {
+                true => Ok(self.provider.page(after)),
+                false => Err("no answer".to_owned()),
+            }
+        })
     }
 
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {

@@ -39,6 +39,7 @@ mod nodes;
 mod placement;
 mod questions;
 mod records;
+pub mod repairs;
 pub mod restores;
 mod review;
 mod revision;
@@ -99,6 +100,7 @@ pub struct Catalogue {
     pub(crate) restores: Vec<Restore>,
     /// [`Self::awaits_reconciliation`] from [`version::RESTORES`] on.
     pub(crate) is_unreconciled: bool,
+    pub(crate) repairs: repairs::Repairs,
     pub(crate) events: BTreeMap<EventId, Arc<EventRecord>>,
     /// The event version that each shard has confirmed. No entry, or version 0: the shard has none.
     pub(crate) installed: BTreeMap<(EventId, ShardId), u64>,
@@ -290,6 +292,15 @@ impl Catalogue {
                 self.is_unreconciled = false;
                 Ok(CatalogueReceipt::AuditEntryAdded)
             }
+            CatalogueCommand::BeginRepair {
+                generation,
+                restore,
+            } => self.begin_repair(generation, restore),
+            CatalogueCommand::RecordFindings { findings } => self.record_findings(findings),
+            CatalogueCommand::EndRepair => {
+                self.repairs.is_running = false;
+                Ok(CatalogueReceipt::RepairRecorded)
+            }
             CatalogueCommand::RaiseVersion { to } => self.raise_version(*to),
             CatalogueCommand::CreateKey { key, record } => self.create_key(*key, record),
             CatalogueCommand::RevokeKey { key, at } => self.revoke_key(*key, *at),
@@ -367,13 +378,14 @@ impl Catalogue {
         self.deleted.contains(&event)
     }
 
-    /// The registry is cleared because it describes the nodes of the cluster that was backed up. The
+    /// The registry and the founders of generations are cleared because they describe the nodes of the cluster that was backed up. The
     /// placement reconciler registers the nodes of this cluster instead.
     fn set_origin_cluster(&mut self, origin_cluster_id: u128) -> CatalogueOutcome {
         if *self.origin_cluster_id.get_or_insert(origin_cluster_id) != origin_cluster_id {
             return Err(CatalogueRejection::OriginClusterIsFixed);
         }
         self.registry = Registry::default();
+        self.repairs.generations.clear();
         Ok(CatalogueReceipt::OriginClusterSet)
     }
 

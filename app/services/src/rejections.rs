@@ -50,7 +50,9 @@ fn code(rejection: Rejection) -> Code {
         Rejection::SeatNotAvailable { .. } => Code::SEAT_TAKEN,
         Rejection::NotEnoughSeats { .. } => Code::NOT_ENOUGH_SEATS,
         Rejection::VersionOld | Rejection::SealStale => Code::VERSION_CONFLICT,
-        Rejection::EventSealed | Rejection::OrderMayBeArchived => Code::NOT_READY,
+        Rejection::EventSealed | Rejection::OrderMayBeArchived | Rejection::Repairing => {
+            Code::NOT_READY
+        }
         Rejection::EventInUse => Code::EVENT_IN_USE,
         Rejection::TicketUnknown => Code::TICKET_UNKNOWN,
         Rejection::UnpaidOrdersMax { .. } => Code::TOO_MANY_UNPAID,
@@ -175,6 +177,7 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         | CatalogueRejection::ShardsBeingAdded
         | CatalogueRejection::NodeTooOld { .. }
         | CatalogueRejection::NotPlaced
+        | CatalogueRejection::RepairInvalid
         | CatalogueRejection::TooFewNodes { .. }
         | CatalogueRejection::NodeIsLeaving
         | CatalogueRejection::NotDrained

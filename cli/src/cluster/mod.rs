@@ -1,7 +1,9 @@
 //! `usher cluster`: shows and changes the members of a cluster.
 
 mod change;
+mod check;
 pub mod members;
+mod repair_shard;
 mod reset_clock;
 mod scrub;
 mod skip_entry;
@@ -60,11 +62,25 @@ pub enum Args {
     /// It waits for the report. The node continues if the command is interrupted. Exit code 1: a file could not be
     /// checked or repaired.
     Scrub(scrub::Args),
+    /// Compares the states of all replicas now, each group at one log entry.
+    ///
+    /// Sales go on meanwhile. A replica that differs from the majority stops serving, and is rebuilt. Exit code 1: a replica
+    /// differs, or was not compared.
+    Check(check::Args),
+    /// Resumes a group that has halted because no majority of its replicas is equal.
+    ///
+    /// The named voter goes on with the state in its files, and the other replicas replace theirs by it.
+    TrustReplica(check::Trust),
     /// Makes a group that has halted at an entry go on without that entry.
     ///
     /// For a defect that makes an entry panic, when there is no corrected release yet. It is refused unless
     /// all replicas have halted at this entry, so no acknowledged change is lost.
     SkipEntry(skip_entry::Args),
+    /// Continues a shard that has lost its voters for good from its best copy, while the other shards sell.
+    ///
+    /// It shows what may be missing, and asks first. The shard sells again when it agrees with the other shards and the payment
+    /// provider. The command then lists the seats, orders and payments that need attention.
+    RepairShard(repair_shard::Args),
     /// Shows the release of each node; with --finish, completes a rolling upgrade.
     Upgrade(upgrade::Args),
 }
@@ -85,7 +101,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::MoveLeader(args) => change::move_leader(args).await,
         Args::ResetClock(args) => reset_clock::run(args).await,
         Args::Scrub(args) => scrub::run(args).await,
+        Args::Check(args) => check::run(args).await,
+        Args::TrustReplica(args) => check::trust(args).await,
         Args::SkipEntry(args) => skip_entry::run(args).await,
+        Args::RepairShard(args) => repair_shard::run(args).await,
         Args::Upgrade(args) => upgrade::run(args).await,
     }
 }

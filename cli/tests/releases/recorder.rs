@@ -72,6 +72,7 @@ async fn start(program: &Path, dir: &Path) -> (Cluster, Api) {
         snapshot_every_entries: SNAPSHOT_EVERY_ENTRIES,
         ..RaftTiming::default()
     });
+    cluster.nodes[0].program = Some(program.to_owned());
     cluster.write_configs().expect("a file");
     let file = dir.join("node-1.toml");
     let text = std::fs::read_to_string(&file).expect("the file was written");

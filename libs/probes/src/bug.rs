@@ -227,6 +227,24 @@ bugs! {
         /// A backup ends each group's log at a different moment instead of at a consistent cut.
         BackupCutNotClosed,
     }
+    "corruption" {
+        /// A replica compares its digest with those of other checkpoints.
+        DigestsOfAnyIndex,
+        /// A leader does not accept that its state differs.
+        LeaderNeverDiffers,
+        /// A restart ends a quarantine.
+        QuarantineForgotten,
+        /// A rebuilt replica keeps the facts of its wrong state.
+        WrongFactsKept,
+    }
+    "repairs" {
+        /// A repaired shard sells before it was compared with the other shards.
+        RepairedShardSellsAtOnce,
+        /// A repair takes a leg that its copy lacks for one that has ended.
+        LostLegForgotten,
+        /// A repair does not compare the shard with the payment provider.
+        LostPaymentKept,
+    }
     "archive" {
         /// A late report about an archived order is refunded as an unclaimed payment.
         ArchivedOrderRefunded,

@@ -1,5 +1,6 @@
 use ledger::command::CloseReason;
 use ledger::outcome::*;
+use ledger::repair::Measure;
 use ledger::scan::FirstEntry;
 
 use crate::error::DecodeError;
@@ -37,6 +38,16 @@ messages! {
 oneof! { LegSeats = held_leg::Places {
     Numbered { 0: seats },
     Standing(0),
+}}
+
+oneof! { LegSeats = blocked_seats::Places {
+    Numbered { 0: seats },
+    Standing(0),
+}}
+
+oneof! { Measure = repair_measure::Kind in RepairMeasure {
+    Block { event, section, seats: places },
+    Pause(event),
 }}
 
 oneof! { ScanResult = scan_result::Kind in ScanResult {
@@ -180,4 +191,5 @@ numbered! { Rejection = Rejection {
     SealStale = 66,
     OrderMayBeArchived = 67,
     Busy = 68,
+    Repairing = 69,
 }}

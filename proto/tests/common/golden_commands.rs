@@ -10,6 +10,7 @@ use ledger::outcome::*;
 use ledger::payment::*;
 use ledger::payments::DisputeStatus;
 use ledger::queue::beacon::Beacon;
+use ledger::quota::Claimant;
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::{FirstOrders, SeatMask};
@@ -596,6 +597,17 @@ pub fn commands() -> Vec<(&'static str, Command)> {
             },
         ),
         ("deliver_every_rejection", Command::Deliver { from: ShardId(300), first: 70, messages: rejections().into_iter().map(|why| Message::LegRefused { leg: LEG, why }).collect() }),
+        ("repair_fence", repair(RepairStep::Fence { peer: ShardId(2), epoch: 3, received: 4 })),
+        ("repair_deliver", repair(RepairStep::Deliver { from: ShardId(2), number: 3, message: Message::Sell { leg: LEG } })),
+        ("repair_handle", repair(RepairStep::Handle { from: ShardId(2), received: 3, message: Message::Sell { leg: LEG } })),
+        ("repair_free", repair(RepairStep::Free { leg: LEG, generation: Generation(2) })),
+        ("repair_reinstate", repair(RepairStep::Reinstate { hold: hold(), generation: Generation(2) })),
+        ("repair_resume", repair(RepairStep::Resume { order: ORDER, attempt: 2, reference: "pay".into() })),
+        ("repair_return_payment", repair(RepairStep::ReturnPayment { order: ORDER, opened_s: 2, reference: "pay".into() })),
+        ("repair_end_order", repair(RepairStep::EndOrder { order: ORDER, is_sold: true })),
+        ("repair_refund", repair(RepairStep::Refund { order: ORDER, tickets: vec![TicketId(2)], keeps_money: true })),
+        ("repair_claim_homes", repair(RepairStep::ClaimHomes { event: EVENT, claims: vec![(Claimant::Person(BUYER), ShardId(2))] })),
+        ("repair_open", repair(RepairStep::Open { generation: 2 })),
     ]
 }
 
@@ -722,6 +734,10 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ),
         ("payment_awaiting_buyer", payment(OrderPhase::AwaitingBuyer)),
     ]
+}
+
+fn repair(step: RepairStep) -> Command {
+    Command::Repair(Box::new(step))
 }
 
 fn payment(phase: OrderPhase) -> Outcome {

@@ -11,6 +11,8 @@ use crate::storage::{EntryId, StorageError};
 pub enum ExportError {
     #[error("this node has no running replica of group {0}")]
     NoGroup(u32),
+    #[error("this node's replica of group {0} differs from others: use another node")]
+    Quarantined(u32),
     /// The entry was purged from the log. The backup must begin with a newer snapshot.
     #[error("entry {wanted} of group {group} is no longer in the log, which begins at {first}")]
     Purged { group: u32, wanted: u64, first: u64 },

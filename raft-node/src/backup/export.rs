@@ -1,25 +1,31 @@
 //! Gives a backup the newest snapshot file of a running node, and the log entries that the node has applied.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::{BoxFuture, join_all};
 
 use super::applied_entries::applied_entries;
 use super::{ExportError, LogEntry, RunningSurvivor};
+use crate::group::Group;
 use crate::node::Node;
 use crate::snapshot_file::SnapshotFile;
 
 const PEER_TIMEOUT: Duration = Duration::from_secs(3);
 
 impl Node {
+    fn exported(&self, id: u32) -> Result<Arc<Group>, ExportError> {
+        match self.context.group(id) {
+            None => Err(ExportError::NoGroup(id)),
+            Some(group) if group.checks.is_quarantined() => Err(ExportError::Quarantined(id)),
+            Some(group) => Ok(group),
+        }
+    }
+
     /// The newest snapshot of a group; `None` when there is none yet, so that the log still holds every
     /// entry.
     pub async fn backup_snapshot(&self, group: u32) -> Result<Option<SnapshotFile>, ExportError> {
-        let group = self
-            .context
-            .group(group)
-            .ok_or(ExportError::NoGroup(group))?;
-        Ok(group.snapshots.open_newest().await?)
+        Ok(self.exported(group)?.snapshots.open_newest().await?)
     }
 
     /// The entries from `from` up to `upto` that this replica has applied, and which are therefore committed.
@@ -32,10 +38,7 @@ impl Node {
         upto: u64,
         bytes_max: usize,
     ) -> Result<Vec<LogEntry>, ExportError> {
-        let held = self
-            .context
-            .group(group)
-            .ok_or(ExportError::NoGroup(group))?;
+        let held = self.exported(group)?;
         applied_entries(&held, from, upto, bytes_max)
     }
 

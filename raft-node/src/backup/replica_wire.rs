@@ -70,6 +70,7 @@ pub(crate) fn from_wire(
             .collect(),
         parts: snapshot.map(|_| parts),
         entries,
+        is_outvoted: false,
     }
 }
 

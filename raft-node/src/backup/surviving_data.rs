@@ -5,21 +5,25 @@
 //! the log, as a start of the node would. Nothing else is changed.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use bytes::Bytes;
 use openraft::EntryPayload;
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 
 use super::{LogEntry, LogPosition};
-use crate::platform::Platform;
+use crate::platform::{Disk, Platform};
 use crate::replay::ReplayError;
 use crate::skip_marker;
-use crate::storage::{LogStore, Origin, SnapshotStore, Storage, StorageOptions};
+use crate::storage::{
+    EntryId, LogStore, Origin, QuarantineFiles, SnapshotStore, Storage, StorageOptions,
+};
 use crate::types::Membership;
 
 /// The data directory of a stopped node.
 pub struct SurvivingData {
     storage: Storage,
+    disk: Arc<dyn Disk>,
     pub cluster: u128,
     pub node: u64,
     pub origin: Option<Origin>,
@@ -46,6 +50,8 @@ pub struct SurvivingGroup {
     pub parts: Option<Vec<Bytes>>,
     /// The entries behind the snapshot, committed or not. Those that an operator has skipped are blank.
     pub entries: Vec<LogEntry>,
+    /// Whether the replica was quarantined because its state differs from that of the majority.
+    pub is_outvoted: bool,
 }
 
 impl SurvivingData {
@@ -53,10 +59,11 @@ impl SurvivingData {
         let owner = Storage::owner(&platform).await?;
         let (cluster, node) = owner.ok_or(ReplayError::NoIdentity)?;
         let origin = Origin::read(&*platform.disk).await?;
-        let options = StorageOptions::default();
+        let (options, disk) = (StorageOptions::default(), platform.disk.clone());
         let storage = Storage::open(platform, cluster, node, options).await?;
         Ok(Self {
             storage,
+            disk,
             cluster,
             node,
             origin,
@@ -72,7 +79,13 @@ impl SurvivingData {
     /// Reads a group; empty if the node never had a replica of it.
     pub async fn group(&self, group: u32) -> Result<SurvivingGroup, ReplayError> {
         let (log, snapshots) = self.storage.group(group);
-        SurvivingGroup::read(group, log, &snapshots).await
+        let mut found = SurvivingGroup::read(group, log, &snapshots).await?;
+        let snapshot = found
+            .snapshot
+            .map(|LogPosition { term, index }| EntryId { term, index });
+        let quarantine = QuarantineFiles::read(&*self.disk, group, snapshot).await?;
+        found.is_outvoted = quarantine.is_some_and(|record| record.is_outvoted);
+        Ok(found)
     }
 
     /// Releases the data directory.

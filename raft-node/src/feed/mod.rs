@@ -25,6 +25,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 pub(crate) use self::files::{Files, write_beginning};
 use self::index::{Index, Location};
 use self::segment::SegmentName;
+use crate::generation::is_filler;
 pub use crate::machine::Facts;
 use crate::storage::read_back::is_damage;
 
@@ -59,7 +60,7 @@ impl Default for FeedOptions {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FeedError {
-    /// The facts have expired, or no member of the group has them. The feed continues with `first`.
+    /// The facts have expired, no member of the group has them, or a repair has skipped their numbers. The feed continues with `first`.
     #[error("facts before number {first} are no longer kept")]
     Gone { first: u64 },
     /// This replica is fetching the facts, or cannot read them now.
@@ -143,13 +144,22 @@ impl Feed {
     /// the replica has not reached `from`.
     pub async fn read(&self, from: u64, limit: usize) -> Result<Vec<Facts>, FeedError> {
         let wanted = from..from.saturating_add(limit as u64);
-        self.select(from, |entries| {
+        let selected = self.select(from, |entries| {
             let skipped = entries.partition_point(|facts| facts.end() <= wanted.start);
             let rest = entries[skipped..].iter();
             let rest = rest.take_while(|facts| facts.first < wanted.end);
             rest.cloned().collect()
-        })
-        .await
+        });
+        let mut entries = selected.await?;
+        match entries.iter().position(is_filler) {
+            Some(0) => {
+                let first = entries[0].index + 1;
+                return Err(FeedError::Gone { first });
+            }
+            Some(filler) => entries.truncate(filler),
+            None => {}
+        }
+        Ok(entries)
     }
 
     /// Whole entries of about `bytes` that end before fact `end`. Empty if the replica has not reached it.
@@ -248,6 +258,22 @@ impl Feed {
     /// Continues with fact `end` after a snapshot was installed.
     pub(crate) fn skip_to(&self, end: u64) {
         self.index().skip_to(end);
+    }
+
+    /// While the feed is hidden, it gives no facts to readers and peers.
+    pub(crate) fn set_hidden(&self, is_hidden: bool) {
+        self.index().is_hidden = is_hidden;
+    }
+
+    /// Deletes the facts from number `end` on, durably.
+    pub(crate) async fn rewind(&self, end: u64) -> io::Result<()> {
+        let feed = self.clone();
+        let work = async move {
+            let _writing = feed.0.writing.lock().await;
+            let dropped = feed.index().rewind(end);
+            feed.0.files.remove(feed.0.group, &dropped).await
+        };
+        self.0.files.run(work).await
     }
 
     /// Returns when all sealed segments are durable. On a full disk it waits for space.

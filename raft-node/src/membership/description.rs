@@ -6,6 +6,7 @@ use std::time::Duration;
 use openraft::ServerState;
 
 use crate::group::Group;
+use crate::halt::Halt;
 use crate::transport::peer;
 use crate::transport::wire::{Reason, Refused};
 
@@ -23,16 +24,19 @@ pub struct GroupDescription {
     /// Index of the entry with the latest membership.
     pub membership_index: u64,
     pub last_log_index: u64,
+    pub last_log_term: u64,
     /// The newest version of the state machines' commands that the answering node supports.
     pub supports: u32,
     /// The release of the answering node; empty from releases before 0.2.
     pub release: String,
     /// Index of the last entry that the answering replica has applied.
     pub applied: u64,
-    /// Index of the entry at which the answering replica has halted.
+    /// Index of the entry that has panicked on the answering replica.
     pub halted_at: Option<u64>,
     /// See [`Halt::is_unanswered`](crate::Halt::is_unanswered).
     pub is_unanswered: bool,
+    /// Whether the answering replica has stopped because its state differs.
+    pub is_quarantined: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -97,9 +101,11 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         settled: stored.log_id() == metrics.committed_membership_config.log_id(),
         membership_index: stored.log_id().map_or(0, |id| id.index()),
         last_log_index: last,
+        last_log_term: group.log.last_id().map_or(0, |last| last.term),
         supports: group.config.supports,
         release: group.config.release.clone(),
-        halted_at: halt.as_ref().map_or(0, |halt| halt.index),
+        halted_at: halt.as_ref().and_then(Halt::panicked_at).unwrap_or(0),
+        is_quarantined: group.checks.is_quarantined(),
         is_unanswered: halt.is_some_and(|halt| halt.is_unanswered),
     })
 }
@@ -126,11 +132,13 @@ impl GroupDescription {
             settled: wire.settled,
             membership_index: wire.membership_index,
             last_log_index: wire.last_log_index,
+            last_log_term: wire.last_log_term,
             supports: wire.supports.max(1),
             release: wire.release,
             applied,
             halted_at: (wire.halted_at != 0).then_some(wire.halted_at),
             is_unanswered: wire.is_unanswered,
+            is_quarantined: wire.is_quarantined,
         }
     }
 }

@@ -9,9 +9,6 @@ use raft_node::{LostMajority, node_id};
 
 use super::Admin;
 
-/// The cluster version from which `usher cluster repair-shard` works.
-const SHARDS_REPAIRED: u16 = 6;
-
 pub(super) fn of(admin: &Admin, lost: &[LostMajority]) -> Vec<String> {
     let (health, client) = (admin.node.health(), admin.node.client());
     let connectivity = health.connectivity();
@@ -39,8 +36,16 @@ pub(super) fn of(admin: &Admin, lost: &[LostMajority]) -> Vec<String> {
     }
     let version = admin.replicas.catalogue.read(|it, _, _| it.version());
     let is_system_lost = lost.iter().any(|it| it.group == SYSTEM_GROUP);
-    let can_repair = !is_system_lost && version >= SHARDS_REPAIRED;
-    warnings.extend(lost.iter().map(|lost| no_majority(lost, can_repair)));
+    let can_repair = !is_system_lost && version >= catalogue::version::REPAIRS;
+    let remedy = match can_repair {
+        true => {
+            let shards: Vec<String> = lost.iter().map(|it| it.group.to_string()).collect();
+            let shards = shards.join(",");
+            format!("`usher cluster repair-shard --shard {shards}` (docs/operators/lost-shard.md)")
+        }
+        false => "`usher recover` (docs/operators/lost-majority.md)".to_owned(),
+    };
+    warnings.extend(lost.iter().map(|lost| no_majority(lost, &remedy)));
     if client.needs_id() {
         warnings.push(
             "this node's data directory is empty. It joins under a new id when every group in which it has voted has a majority \
@@ -57,16 +62,10 @@ pub(super) fn of(admin: &Admin, lost: &[LostMajority]) -> Vec<String> {
     warnings
 }
 
-fn no_majority(LostMajority { group, missing }: &LostMajority, can_repair: bool) -> String {
+fn no_majority(LostMajority { group, missing }: &LostMajority, remedy: &str) -> String {
     let name = match *group {
         SYSTEM_GROUP => "the system group (group 0)".to_owned(),
         shard => format!("shard {shard}"),
-    };
-    let remedy = match can_repair {
-        true => {
-            format!("`usher cluster repair-shard --shard {group}` (docs/operators/lost-shard.md)")
-        }
-        false => "`usher recover` (docs/operators/lost-majority.md)".to_owned(),
     };
     if missing.contains(&node_id::LOST) {
         return format!(

@@ -7,6 +7,7 @@ pub mod backup;
 pub mod backup_source;
 mod bootstrap;
 mod browser;
+mod check;
 mod clock;
 mod commit;
 #[cfg(not(madsim))]
@@ -23,6 +24,7 @@ mod payments;
 mod postings;
 mod reconciliation;
 mod record;
+mod repair;
 mod roles;
 mod scrub;
 mod skip_entry;
@@ -48,6 +50,7 @@ use self::access::{Route, list, read, router as checked_router, write};
 pub use self::audit_log::{AuditLogView, AuditRecordView};
 pub(crate) use self::bootstrap::bootstrap;
 use self::browser::{HostNames, refuse_other_origins};
+pub use self::check::{CheckRequest, CheckView, FindingView, ReplicaCheckView, TrustRequest};
 pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
 pub use self::keys::{KeyRequest, KeyView};
@@ -60,6 +63,7 @@ pub use self::payments::{
 };
 pub use self::postings::{PostedOrderView, PostingView, PostingsView};
 pub use self::reconciliation::ReconciliationSkipView;
+pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;
 pub use self::skip_entry::{SkipRequest, SkipView};
 pub use self::staff::{ErasedView, StaffRequest, StaffView};
@@ -126,12 +130,16 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
         post(members::rebalance)
     }),
     write(Method::POST, "/admin/shards", || post(members::add_shards)),
+    read("/admin/repair", || get(repair::show)),
+    write(Method::POST, "/admin/repair", || post(repair::begin)),
     write(Method::POST, "/admin/move-leader", || {
         post(members::move_leader)
     }),
     write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
     read("/admin/scrub", || get(scrub::show)),
     write(Method::POST, "/admin/scrub", || post(scrub::start)),
+    write(Method::POST, "/admin/check", || post(check::check)),
+    write(Method::POST, "/admin/trust-replica", || post(check::trust)),
     write(Method::POST, "/admin/skip-entry", || post(skip_entry::skip)),
     write(Method::POST, "/admin/skip-reconciliation", || {
         post(reconciliation::skip)

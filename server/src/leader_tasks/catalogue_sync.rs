@@ -165,7 +165,7 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
 async fn remove(client: &Client, shard: ShardId, event: EventId) -> bool {
     match propose(client, shard, &Command::RemoveEvent { event }).await {
         Some(Ok(Receipt::EventRemoved)) => true,
-        Some(Err(Rejection::EventSealed)) => false,
+        Some(Err(Rejection::EventSealed | Rejection::Repairing)) => false,
         Some(outcome) => {
             tracing::error!(%shard, ?event, ?outcome, "a shard kept a deleted event");
             false

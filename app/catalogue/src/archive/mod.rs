@@ -122,6 +122,10 @@ impl Archive {
         }
     }
 
+    pub(crate) fn is_live(&self, event: EventId) -> bool {
+        self.status(event) == ArchiveStatus::Live
+    }
+
     /// Whether an archived event uses a hall plan or a picture.
     pub fn uses(&self, document: DocumentId) -> bool {
         self.users_of(document).next().is_some()

@@ -43,6 +43,9 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     SetOriginCluster(origin_cluster_id),
     RecordRestore(0),
     EndReconciliation {},
+    BeginRepair { generation, restore },
+    RecordFindings { findings },
+    EndRepair {},
     RaiseVersion(to),
     RevokeKey { key, at: at_ms },
     RecordScannerContact { key, at: at_ms },
@@ -132,6 +135,7 @@ oneof! { CatalogueReceipt = catalogue_outcome::Kind {
     OriginClusterSet {},
     VersionRaised(version),
     KeyUpdated(key),
+    RepairRecorded {},
     AuditEntryAdded {};
     decode { Kind::Rejection(_) => return Err(DecodeError::Missing("receipt")), }
 }}
@@ -152,6 +156,7 @@ numbered! { CatalogueRejection = CatalogueRejection {
     NodesMax = 13,
     NodeUnknown = 14,
     NotPlaced = 15,
+    RepairInvalid = 240,
     TooFewNodes { replication: detail } = 16,
     NodeIsLeaving = 17,
     NotDrained = 18,

@@ -7,6 +7,7 @@ mod events;
 mod keys;
 mod nodes;
 mod people;
+mod repairs;
 mod snapshot;
 mod subscriptions;
 

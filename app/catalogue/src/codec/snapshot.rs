@@ -13,6 +13,7 @@ use proto::{DecodeError, v1};
 
 use super::nodes::{decode_placement, encode_placement};
 use crate::archive::ArchivedEvent;
+use crate::repairs::{Generation, Repairs};
 use crate::subscriptions::Subscription;
 use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, version};
 
@@ -29,6 +30,12 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         origin_cluster_id,
         restores,
         is_unreconciled,
+        repairs:
+            Repairs {
+                generations,
+                is_running,
+                findings,
+            },
         deleted,
         deleted_by_house,
         archive,
@@ -140,6 +147,9 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
                 .map(|restore| Kind::Restore(restore.encode())),
         )
         .chain(is_unreconciled.then_some(Kind::Unreconciled(v1::Empty {})))
+        .chain(generations.values().map(|it| Kind::Generation(it.encode())))
+        .chain(is_running.then_some(Kind::RepairRunning(v1::Empty {})))
+        .chain(findings.iter().cloned().map(Kind::Finding))
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .chain(super::archive::parts(archive))
         .chain(subscriptions.map(|one| Kind::Subscription(one.encode())))
@@ -266,6 +276,15 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
         }
         Kind::Restore(wire) => catalogue.restores.push(Wire::decode(wire, "restore")?),
         Kind::Unreconciled(_) => catalogue.is_unreconciled = true,
+        Kind::Generation(wire) => {
+            let generation = Generation::decode(wire, "generation")?;
+            catalogue
+                .repairs
+                .generations
+                .insert(generation.shard, generation);
+        }
+        Kind::RepairRunning(_) => catalogue.repairs.is_running = true,
+        Kind::Finding(text) => catalogue.repairs.findings.push(text),
         Kind::KeyBinding(wire) => {
             let binding = KeyBinding::decode(wire, "key_binding")?;
             catalogue.idempotency_keys.insert(binding);

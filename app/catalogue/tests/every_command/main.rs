@@ -167,6 +167,16 @@ fn play(seed: u64, coverage: &mut Coverage) {
             let install = archive::missing_install(&catalogue);
             command = generator.pick(&[install.unwrap_or_else(|| step.clone()), step]);
         }
+        // A removal takes a placement, its start, a placement without the node, and its end.
+        if seed % 8 == 2 && !is_full && generator.below(3) == 0 {
+            let steps = [
+                Kind::SetPlacement,
+                Kind::RemoveNode,
+                Kind::FinishNodeRemoval,
+            ];
+            let kind = generator.pick(&steps);
+            command = generator.command(kind, &catalogue, raise_to);
+        }
         if !earlier.is_empty() && generator.below(10) == 0 {
             // A proposal is repeated, or arrives late.
             command = generator.pick(&earlier[earlier.len().saturating_sub(5)..]);

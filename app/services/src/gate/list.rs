@@ -117,7 +117,7 @@ fn make(
                 .flat_map(move |forms| forms.refused(revision))
         };
         let seal = |short| seal(short, nonce, &opened.holder, known.section(record));
-        for revision in 0..known.revision {
+        for revision in ledger::shard_generation::revisions_before(known.revision) {
             for short in refused(revision) {
                 let row = rows.add(short, (known.id, revision), None, &[]);
                 rows.states.push(json!([row, "renewed"]));

@@ -20,7 +20,7 @@ pub(super) const REVISIONS_MAX: u16 = 200;
 /// # Errors
 /// `NEW_CODES_MAX` if a ticket at `revision` has had its last new code.
 pub(crate) fn check_revision(revision: u16, max: u16) -> Result<(), Problem> {
-    if revision < max {
+    if ledger::shard_generation::renewals(revision) < max {
         return Ok(());
     }
     let detail = format!("the ticket has had {max} new codes; ask the box office");

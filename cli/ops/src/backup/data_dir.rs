@@ -19,11 +19,12 @@ pub(crate) const BEFORE_RECOVERY: &str = "before-recovery";
 pub const READ_MODEL: &str = "read-model";
 /// What a node stores; operators may keep other files beside it. In this order, an interrupted move leaves a directory that is
 /// still refused as damaged.
-const STORED: [&str; 14] = [
+const STORED: [&str; 15] = [
     "admitted",
     "wal",
     "snapshots",
     "halts",
+    "evidence",
     "feed",
     "archives",
     "archive-index",

@@ -13,7 +13,7 @@
 //! itself, so repeating them changes nothing. A buyer who later pays for such an order is told that the
 //! earlier attempt was undone, and pays with a new attempt.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,10 +28,10 @@ use payments::{
     attempt_of_key, payment_key,
 };
 use people::secrets::{PeopleSecrets, Purpose};
-use raft_node::Machine;
 use raft_node::backup::SurvivingData;
 use raft_node::platform::Platform;
 use raft_node::replay::{self, ReplayError};
+use raft_node::{Machine, node_id};
 use server::config::Config;
 use server::ledgers::Ledgers;
 use server::machines::{LedgerMachine, Replicas, SystemMachine};
@@ -58,6 +58,8 @@ pub enum Resolution {
     Undone,
     /// The provider has returned money after the cut, and the new cluster posts that when it starts.
     Post,
+    /// The order's shard was restored from a copy that lags. Its repair completes the order, or returns the money.
+    Repair,
     /// A person has to decide, for this reason.
     Review(String),
 }
@@ -73,6 +75,7 @@ impl fmt::Display for Resolution {
             Self::Post => f.write_str(
                 "refunded or charged back after the cut; the cluster posts it when it starts",
             ),
+            Self::Repair => f.write_str("in a lost shard; left to `usher cluster repair-shard`"),
             Self::Review(reason) => write!(f, "REVIEW: {reason}"),
         }
     }
@@ -283,7 +286,7 @@ fn email_of(replicas: &Replicas, secrets: &PeopleSecrets, order: OrderId) -> Opt
 /// it also returns the money where the resolution is [`Resolution::Undo`].
 pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, BackupError> {
     check_not_running(config).await?;
-    let replicas = load(config).await?;
+    let (replicas, lagging_shards) = load(config).await?;
     let gateway = payment_provider(config);
     let gateway = gateway.map_err(|error| BackupError::Invalid(error.to_string()))?;
     let listed = list_all(&*gateway, Timestamp(0)).await;
@@ -319,6 +322,11 @@ pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, B
         resolution,
     } in own_payments
     {
+        if matches!(resolution, Some(Resolution::Undo(_))) && lagging_shards.contains(&order.home())
+        {
+            result.mismatches.push((payment, Resolution::Repair));
+            continue;
+        }
         if resolution == Some(Resolution::Undo(PaymentStep::Refund)) {
             result.lost.push(LostOrder {
                 order: payment.order.clone(),
@@ -401,8 +409,8 @@ async fn undo(
     }
 }
 
-/// The state in a restored data directory whose node was never started.
-async fn load(config: &Config) -> Result<Replicas, BackupError> {
+/// The state in a restored data directory whose node was never started, and the shards that wait for a repair.
+async fn load(config: &Config) -> Result<(Replicas, BTreeSet<ShardId>), BackupError> {
     let dir = &config.data_dir;
     super::data_dir::check_not_interrupted(dir)?;
     if !dir.join("identity").exists() {
@@ -425,14 +433,16 @@ async fn load(config: &Config) -> Result<Replicas, BackupError> {
     let mut machines = BTreeMap::from([(cluster::SYSTEM_GROUP, system)]);
     let data = SurvivingData::open(platform()?).await.map_err(failed)?;
     let last_group = data.groups().into_iter().max().unwrap_or(0);
-    data.close().await;
-    let ledgers = Ledgers::default();
+    let (ledgers, mut lagging_shards) = (Ledgers::default(), BTreeSet::new());
     let shards = u16::try_from(last_group).unwrap_or(0).max(config.shards);
     for shard in (1..=shards).map(ShardId) {
         let (machine, ledger) = LedgerMachine::new(shard);
         machines.insert(shard.0.into(), Box::new(machine));
         ledgers.insert(shard, ledger);
+        let members = data.group(shard.0.into()).await.map_err(failed)?.members;
+        lagging_shards.extend(members.contains_key(&node_id::LOST).then_some(shard));
     }
+    data.close().await;
     let groups = replay::replay(platform()?, &mut machines).await;
     for group in groups.map_err(failed)? {
         if group.snapshot_index == 0
@@ -447,11 +457,14 @@ async fn load(config: &Config) -> Result<Replicas, BackupError> {
         }
     }
     match catalogue.read(|catalogue, _, _| origin_cluster::check(catalogue, config)) {
-        Some(Ok(())) => Ok(Replicas {
-            catalogue,
-            people,
-            ledgers,
-        }),
+        Some(Ok(())) => {
+            let replicas = Replicas {
+                catalogue,
+                people,
+                ledgers,
+            };
+            Ok((replicas, lagging_shards))
+        }
         Some(Err(wrong)) => Err(BackupError::Invalid(wrong.to_string())),
         None => Err(BackupError::Invalid(format!(
             "data_dir: {} is not the data directory of a restored cluster",

@@ -13,6 +13,9 @@ use super::scheduled_name::ScheduledName;
 use super::transfer::{REQUESTS_IN_FLIGHT_MAX, Transfer, temporary_dir};
 use super::{BackupError, ErasedPeople};
 
+/// A folder of volumes that only root can read.
+const LOST_AND_FOUND: &str = "lost+found";
+
 /// Criteria for a backup. Without any, the newest one is chosen.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Selection {
@@ -57,8 +60,8 @@ pub async fn list(
         };
         (backup, listed)
     };
-    let folders = stream::iter(root.list().await?.folders);
-    Ok(folders
+    let folders = root.list().await?.folders.into_iter();
+    Ok(stream::iter(folders.filter(|name| name != LOST_AND_FOUND))
         .map(read)
         .buffered(REQUESTS_IN_FLIGHT_MAX)
         .collect()
@@ -77,8 +80,11 @@ pub async fn select(
     }
     // Each with its start time, and its number of log entries, which orders manual backups of the same second.
     let mut clusters: BTreeMap<Uuid, Vec<(Timestamp, u64, &String)>> = BTreeMap::new();
-    // A volume's `lost+found` is readable only by root.
-    for name in listing.folders.iter().filter(|name| *name != "lost+found") {
+    for name in listing
+        .folders
+        .iter()
+        .filter(|name| *name != LOST_AND_FOUND)
+    {
         let (cluster, at, entries) = match ScheduledName::parse(name) {
             Some(name) => (name.cluster, name.id.at, 0),
             None => match transfer.manifest(&from.join(name)).await {

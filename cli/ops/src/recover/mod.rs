@@ -176,6 +176,12 @@ pub async fn inspect_truncated(
     let shards = shards.unwrap_or(0).max(config.shards);
     for group in SYSTEM_GROUP..=u32::from(shards) {
         let (node, data) = best_copy(&survivors, group).ok_or_else(|| no_data(group))?;
+        if data.is_outvoted {
+            return Err(RecoverError::Invalid(format!(
+                "group {group}: the state of node {node} is known to differ from that of the majority. Recover without that node, or \
+                 restore a backup"
+            )));
+        }
         let data = truncate(group, data.clone());
         let is_complete = data.has_majority(&nodes);
         if !is_complete {

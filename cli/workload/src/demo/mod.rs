@@ -2,7 +2,7 @@
 //!
 //! Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
 //! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale), its program
-//! [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic). In the end the record is [compared](verify) with every replica and with the payment
+//! [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic) or [lost](lost_shard). In the end the record is [compared](verify) with every replica and with the payment
 //! provider's ledger. Only the public and the admin API are used, so the result does not depend on the
 //! cluster's internals.
 
@@ -10,6 +10,7 @@ mod buyer;
 mod client_record;
 mod last_seats;
 mod leaders;
+mod lost_shard;
 mod maintenance;
 mod node_kills;
 mod payment;
@@ -69,6 +70,8 @@ pub struct Options {
     pub upgrade_from: Option<PathBuf>,
     /// Whether one shard halts at a planted panic during the sale, and is restored.
     pub plants_panic: bool,
+    /// Whether the voters of a shard are destroyed during the sale, and the shard is repaired.
+    pub loses_shard: bool,
     pub hold_seconds: u64,
     /// The sale ends after this time even if the event is not sold out.
     pub seconds_max: u64,
@@ -96,10 +99,20 @@ pub enum Error {
     Invalid(String),
     #[error("the planted panic: {0}")]
     Halt(String),
+    #[error("the repair of the lost shard: {0}")]
+    Repair(String),
     #[error("interrupted")]
     Interrupted,
 }
 
+/// What happens to one shard.
+enum Fault {
+    Panic(Plant),
+    Loss(lost_shard::Loss),
+}
+
+/// Estimated duration of the sale up to the end of a [`Fault`].
+const ESTIMATED_SECONDS_OF_FAULT: u64 = 45;
 /// A sale ends if no seat was sold for this time and the duration of a hold.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long buyers may take to complete their last order.
@@ -142,6 +155,10 @@ pub fn run<'a>(
         if let Some(path) = &options.json {
             write_json(path, &Processes::of(&cluster))?;
         }
+        let loss = match options.loses_shard {
+            true => Some(lost_shard::prepare(&cluster).await?),
+            false => None,
+        };
         let addresses = cluster.http_addresses();
         let event = open_event::submit(&addresses, &stadium::demo_event(options)).await?;
         progress.print(&format!(
@@ -151,12 +168,14 @@ pub fn run<'a>(
         for line in leaders::describe(&cluster, &Stadium::with_seats(options.seats)).await? {
             progress.print(&line);
         }
-        let plant = match options.plants_panic {
-            true => Some(planted_panic::plant(&mut cluster, &event.id).await?),
-            false => None,
+        let fault = match options.plants_panic {
+            true => Some(Fault::Panic(
+                planted_panic::plant(&mut cluster, &event.id).await?,
+            )),
+            false => loss.map(Fault::Loss),
         };
         let disturbed = options.kills > 0
-            || options.plants_panic
+            || fault.is_some()
             || options.scale_to.is_some()
             || options.upgrade_from.is_some();
         let rate_limiter = if disturbed {
@@ -176,7 +195,7 @@ pub fn run<'a>(
 
         let start = Instant::now();
         let (kills, maintenance, last_seats) =
-            sell(&sale, &monitor, &mut cluster, plant, options, progress).await?;
+            sell(&sale, &monitor, &mut cluster, fault, options, progress).await?;
         let duration = start.elapsed();
         let seats = u64::from(options.seats);
         let (findings, counts) = verify::verify_sale(&sale, &cluster, seats, progress).await?;
@@ -204,7 +223,7 @@ async fn sell(
     sale: &Arc<Sale>,
     monitor: &Arc<NodeMonitor>,
     cluster: &mut Cluster,
-    plant: Option<Plant>,
+    fault: Option<Fault>,
     options: &Options,
     progress: &Progress,
 ) -> Result<(Vec<NodeKill>, Option<MaintenanceLog>, LastSeats), Error> {
@@ -218,9 +237,7 @@ async fn sell(
             let adding = u64::from(has_roles) * roles::ESTIMATED_SECONDS_TO_ADD;
             Disturbances::maintenance(upgrade::estimated_seconds(options.nodes) + adding)
         }
-        (None, None) if plant.is_some() => {
-            Disturbances::maintenance(planted_panic::ESTIMATED_SECONDS)
-        }
+        (None, None) if fault.is_some() => Disturbances::maintenance(ESTIMATED_SECONDS_OF_FAULT),
         // A change takes about as long as a kill.
         (None, None) => Disturbances::kills(options.kills + changes.len() as u64),
     });
@@ -256,7 +273,11 @@ async fn sell(
                 log.add(progress, step);
             }
             maintenance = Some(log);
-        } else if let Some(plant) = &plant {
+        } else if let Some(Fault::Loss(loss)) = &fault {
+            let log =
+                lost_shard::destroy_and_repair(cluster, (sale, monitor), loss, progress).await?;
+            maintenance = Some(log);
+        } else if let Some(Fault::Panic(plant)) = &fault {
             let log = planted_panic::halt_and_restore(cluster, sale, plant, progress).await?;
             maintenance = Some(log);
         } else if options.kills > 0 {

@@ -16,8 +16,6 @@ use crate::client::Buyer;
 use crate::local_cluster::Cluster;
 use crate::progress::Progress;
 
-/// Estimated duration of the sale up to the end of the halt.
-pub const ESTIMATED_SECONDS: u64 = 45;
 /// The entry that panics. It is far behind the elections and the installation of the event.
 const ENTRY: u64 = 80;
 /// For how long the sale is observed while the shard is halted.

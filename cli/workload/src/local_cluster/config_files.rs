@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
-use server::config::{ChallengeMode, RaftTiming, Role};
+use server::config::{ChallengeMode, Role};
 use server::legal::LegalSettings;
 
 use super::{Cluster, Error, Node, Plan};
@@ -37,7 +37,7 @@ struct NodeConfig<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     legal: Option<LegalSettings>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    raft: Option<RaftTiming>,
+    raft: Option<toml::Table>,
     #[serde(skip_serializing_if = "Option::is_none")]
     clients: Option<Clients>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -163,7 +163,11 @@ pub(super) fn write<'a>(
             imprint: Some(IMPRINT.to_owned()),
             ..LegalSettings::default()
         }),
-        raft: cluster.raft.clone(),
+        raft: cluster.raft.as_ref().map(|timing| {
+            let mut settings = toml::Table::try_from(timing).expect("plain values");
+            settings.retain(|name, _| name != "check_every_s" || knows("check_every_s"));
+            settings
+        }),
         challenge: knows("challenge").then_some(limits.challenge),
         trusted_proxies: (limits.is_behind_proxy && knows("trusted_proxies"))
             .then_some(["127.0.0.0/8"]),

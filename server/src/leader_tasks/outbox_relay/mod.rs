@@ -14,7 +14,7 @@ use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use ledger::message::Message;
 use ledger::messages::Outbox;
-use ledger::{Command, Ledger, Receipt, ShardId};
+use ledger::{Command, Ledger, Receipt, Rejection, ShardId};
 use probes::planted;
 use raft_node::{Client, LeaderTask, Leadership, ProposeError};
 use tokio::time::{Instant, sleep_until};
@@ -173,6 +173,7 @@ async fn deliver(
         Ok(Ok(Receipt::Delivered { through })) => {
             return (to, Finished::Delivery(Some(through)));
         }
+        Ok(Err(Rejection::Repairing)) => {}
         Ok(outcome) => {
             tracing::error!(%from, %to, first, ?outcome, "a delivery was rejected");
         }

@@ -82,8 +82,8 @@ impl TicketChain {
     pub async fn changes(&self, context: &Context) -> Result<Changes, Problem> {
         let mut codes = 0;
         for id in &self.tickets {
-            codes +=
-                usize::from(context.read(id.shard(), |ledger, _| ledger.tickets().revision(*id))?);
+            let revision = context.read(id.shard(), |ledger, _| ledger.tickets().revision(*id))?;
+            codes += usize::from(ledger::shard_generation::renewals(revision));
         }
         let moves = match self.moves.is_empty() {
             true => 0,

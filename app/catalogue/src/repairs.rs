@@ -1,0 +1,109 @@
+//! Repairs of shards that have lost their voters (ADR 0117): the generation of each, and what the latest repair has found.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use cluster::SYSTEM_GROUP;
+use ledger::repair::Measure;
+use ledger::{ShardId, shard_generation};
+
+use crate::{Catalogue, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, Restore};
+
+/// Further findings take effect and are logged, but are not listed.
+pub const FINDINGS_MAX: usize = 10_000;
+pub const FINDING_BYTES_MAX: usize = 1_024;
+
+/// The present generation of a repaired shard.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Generation {
+    pub shard: ShardId,
+    /// From 1.
+    pub number: u8,
+    /// The node whose copy is its first state.
+    pub founder: u64,
+    /// Its first voters, with their addresses. The founder is one of them.
+    pub voters: Vec<(u64, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// For operators. A finding with the same text as an earlier one of this repair has no effect.
+    pub text: String,
+    pub measure: Option<Measure>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Repairs {
+    pub generations: BTreeMap<ShardId, Generation>,
+    /// Shards that are lost before a repair ends become part of it.
+    pub is_running: bool,
+    /// Of the latest repair, oldest first.
+    pub findings: Vec<String>,
+}
+
+impl Catalogue {
+    pub fn repairs(&self) -> &Repairs {
+        &self.repairs
+    }
+
+    pub(crate) fn begin_repair(&mut self, new: &Generation, restore: &Restore) -> CatalogueOutcome {
+        let known = self.repairs.generations.get(&new.shard);
+        if known == Some(new) {
+            return Ok(CatalogueReceipt::RepairRecorded);
+        }
+        let first = known.map_or(1, |known| known.number + 1);
+        if !(1..=self.shards).contains(&new.shard.0)
+            || !(first..=shard_generation::MAX).contains(&new.number)
+            || !new.voters.iter().any(|(node, _)| *node == new.founder)
+        {
+            return Err(CatalogueRejection::RepairInvalid);
+        }
+        // The lost voters must not get their votes back.
+        let placement = &self.registry.placement;
+        let (replication, mut groups) = (placement.replication, placement.groups.clone());
+        if let Some(mut desired) = groups.get(&SYSTEM_GROUP).cloned() {
+            desired.leader = None;
+            groups.insert(new.shard.0.into(), desired);
+            self.registry.replace_placement(replication, groups);
+            // The founder keeps its replica open until it has left the group.
+            let group = new.shard.0.into();
+            if !self.registry.belongs_to(new.founder, group) {
+                self.registry
+                    .placement
+                    .retiring
+                    .insert((group, new.founder));
+            }
+        }
+        if !std::mem::replace(&mut self.repairs.is_running, true) {
+            self.repairs.findings.clear();
+        }
+        self.repairs.generations.insert(new.shard, new.clone());
+        self.restores.push(restore.clone());
+        Ok(CatalogueReceipt::RepairRecorded)
+    }
+
+    /// The provider may have returned money that the repaired shard does not know, so refunds wait as after a restore.
+    pub(crate) fn record_findings(&mut self, findings: &[Finding]) -> CatalogueOutcome {
+        if findings.iter().any(|it| it.text.len() > FINDING_BYTES_MAX) {
+            return Err(CatalogueRejection::RepairInvalid);
+        }
+        self.is_unreconciled = true;
+        for Finding { text, measure } in findings {
+            if self.repairs.findings.contains(text) {
+                continue;
+            }
+            if self.repairs.findings.len() < FINDINGS_MAX {
+                self.repairs.findings.push(text.clone());
+            }
+            let measure = measure.filter(|it| self.archive.is_live(it.event()));
+            if let Some(measure) = measure
+                && let Some(record) = self.events.get_mut(&measure.event())
+            {
+                let plan = &mut Arc::make_mut(record).plan;
+                measure.apply(plan);
+                plan.version = plan.version.saturating_add(1);
+            }
+        }
+        Ok(CatalogueReceipt::RepairRecorded)
+    }
+}

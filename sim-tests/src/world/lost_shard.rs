@@ -1,0 +1,295 @@
+//! A shard loses its voters in the middle of a sale, and is repaired from a copy that may lag (ADR 0117).
+//!
+//! It follows all other checks, because they assume that no entry is ever lost. Its buyers propose their commands themselves, since the
+//! API could not read the replicas that lag.
+
+mod buyers;
+mod checks;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use catalogue::{CatalogueCommand, EventRecord, version};
+use cluster::SYSTEM_GROUP;
+use cluster::members::GroupPlacement;
+use ledger::event::Layout;
+use ledger::{EventId, ShardId, examples};
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use self::buyers::Buyers;
+use super::drills::within;
+use super::operator::Operator;
+use super::{RunningNode, World};
+use crate::checker::Violation;
+use crate::history::History;
+use crate::seed::Stream;
+
+const EVENTUALLY: Duration = Duration::from_secs(120);
+/// It has seats in all shards.
+const EVENT: EventId = EventId(0x1057_0001);
+/// It has none in the lost shard.
+const OTHER_EVENT: EventId = EventId(0x1057_0002);
+const SEATS_PER_SECTION: u16 = 24;
+
+struct Case {
+    world: Arc<World>,
+    random: Stream,
+    operator: Operator,
+    shard: ShardId,
+    /// The voters of `shard` that are destroyed: all, or a majority.
+    victims: Vec<usize>,
+    /// A core node that survives.
+    core: RunningNode,
+    /// Differences between replicas that the corruption of a state has caused before.
+    earlier_differences: usize,
+}
+
+/// `None` if the cluster has too few nodes or shards. Otherwise the violation, if there is one.
+pub async fn run(world: &Arc<World>, history: &Arc<History>) -> Option<Option<Violation>> {
+    let random = Stream::new(world.scenario.entropy, "lost shard");
+    let any = world.running_member(0)?;
+    let (registry, cluster_version) = any
+        .replicas
+        .catalogue
+        .read(|it, _, _| (it.registry().clone(), it.version()));
+    let placement = registry.placement();
+    let system = placement.groups.get(&SYSTEM_GROUP)?.voters.clone();
+    let mut others = registry.members();
+    others.retain(|node| !system.contains(node));
+    let shards = world.scenario.all_shards();
+    // The other runs of this size have a drill.
+    if random.percent(25)
+        || cluster_version < version::REPAIRS
+        || placement.replication != 3
+        || others.len() < 2
+        || shards < 2
+    {
+        return None;
+    }
+    // The other shards stay with the voters of the system group, which can do without one.
+    let voters: Vec<u64> = others
+        .into_iter()
+        .chain(system.iter().copied())
+        .take(3)
+        .collect();
+    let victims = &voters[..if random.percent(70) { 3 } else { 2 }];
+    let survivor = system.iter().find(|node| !voters.contains(node))?;
+    let case = Case {
+        shard: ShardId(random.between(1, shards.into()) as u16),
+        victims: victims.iter().map(|id| *id as usize - 1).collect(),
+        core: world.running_node(*survivor as usize - 1)?,
+        operator: Operator::new(world.clone(), history.clone(), "repair"),
+        earlier_differences: world.injector.log.replica_differences().len(),
+        world: world.clone(),
+        random,
+    };
+    let row = format!("shard {} loses the nodes {victims:?}", case.shard);
+    history.note(&row);
+    let played = case.play(system, voters.into_iter().collect()).await;
+    Some(played.err().map(|found| Violation {
+        property: "lost_shard_is_repaired",
+        found: format!("{row}: {found}"),
+    }))
+}
+
+impl Case {
+    async fn play(&self, system: BTreeSet<u64>, voters: BTreeSet<u64>) -> Result<(), String> {
+        let world = &self.world;
+        self.place(system, voters).await?;
+        self.create_events().await?;
+        let buyers = Buyers::start(self);
+        self.pause(200, 1_500).await;
+        if self.random.percent(75) {
+            world.count("lost shard: the copies lag");
+            let ids = self.victims.iter().map(|node| *node as u64 + 1).collect();
+            let voters_only = (self.shard.0.into(), ids);
+            // With one surviving voter, the others form the majority that it does not hear of.
+            world
+                .faults
+                .change(|rates| rates.appends_only_to = Some(voters_only));
+            self.pause(50, 3_000).await;
+        }
+        world.count(match self.victims.len() {
+            3 => "lost shard: all voters",
+            _ => "lost shard: a majority",
+        });
+        self.victims.iter().for_each(|node| world.kill(*node, true));
+        world.faults.change(|rates| rates.appends_only_to = None);
+        let feed = self.core.node.feed(self.shard.0.into()).ok_or("no feed")?;
+        let first_fact = feed.range().end;
+        drop(feed);
+        within(EVENTUALLY, async || buyers.buy_elsewhere().await).await?;
+
+        let request = json!({"shard": self.shard.0});
+        within(EVENTUALLY, async || {
+            let begun = self
+                .operator
+                .ask("POST", "/operator/admin/repair", "repair", &request);
+            // The answer may be lost.
+            begun.await;
+            let generations = self.repair().await?["generations"].clone();
+            let generation = generations.get(self.shard.to_string());
+            generation
+                .map(drop)
+                .ok_or("the repair is refused".to_owned())
+        })
+        .await?;
+        self.disturb().await;
+        within(EVENTUALLY, async || match self.repair().await? {
+            repair if repair["is_running"] == false => Ok(()),
+            repair => Err(format!("the repair is running: {repair}")),
+        })
+        .await?;
+        self.pause(500, 2_000).await;
+        let told = buyers.stop().await;
+        let findings = self.repair().await?["findings"].to_string();
+        for (kind, row) in [
+            ("blocked", "lost shard: seats are blocked"),
+            ("paused", "lost shard: a sale is paused"),
+            ("returned", "lost shard: a payment is returned"),
+            ("refunded", "lost shard: tickets are refunded"),
+        ] {
+            findings.contains(kind).then(|| world.count(row));
+        }
+        within(EVENTUALLY, async || {
+            checks::all(self, &told, &findings, first_fact).await
+        })
+        .await
+    }
+
+    /// Lets the old voters return with their disks, or restarts a new one, at any time of the repair.
+    async fn disturb(&self) {
+        self.pause(0, 4_000).await;
+        match self.random.below(3) {
+            0 => {
+                self.world.count("lost shard: the old voters return");
+                self.victims
+                    .iter()
+                    .for_each(|node| self.world.restart(*node));
+            }
+            1 => {
+                let members = self.world.members().into_iter();
+                let others = members
+                    .filter(|node| !self.world.is_down(*node) && *node as u64 + 1 != self.core.id);
+                for node in others.collect::<Vec<_>>() {
+                    self.world
+                        .count("lost shard: a power cut during the repair");
+                    self.world.kill(node, true);
+                    self.world.restart(node);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    async fn pause(&self, low_ms: u64, high_ms: u64) {
+        sleep(Duration::from_millis(self.random.between(low_ms, high_ms))).await;
+    }
+
+    async fn repair(&self) -> Result<Value, String> {
+        let shown = self
+            .operator
+            .ask("GET", "/operator/admin/repair", "", &Value::Null);
+        shown.await.ok_or("no answer".to_owned())
+    }
+
+    async fn change_catalogue(&self, command: &CatalogueCommand) -> Result<(), String> {
+        let (client, bytes) = (
+            self.core.node.client(),
+            catalogue::codec::encode_command(command),
+        );
+        let propose = async move {
+            client
+                .propose(SYSTEM_GROUP, bytes, Duration::from_secs(5))
+                .await
+        };
+        let committed = self.core.run_inside(propose).await.ok_or("no answer")?;
+        let outcome = committed.map_err(|error| error.to_string())?.outcome;
+        let outcome =
+            catalogue::codec::decode_outcome(&outcome).map_err(|error| error.to_string())?;
+        outcome.map(drop).map_err(|rejection| rejection.to_string())
+    }
+
+    async fn place(&self, system: BTreeSet<u64>, voters: BTreeSet<u64>) -> Result<(), String> {
+        let of = |group: u32| match group == u32::from(self.shard.0) {
+            true => voters.clone(),
+            false => system.clone(),
+        };
+        let groups = (0..=self.world.scenario.all_shards().into()).map(|group| {
+            let (voters, leader) = (of(group), None);
+            (group, GroupPlacement { voters, leader })
+        });
+        within(EVENTUALLY, async || {
+            let catalogue = &self.core.replicas.catalogue;
+            let command = CatalogueCommand::SetPlacement {
+                expected: catalogue.read(|it, _, _| it.registry().placement().version),
+                replication: 3,
+                groups: groups.clone().collect(),
+            };
+            self.change_catalogue(&command).await
+        })
+        .await?;
+        within(EVENTUALLY, async || {
+            let members = self
+                .operator
+                .ask("GET", "/operator/admin/members", "", &Value::Null)
+                .await;
+            let is_settled = members.is_some_and(|it| it["settled"] == true);
+            let mut groups = self.core.node.status().into_iter();
+            match is_settled && groups.all(|it| it.voters == of(it.group)) {
+                true => Ok(()),
+                false => Err("the voters have not moved".to_owned()),
+            }
+        })
+        .await
+    }
+
+    /// A shard that survives.
+    fn other_shard(&self) -> ShardId {
+        ShardId(self.shard.0 % self.world.scenario.all_shards() + 1)
+    }
+
+    async fn create_events(&self) -> Result<(), String> {
+        let seated =
+            |shard| examples::section(shard, examples::seated(1, SEATS_PER_SECTION), 1_000);
+        let standing =
+            |shard, capacity| examples::section(shard, Layout::Standing { capacity }, 700);
+        let (lost, other) = (self.shard, self.other_shard());
+        let sections = vec![
+            seated(lost),
+            seated(other),
+            standing(lost, SEATS_PER_SECTION.into()),
+        ];
+        let catalogue = &self.core.replicas.catalogue;
+        let example = catalogue.read(|it, _, _| it.events().next().cloned());
+        let example = example.ok_or("no event")?;
+        for (event, sections) in [
+            (EVENT, sections),
+            (OTHER_EVENT, vec![standing(other, 1_000)]),
+        ] {
+            let mut plan = examples::event(event, sections);
+            (plan.rules.waiting_room_shard, plan.rules.hold_ms) = (other, 8_000);
+            let record = EventRecord {
+                section_names: (0..plan.sections.len())
+                    .map(|it| format!("S{it}"))
+                    .collect(),
+                plan,
+                details: Default::default(),
+                request_hash: None,
+                ..(*example).clone()
+            };
+            let command = CatalogueCommand::CreateEvent(Box::new(record));
+            within(EVENTUALLY, async || {
+                self.change_catalogue(&command).await?;
+                let is_installed = catalogue.read(|it, _, _| it.installed_everywhere(event));
+                is_installed
+                    .then_some(())
+                    .ok_or("an event is not installed".to_owned())
+            })
+            .await?;
+        }
+        Ok(())
+    }
+}

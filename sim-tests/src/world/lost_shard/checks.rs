@@ -1,0 +1,148 @@
+//! What has to hold once a repaired cluster has settled.
+
+use std::collections::BTreeMap;
+
+use catalogue::text;
+use ledger::agreement::disagreements;
+use ledger::command::Want;
+use ledger::event::Sale;
+use ledger::seats::SeatStatus;
+use ledger::{Ledger, SectionKey, ShardId, shard_generation};
+use payments::ProviderState;
+use raft_node::feed::FeedError;
+
+use super::buyers::Told;
+use super::{Case, EVENT};
+
+type Ledgers = BTreeMap<ShardId, Ledger>;
+
+/// `first_fact`: the number that the copy's feed had reached.
+pub(super) async fn all(
+    case: &Case,
+    told: &Told,
+    findings: &str,
+    first_fact: u64,
+) -> Result<(), String> {
+    let replicas = case.core.replicas.ledgers.iter();
+    let ledgers: Ledgers = replicas.map(|(shard, it)| (shard, it.copy().0)).collect();
+    let all: Vec<&Ledger> = ledgers.values().collect();
+    match disagreements(&all, EVENT) {
+        Some(wrong) if wrong.is_empty() => {}
+        wrong => return Err(format!("the shards disagree: {wrong:?}")),
+    }
+    if case
+        .core
+        .replicas
+        .catalogue
+        .read(|it, _, _| it.awaits_reconciliation())
+    {
+        return Err("refunds still wait".to_owned());
+    }
+    paid_orders_are_kept_or_listed(case, &ledgers, told, findings)?;
+    payments_are_those_of_paid_orders(case, &ledgers)?;
+    replicas_have_the_generation(case, &ledgers[&case.shard], first_fact).await?;
+    let log = &case.world.injector.log;
+    let differences = log.replica_differences().into_iter();
+    let differences = differences.skip(case.earlier_differences);
+    let mut wrong = log.raft_violations().into_iter().chain(differences);
+    wrong.next().map_or(Ok(()), Err)
+}
+
+/// Only an order of the lost shard can be lost. It is then listed, and its seats are not on sale.
+fn paid_orders_are_kept_or_listed(
+    case: &Case,
+    ledgers: &Ledgers,
+    told: &Told,
+    findings: &str,
+) -> Result<(), String> {
+    for (id, legs) in told {
+        let home = &ledgers[&id.home()];
+        let order = home.order(*id).filter(|it| it.is_paid());
+        if order.is_some_and(|it| it.tickets().count() == legs.len()) {
+            continue;
+        }
+        if id.home() != case.shard || !findings.contains(&text::id(id.0)) {
+            return Err(format!("the paid order {id} is {:?}", home.order(*id)));
+        }
+        let is_paused = home
+            .event(EVENT)
+            .is_some_and(|it| it.plan.rules.sale == Sale::Paused);
+        for leg in legs.iter().filter(|_| !is_paused) {
+            let Want::Seats { section, seats } = leg.want else {
+                continue;
+            };
+            let section = ledgers[&leg.shard].seats().section(SectionKey {
+                event: EVENT,
+                section,
+            });
+            let state = section.and_then(|it| it.state_of(seats.as_slice()[0]));
+            // It is sold if the lost entries have refunded its earlier order.
+            if !matches!(state, Some(SeatStatus::Blocked | SeatStatus::Sold)) {
+                return Err(format!("a seat of the lost order {id} is {state:?}"));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The provider keeps the price of every paid order, less what was refunded in advance, and no other money.
+fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(), String> {
+    for (reference, payment) in case.world.provider.payments().iter() {
+        let id = text::parse_order(&payment.order).ok_or("a payment without an order")?;
+        let home = &ledgers[&id.home()];
+        let order = home.order(id);
+        let is_open = matches!(
+            payment.state,
+            ProviderState::Authorized | ProviderState::Captured
+        );
+        if !is_open || order.is_some_and(|it| it.event != EVENT) {
+            continue;
+        }
+        let attempt = order
+            .filter(|it| it.is_paid())
+            .and_then(|it| home.attempt(id, it.attempts));
+        let kept = attempt
+            .filter(|it| *it.reference == **reference)
+            .map(|it| it.amount);
+        if kept != Some(payment.amount) {
+            return Err(format!(
+                "the provider has {payment:?}, and its order {kept:?}"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Every core node that runs has the same state, and sends readers of the lost facts on to the new generation.
+async fn replicas_have_the_generation(
+    case: &Case,
+    ledger: &Ledger,
+    first_fact: u64,
+) -> Result<(), String> {
+    let cores = case.world.members().into_iter();
+    for running in cores.filter_map(|node| case.world.running_node(node)) {
+        let replica = running
+            .replicas
+            .ledgers
+            .get(case.shard)
+            .ok_or("no replica")?;
+        if replica.read(|it, _, _| it.digest()) != ledger.digest() || ledger.generation() == 0 {
+            return Err(format!("node {} has another state", running.id));
+        }
+        let feed = running.node.feed(case.shard.0.into()).ok_or("no feed")?;
+        let mut read = feed.read(first_fact + 1_000_000, 1).await;
+        // An old voter has a gap between its own last facts and the first skipped numbers that it could fetch.
+        if let Err(FeedError::Gone { first }) = read
+            && shard_generation::of(first) == 0
+        {
+            read = feed.read(first, 1).await;
+        }
+        if !matches!(read, Err(FeedError::Gone { first }) if shard_generation::of(first) > 0) {
+            return Err(format!(
+                "node {} reads {read:?} from a skipped number",
+                running.id
+            ));
+        }
+    }
+    Ok(())
+}
