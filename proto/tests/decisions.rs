@@ -39,6 +39,11 @@ const VERSION_4: Recorded = Recorded {
     version: 4,
     hashes: 4,
 };
+const VERSION_5: Recorded = Recorded {
+    file: "decisions_v5.bin",
+    version: 5,
+    hashes: 4,
+};
 
 impl Recorded {
     fn path(&self) -> PathBuf {
@@ -85,7 +90,7 @@ fn hashes(shards: [&Ledger; 2]) -> Vec<[u8; 32]> {
 
 #[test]
 fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
-    for recorded in [VERSION_1, VERSION_3, VERSION_4] {
+    for recorded in [VERSION_1, VERSION_3, VERSION_4, VERSION_5] {
         let (entries, expected) = recorded.read();
         let mut shards = [Ledger::new(ShardId(1)), Ledger::new(ShardId(2))];
         for (number, entry) in entries.iter().enumerate() {
@@ -100,7 +105,7 @@ fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
 #[test]
 #[ignore = "writes a recorded log; run it only with the release that the log is to come from"]
 fn record() {
-    let recorded = VERSION_4;
+    let recorded = VERSION_5;
     assert_eq!(recorded.version, version::NEWEST);
     let mut world = World::new(Setting {
         seed: 9,
