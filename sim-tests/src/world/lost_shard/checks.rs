@@ -1,4 +1,4 @@
-//! What has to hold once a repaired cluster has settled.
+//! Invariants of a repaired cluster that has settled.
 
 use std::collections::BTreeMap;
 
