@@ -183,7 +183,9 @@ async fn check_reconciliation(
 async fn the_documented_commands_back_up_and_restore_a_cluster_under_load() {
     let root = tempfile::tempdir().unwrap();
     let provider = TestProvider::start().await;
-    let old = configs(&root.path().join("old"), 3, provider.address);
+    let mut old = configs(&root.path().join("old"), 3, provider.address);
+    // The second backup is incremental only if no log is purged before it.
+    old.iter_mut().for_each(|it| it.raft = Default::default());
     let old = TestCluster::start_new(old).await;
     let event = open_event(&old).await.id;
     let mut buyers = Some(Buyers::start(&old, &event, 6, 9).await);

@@ -28,7 +28,7 @@ pub async fn run(cluster: &mut Cluster, event: &str) {
         "{text}"
     );
     let expected = [
-        "unreachable:  5, 6",
+        "unreachable:  5, 6\n  new voters:   1, 2, 3\n  its sales:    continue",
         "shard 4 continues in generation 1",
         "complete, without findings",
     ];

@@ -52,6 +52,10 @@ impl Freshness {
         self.as_of_ms.fetch_max(as_of_ms, Ordering::Relaxed);
     }
 
+    pub(crate) fn is_known(&self) -> bool {
+        self.as_of_ms.load(Ordering::Relaxed) > 0
+    }
+
     pub(crate) fn awaited(&self) -> u64 {
         self.awaited.load(Ordering::Relaxed)
     }

@@ -203,6 +203,9 @@ pub enum CatalogueCommand {
     BeginRepair {
         generation: crate::repairs::Generation,
         restore: crate::Restore,
+        /// A core node can have issued tickets that the founder's copy lacks. The sales with seats in the shard are paused.
+        may_lack_tickets: bool,
+        at: Timestamp,
     },
     /// Lists findings of the running repair, and changes the plans of their events.
     RecordFindings {

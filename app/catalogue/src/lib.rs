@@ -295,7 +295,9 @@ impl Catalogue {
             CatalogueCommand::BeginRepair {
                 generation,
                 restore,
-            } => self.begin_repair(generation, restore),
+                may_lack_tickets,
+                at,
+            } => self.begin_repair(generation, restore, may_lack_tickets.then_some(*at)),
             CatalogueCommand::RecordFindings { findings } => self.record_findings(findings),
             CatalogueCommand::EndRepair => {
                 self.repairs.is_running = false;

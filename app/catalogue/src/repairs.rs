@@ -4,10 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cluster::SYSTEM_GROUP;
+use ledger::event::Sale;
 use ledger::repair::Measure;
-use ledger::{ShardId, shard_generation};
+use ledger::{ShardId, Timestamp, shard_generation};
 
-use crate::{Catalogue, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, Restore};
+use crate::{
+    Catalogue, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, EventRecord, Restore, text,
+};
 
 /// Further findings take effect and are logged, but are not listed.
 pub const FINDINGS_MAX: usize = 10_000;
@@ -46,7 +49,13 @@ impl Catalogue {
         &self.repairs
     }
 
-    pub(crate) fn begin_repair(&mut self, new: &Generation, restore: &Restore) -> CatalogueOutcome {
+    /// `pause_at`: the present time, if the copy can lack tickets.
+    pub(crate) fn begin_repair(
+        &mut self,
+        new: &Generation,
+        restore: &Restore,
+        pause_at: Option<Timestamp>,
+    ) -> CatalogueOutcome {
         let known = self.repairs.generations.get(&new.shard);
         if known == Some(new) {
             return Ok(CatalogueReceipt::RepairRecorded);
@@ -79,7 +88,14 @@ impl Catalogue {
         }
         self.repairs.generations.insert(new.shard, new.clone());
         self.restores.push(restore.clone());
-        Ok(CatalogueReceipt::RepairRecorded)
+        let Some(now) = pause_at else {
+            return Ok(CatalogueReceipt::RepairRecorded);
+        };
+        let events = self.events();
+        let findings: Vec<_> = events
+            .filter_map(|it| unknown_tickets(it, new.shard, now))
+            .collect();
+        self.record_findings(&findings)
     }
 
     /// The provider may have returned money that the repaired shard does not know, so refunds wait as after a restore.
@@ -106,4 +122,24 @@ impl Catalogue {
         }
         Ok(CatalogueReceipt::RepairRecorded)
     }
+}
+
+/// The finding for an event that can have tickets in `shard` which no copy knows.
+fn unknown_tickets(record: &EventRecord, shard: ShardId, now: Timestamp) -> Option<Finding> {
+    let (plan, details) = (&record.plan, &record.details);
+    let has_passed = |time: Option<Timestamp>| time.is_some_and(|it| it <= now);
+    let has_seats = plan.sections.iter().any(|it| it.shard == shard);
+    if !has_seats || plan.rules.sale == Sale::Cancelled || has_passed(details.over_at()) {
+        return None;
+    }
+    // A sale that was paused before its opening would open as soon as it is resumed.
+    let sells = plan.selling(now).is_ok() && !has_passed(details.sale_end(plan.rules.opens_at));
+    let (action, event) = (if sells { "paused" } else { "check" }, plan.event);
+    Some(Finding {
+        text: format!(
+            "{action}: event {}, because a core node's copy is missing, and with it perhaps the newest tickets",
+            text::id(event.0)
+        ),
+        measure: sells.then_some(Measure::Pause { event }),
+    })
 }

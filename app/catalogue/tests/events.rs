@@ -1,8 +1,10 @@
-//! Creating and deleting events: the limits over all events, and deletion shard by shard.
+//! Creating and deleting events: the limits over all events, deletion shard by shard, and their pause in a repair.
 
+use catalogue::repairs::Generation;
 use catalogue::version::{EVENTS_DELETED, NEWEST};
 use catalogue::{
     Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails, EventRecord,
+    Restore, text,
 };
 use ledger::event::Sale;
 use ledger::limits::{SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
@@ -166,4 +168,67 @@ fn ticket_types_are_added_with_their_prices_and_never_removed() {
     assert_eq!(correct(state, &["Full", "Child"], &[50]), None);
     assert_eq!(correct(state, &["Child", "Full"], &[50]), invalid);
     assert_eq!(correct(state, &["Full"], &[]), invalid);
+}
+
+#[test]
+fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
+    let (now, later) = (Timestamp(1_000), Timestamp(2_000));
+    #[rustfmt::skip] // one event a line
+    let events = [
+        // shard, sale, opening, start and end of the event, finding
+        (1, Sale::Open, later, None, Some("paused")),
+        (1, Sale::Scheduled, now, Some(later), Some("paused")),
+        (1, Sale::Scheduled, later, None, Some("check")),
+        (1, Sale::Closed, now, Some(later), Some("check")),
+        (1, Sale::Open, Timestamp(0), Some(now), None),
+        (1, Sale::Cancelled, now, None, None),
+        (2, Sale::Open, now, None, None),
+    ];
+    for may_lack_tickets in [false, true] {
+        let mut catalogue = catalogue(NEWEST);
+        for (number, (shard, sale, opens_at, date, _)) in (0..).zip(events) {
+            let CatalogueCommand::CreateEvent(mut record) = event(number, 1, 1, 1) else {
+                unreachable!("it creates an event");
+            };
+            record.plan.sections[0].shard = ShardId(shard);
+            (record.plan.rules.sale, record.plan.rules.opens_at) = (sale, opens_at);
+            record.details.starts_at = date.map(|it| Timestamp(it.0 - 1));
+            record.details.ends_at = date;
+            catalogue
+                .apply(&CatalogueCommand::CreateEvent(record))
+                .expect("a valid event");
+        }
+        let repair = CatalogueCommand::BeginRepair {
+            generation: Generation {
+                shard: ShardId(1),
+                number: 1,
+                founder: 1,
+                voters: vec![(1, "a:1".to_owned())],
+            },
+            restore: Restore {
+                mark: 1,
+                cuts_s: vec![1],
+            },
+            may_lack_tickets,
+            at: now,
+        };
+        catalogue.apply(&repair).expect("a valid repair");
+        for (number, (_, sale, .., expected)) in (0..).zip(events) {
+            let expected = expected.filter(|_| may_lack_tickets);
+            let mut findings = catalogue.repairs().findings.iter();
+            let finding = findings.find(|it| it.contains(&text::id(number)));
+            assert_eq!(
+                finding.and_then(|it| it.split(':').next()),
+                expected,
+                "{number}"
+            );
+            let plan = &catalogue.event(EventId(number)).expect("it exists").plan;
+            let expected = if expected == Some("paused") {
+                (Sale::Paused, 2)
+            } else {
+                (sale, 1)
+            };
+            assert_eq!((plan.rules.sale, plan.version), expected, "{number}");
+        }
+    }
 }

@@ -41,7 +41,6 @@ pub async fn run(mut args: Args) -> Result<ExitCode, CliError> {
     if !args.shards.is_empty() {
         print_line(
             "Later changes may be missing. Orders that other shards or the payment provider know of are completed or refunded.\n\
-             Box office sales, free tickets, transfers and scans that only this shard knew of are lost without a trace.\n\
              Unreachable members can have these changes: first start those that still have their disks. The others must never run again.",
         );
         let RepairView { mut lost, .. } = client.get_json("/admin/repair").await?;
@@ -96,8 +95,15 @@ fn describe(plan: &RepairPlanView) -> String {
             false => nodes.join(", "),
         }
     };
+    let sales = match plan.missing_cores.is_empty() {
+        true => "continue, because every issued ticket is in the copy".to_owned(),
+        false => format!(
+            "ARE PAUSED, because these core nodes are unreachable or have restarted, and can have issued further tickets: {}",
+            list(&plan.missing_cores)
+        ),
+    };
     format!(
-        "shard {}:\n  best copy:    node {}, up to log entry {}, complete until {}\n  unreachable:  {}\n  new voters:   {}",
+        "shard {}:\n  best copy:    node {}, up to log entry {}, complete until {}\n  unreachable:  {}\n  new voters:   {}\n  its sales:    {sales}",
         plan.shard,
         plan.node,
         plan.entry,

@@ -37,6 +37,9 @@ pub struct GroupDescription {
     pub is_unanswered: bool,
     /// Whether the answering replica has stopped because its state differs.
     pub is_quarantined: bool,
+    /// Whether the answering replica has caught up with a leader since its start. Otherwise a power cut can have taken entries
+    /// that it had applied.
+    pub has_caught_up: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -106,6 +109,7 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         release: group.config.release.clone(),
         halted_at: halt.as_ref().and_then(Halt::panicked_at).unwrap_or(0),
         is_quarantined: group.checks.is_quarantined(),
+        has_caught_up: group.freshness.is_known(),
         is_unanswered: halt.is_some_and(|halt| halt.is_unanswered),
     })
 }
@@ -139,6 +143,7 @@ impl GroupDescription {
             halted_at: (wire.halted_at != 0).then_some(wire.halted_at),
             is_unanswered: wire.is_unanswered,
             is_quarantined: wire.is_quarantined,
+            has_caught_up: wire.has_caught_up,
         }
     }
 }

@@ -42,6 +42,9 @@ pub struct RepairPlanView {
     pub complete_until: String,
     /// Members that did not answer, or have no usable copy. They can have later entries.
     pub unreachable: Vec<u64>,
+    /// Core nodes that are unreachable, or have restarted since the loss. They can have issued tickets that the copy lacks, so the
+    /// repair pauses the sales with seats in the shard.
+    pub missing_cores: Vec<u64>,
     pub voters: Vec<u64>,
 }
 
@@ -102,6 +105,8 @@ pub(super) async fn begin(
         let command = CatalogueCommand::BeginRepair {
             generation,
             restore,
+            may_lack_tickets: !view.missing_cores.is_empty(),
+            at: admin.api.backend.now(),
         };
         if let Err(error) = commit(&admin, &entry, &command).await {
             return error.response(|rejection| refuse(rejection.to_string()));
@@ -177,15 +182,24 @@ async fn plan(
     let local = admin.node.applied(shard.0.into());
     let members = best.replicas.keys().copied();
     let members = members.filter(|node| *node != node_id::LOST);
+    let copy = |node: &u64| copies.get(node).filter(|it| is_usable(it));
+    // Answers and emails show only tickets that the replica of a core node has. A removed member may have been one.
+    let missing_cores = admin.replicas.catalogue.read(|it, _, _| {
+        let cores = members
+            .clone()
+            .filter(|node| !it.registry().is_shard_node(*node));
+        cores
+            .filter(|node| !copy(node).is_some_and(|it| it.has_caught_up))
+            .collect()
+    });
     let view = RepairPlanView {
         shard: shard.0,
         generation: number,
         node: founder,
         entry: best.last_log_index,
         complete_until: text::time(Timestamp(local.map_or(0, |it| it.borrow().at_ms))),
-        unreachable: members
-            .filter(|node| !copies.get(node).is_some_and(is_usable))
-            .collect(),
+        unreachable: members.filter(|node| copy(node).is_none()).collect(),
+        missing_cores,
         voters: voters.keys().copied().collect(),
     };
     let generation = Generation {

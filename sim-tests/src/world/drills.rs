@@ -231,10 +231,10 @@ async fn change_address(world: &World, node: usize, other: usize) -> Result<(), 
     .await
 }
 
-pub(super) async fn within(
+pub(super) async fn within<T>(
     limit: Duration,
-    mut check: impl AsyncFnMut() -> Result<(), String>,
-) -> Result<(), String> {
+    mut check: impl AsyncFnMut() -> Result<T, String>,
+) -> Result<T, String> {
     let until = elapsed() + limit;
     loop {
         match check().await {

@@ -32,6 +32,8 @@ const EVENT: EventId = EventId(0x1057_0001);
 /// It has none in the lost shard.
 const OTHER_EVENT: EventId = EventId(0x1057_0002);
 const SEATS_PER_SECTION: u16 = 24;
+/// Its tickets are in the lost shard and cost nothing, so that neither another shard nor the provider knows of them.
+const FREE_SECTION: u16 = 3;
 
 struct Case {
     world: Arc<World>,
@@ -97,13 +99,15 @@ pub async fn run(world: &Arc<World>, history: &Arc<History>) -> Option<Option<Vi
 impl Case {
     async fn play(&self, system: BTreeSet<u64>, voters: BTreeSet<u64>) -> Result<(), String> {
         let world = &self.world;
+        let witness = self.choose_witness(&system);
         self.place(system, voters).await?;
         self.create_events().await?;
         let buyers = Buyers::start(self);
         self.pause(200, 1_500).await;
+        let destroyed = || self.victims.iter().copied().chain(witness);
         if self.random.percent(75) {
             world.count("lost shard: the copies lag");
-            let ids = self.victims.iter().map(|node| *node as u64 + 1).collect();
+            let ids = destroyed().map(|node| node as u64 + 1).collect();
             let voters_only = (self.shard.0.into(), ids);
             // With one surviving voter, the others form the majority that it does not hear of.
             world
@@ -115,7 +119,7 @@ impl Case {
             3 => "lost shard: all voters",
             _ => "lost shard: a majority",
         });
-        self.victims.iter().for_each(|node| world.kill(*node, true));
+        destroyed().for_each(|node| world.kill(node, true));
         world.faults.change(|rates| rates.appends_only_to = None);
         let feed = self.core.node.feed(self.shard.0.into()).ok_or("no feed")?;
         let first_fact = feed.range().end;
@@ -144,10 +148,12 @@ impl Case {
         .await?;
         self.pause(500, 2_000).await;
         let told = buyers.stop().await;
-        let findings = self.repair().await?["findings"].to_string();
+        let findings =
+            within(EVENTUALLY, async || self.repair().await).await?["findings"].to_string();
         for (kind, row) in [
             ("blocked", "lost shard: seats are blocked"),
             ("paused", "lost shard: a sale is paused"),
+            ("core node", "lost shard: a core node's copy is missing"),
             ("returned", "lost shard: a payment is returned"),
             ("refunded", "lost shard: tickets are refunded"),
         ] {
@@ -157,6 +163,16 @@ impl Case {
             checks::all(self, &told, &findings, first_fact).await
         })
         .await
+    }
+
+    /// A further core node that fails, after it has shown tickets to buyers. The system group has to keep its majority.
+    fn choose_witness(&self, system: &BTreeSet<u64>) -> Option<usize> {
+        let has_spare = self
+            .victims
+            .iter()
+            .all(|node| !system.contains(&(*node as u64 + 1)));
+        let witness = system.iter().find(|node| **node != self.core.id)?;
+        (has_spare && self.random.percent(35)).then_some(*witness as usize - 1)
     }
 
     /// Lets the old voters return with their disks, or restarts a new one, at any time of the repair.
@@ -261,6 +277,7 @@ impl Case {
             seated(lost),
             seated(other),
             standing(lost, SEATS_PER_SECTION.into()),
+            examples::section(lost, examples::seated(1, SEATS_PER_SECTION), 0),
         ];
         let catalogue = &self.core.replicas.catalogue;
         let example = catalogue.read(|it, _, _| it.events().next().cloned());

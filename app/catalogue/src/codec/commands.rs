@@ -43,7 +43,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     SetOriginCluster(origin_cluster_id),
     RecordRestore(0),
     EndReconciliation {},
-    BeginRepair { generation, restore },
+    BeginRepair { generation, restore, may_lack_tickets, at: at_ms },
     RecordFindings { findings },
     EndRepair {},
     RaiseVersion(to),

@@ -265,6 +265,8 @@ impl Generator {
                 Command::BeginRepair {
                     generation,
                     restore,
+                    may_lack_tickets: self.below(2) == 0,
+                    at: Timestamp(self.below(2) as u64 * 5_000),
                 }
             }
             Kind::RecordFindings => {

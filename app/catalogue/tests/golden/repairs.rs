@@ -6,7 +6,7 @@ use catalogue::{Catalogue, CatalogueCommand, Restore, codec};
 use ledger::outcome::LegSeats;
 use ledger::repair::Measure;
 use ledger::seat_list::SeatList;
-use ledger::{EventId, SeatNo, SectionNo, ShardId};
+use ledger::{EventId, SeatNo, SectionNo, ShardId, Timestamp};
 
 #[rustfmt::skip] // one value a line
 pub fn commands() -> impl Iterator<Item = CatalogueCommand> {
@@ -20,7 +20,7 @@ pub fn commands() -> impl Iterator<Item = CatalogueCommand> {
         Some(Measure::Pause { event }),
     ];
     let findings = measures.map(|measure| Finding { text: "lost".to_owned(), measure }).into();
-    [CatalogueCommand::BeginRepair { generation, restore }, CatalogueCommand::RecordFindings { findings }, CatalogueCommand::EndRepair].into_iter()
+    [CatalogueCommand::BeginRepair { generation, restore, may_lack_tickets: true, at: Timestamp(11) }, CatalogueCommand::RecordFindings { findings }, CatalogueCommand::EndRepair].into_iter()
 }
 
 /// Of a running repair.

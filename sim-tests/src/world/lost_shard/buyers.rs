@@ -1,4 +1,5 @@
-//! Buyers who order seats in the lost shard and in another one, pay, and have some of their tickets moved or refunded.
+//! Buyers who order seats in the lost shard and in another one, pay, and have some of their tickets moved or refunded. Others take
+//! free tickets.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -14,9 +15,9 @@ use ledger::{BuyerId, Command, EventId, LegKey, OrderId, Receipt, SeatNo, Sectio
 use tokio::task::JoinHandle;
 use tokio::time::sleep;
 
-use super::{Case, EVENT, OTHER_EVENT, SEATS_PER_SECTION};
+use super::{Case, EVENT, FREE_SECTION, OTHER_EVENT, SEATS_PER_SECTION};
 use crate::seed::Stream;
-use crate::world::RunningNode;
+use crate::world::{RunningNode, World};
 
 const BUYERS: u64 = 5;
 const PROPOSE_WITHIN: Duration = Duration::from_secs(1);
@@ -24,12 +25,17 @@ const PROPOSE_WITHIN: Duration = Duration::from_secs(1);
 /// The orders that buyers were told are paid, and that they have not changed since.
 pub(super) type Told = BTreeMap<OrderId, Vec<LegWant>>;
 
+pub(super) fn is_free(legs: &[LegWant]) -> bool {
+    matches!(legs[0].want, Want::Seats { section, .. } if section.0 == FREE_SECTION)
+}
+
 pub(super) struct Buyers {
     shared: Arc<Shared>,
     tasks: Vec<JoinHandle<()>>,
 }
 
 struct Shared {
+    world: Arc<World>,
     node: RunningNode,
     random: Stream,
     /// The lost shard, and the other one.
@@ -41,6 +47,7 @@ struct Shared {
 impl Buyers {
     pub(super) fn start(case: &Case) -> Self {
         let shared = Arc::new(Shared {
+            world: case.world.clone(),
             node: case.core.clone(),
             random: Stream::new(case.world.scenario.entropy, "buyers of the lost shard"),
             shards: [case.shard, case.other_shard()],
@@ -48,6 +55,7 @@ impl Buyers {
             is_over: AtomicBool::new(false),
         });
         let tasks = (0..BUYERS).map(|_| tokio::spawn(shared.clone().shop()));
+        let tasks = tasks.chain([tokio::spawn(shared.clone().take_free_tickets())]);
         Self {
             tasks: tasks.collect(),
             shared,
@@ -97,6 +105,30 @@ impl Shared {
         }
     }
 
+    /// As in the API, the buyer gets a ticket only when the replica of a core node has it.
+    async fn take_free_tickets(self: Arc<Self>) {
+        let home = self.shards[0];
+        while !self.is_over.load(Ordering::Relaxed) {
+            let bought = self.buy(EVENT, home, vec![self.leg(FREE_SECTION)]).await;
+            self.pause(20, 100).await;
+            let Some(order) = bought else {
+                continue;
+            };
+            let cores = self.world.members().into_iter();
+            let is_shown = cores
+                .filter_map(|it| self.world.running_node(it))
+                .any(|core| {
+                    let replica = core.replicas.ledgers.get(home);
+                    replica.is_some_and(|it| {
+                        it.read(|it, _, _| it.order(order).is_some_and(|it| it.is_paid()))
+                    })
+                });
+            if !is_shown {
+                self.told().remove(&order);
+            }
+        }
+    }
+
     async fn pause(&self, low_ms: u64, high_ms: u64) {
         sleep(Duration::from_millis(self.random.between(low_ms, high_ms))).await;
     }
@@ -108,7 +140,7 @@ impl Shared {
         );
         let seats = SeatList::new(&[SeatNo(seat as u16)]).expect("one seat");
         LegWant {
-            shard: self.shards[usize::from(number % 2)],
+            shard: self.shards[usize::from(number == 1)],
             want: match number {
                 2 => Want::Standing { section, count: 1 },
                 _ => Want::Seats { section, seats },
@@ -165,7 +197,7 @@ impl Shared {
         let pay = Command::StartPayment {
             order,
             buyer,
-            method: "pm_ok".to_owned(),
+            method: if is_free(&legs) { "" } else { "pm_ok" }.to_owned(),
             instrument: None,
             price: None,
         };

@@ -6,12 +6,13 @@ use catalogue::text;
 use ledger::agreement::disagreements;
 use ledger::command::Want;
 use ledger::event::Sale;
+use ledger::orders::OrderState;
 use ledger::seats::SeatStatus;
 use ledger::{Ledger, SectionKey, ShardId, shard_generation};
 use payments::ProviderState;
 use raft_node::feed::FeedError;
 
-use super::buyers::Told;
+use super::buyers::{Told, is_free};
 use super::{Case, EVENT};
 
 type Ledgers = BTreeMap<ShardId, Ledger>;
@@ -48,7 +49,7 @@ pub(super) async fn all(
     wrong.next().map_or(Ok(()), Err)
 }
 
-/// Only an order of the lost shard can be lost. It is then listed, and its seats are not on sale.
+/// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free.
 fn paid_orders_are_kept_or_listed(
     case: &Case,
     ledgers: &Ledgers,
@@ -61,12 +62,14 @@ fn paid_orders_are_kept_or_listed(
         if order.is_some_and(|it| it.tickets().count() == legs.len()) {
             continue;
         }
-        if id.home() != case.shard || !findings.contains(&text::id(id.0)) {
-            return Err(format!("the paid order {id} is {:?}", home.order(*id)));
-        }
         let is_paused = home
             .event(EVENT)
             .is_some_and(|it| it.plan.rules.sale == Sale::Paused);
+        if is_free(legs) && is_paused {
+            case.world.count("lost shard: a free ticket is lost");
+        } else if id.home() != case.shard || !findings.contains(&text::id(id.0)) {
+            return Err(format!("the paid order {id} is {:?}", home.order(*id)));
+        }
         for leg in legs.iter().filter(|_| !is_paused) {
             let Want::Seats { section, seats } = leg.want else {
                 continue;
@@ -85,7 +88,8 @@ fn paid_orders_are_kept_or_listed(
     Ok(())
 }
 
-/// The provider keeps the price of every paid order, less what was refunded in advance, and no other money.
+/// The provider keeps the price of every paid order, less what was refunded in advance. It has other money only for orders that wait for
+/// their buyer or a webhook, which takes up to 15 minutes.
 fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(), String> {
     for (reference, payment) in case.world.provider.payments().iter() {
         let id = text::parse_order(&payment.order).ok_or("a payment without an order")?;
@@ -98,15 +102,21 @@ fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(
         if !is_open || order.is_some_and(|it| it.event != EVENT) {
             continue;
         }
+        let waits = |state| {
+            matches!(
+                state,
+                OrderState::AwaitingBuyer { .. } | OrderState::AuthAccepted { .. }
+            )
+        };
         let attempt = order
-            .filter(|it| it.is_paid())
+            .filter(|it| it.is_paid() || waits(it.state()))
             .and_then(|it| home.attempt(id, it.attempts));
         let kept = attempt
             .filter(|it| *it.reference == **reference)
             .map(|it| it.amount);
         if kept != Some(payment.amount) {
             return Err(format!(
-                "the provider has {payment:?}, and its order {kept:?}"
+                "the provider has {payment:?}, and its order is {order:?}"
             ));
         }
     }
