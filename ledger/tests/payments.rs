@@ -430,3 +430,17 @@ fn a_payment_is_captured_at_most_once_and_never_kept_without_seats_in_any_histor
     play_all(&beginning(), 5, &mut Vec::new(), &mut played);
     assert!(played > 5_000, "{played} histories");
 }
+
+#[test]
+fn a_repaired_shard_asks_at_once_about_a_payment_that_its_buyer_had_to_confirm() {
+    let mut history = beginning();
+    history.call_undecided(|account| account.awaits_buyer = true);
+    assert_eq!(history.phase(), Some(OrderPhase::AwaitingBuyer));
+    history.confirm_at_bank();
+    history.world.shards[0].begin_generation(1);
+    assert!(history.apply(Command::Repair(Box::new(RepairStep::Open {
+        generation: 1
+    }))));
+    while history.call(false, true) {}
+    assert_eq!(history.phase(), Some(OrderPhase::Paid));
+}

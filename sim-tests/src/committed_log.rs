@@ -171,6 +171,13 @@ impl CommittedLog {
         self.lock().safety.broken.clone()
     }
 
+    /// Starts the comparison of replicas anew, after a state was corrupted on purpose.
+    pub fn forget_digests(&self) {
+        let mut inner = self.lock();
+        inner.digests.clear();
+        inner.replica_differences.clear();
+    }
+
     /// Differences between replicas at the same index.
     pub fn replica_differences(&self) -> Vec<String> {
         self.lock().replica_differences.clone()

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cluster::members::{
     GroupPlacement, NodeRecord, NodeRole, NodeState, Placement, Registry, Zones,
 };
-use cluster::plan::{balance, dry_run, next_steps};
+use cluster::plan::{Step, balance, dry_run, next_steps};
 use model::{Action, LIMITS, ModelCluster, action, peer, voters_by_group, zone};
 use proptest::prelude::*;
 
@@ -70,6 +70,10 @@ proptest! {
         prop_assert!(planned.blocked.is_empty());
         for step in &planned.steps {
             cluster.check_safety(step).map_err(TestCaseError::fail)?;
+            if let Step::RemoveLearner { node, .. } = step {
+                let system = cluster.groups[&0].as_ref().unwrap();
+                prop_assert_ne!(*node, system.leader, "it reads all shards");
+            }
             cluster.apply(step, false);
         }
         let plan = next_steps(cluster.registry(), &cluster.observe(), LIMITS);

@@ -37,7 +37,9 @@ pub fn next_steps(
         .copied()
         .filter(|node| may_be_in_a_shard(observed, *node))
         .collect();
-    let none = BTreeSet::new();
+    // The tasks of the system group's leader read all shards, so it hands over before it loses a replica.
+    let system = observed.get(&SYSTEM_GROUP).into_iter().flatten();
+    let system_leader = system.map(|it| it.leader).collect();
     let mut plan = Plan::default();
     for (&group, observed) in observed {
         let step = match observed {
@@ -50,7 +52,7 @@ pub fn next_steps(
                 observed,
                 retained: match group {
                     SYSTEM_GROUP => &in_shards,
-                    _ => &none,
+                    _ => &system_leader,
                 },
             }
             .next_step(),

@@ -94,6 +94,8 @@ impl Ledger {
                 OrderState::AuthAccepted { deadline: before } if before < deadline => {
                     order.enter(OrderState::AuthAccepted { deadline }, &mut self.due);
                 }
+                // The lost entries may have the buyer's confirmation.
+                OrderState::AwaitingBuyer { .. } => self.ask_about_action(id, "", now),
                 _ => {}
             }
         }

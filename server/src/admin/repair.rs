@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use api_types::problem::Problem;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use catalogue::backend::SYSTEM;
 use catalogue::repairs::Generation;
 use catalogue::{CatalogueCommand, Restore, text, version};
 use cluster::SYSTEM_GROUP;
@@ -17,7 +19,7 @@ use raft_node::{Client, GroupDescription, generation, node_id};
 use serde::{Deserialize, Serialize};
 
 use super::access::Identity;
-use super::commit::commit;
+use super::commit::{COMMIT_TIMEOUT, commit};
 use super::{Admin, problem};
 
 /// A member that does not answer within this time counts as lost.
@@ -66,18 +68,20 @@ pub(super) struct RepairOptions {
     dry_run: bool,
 }
 
-pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Json<RepairView> {
+pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Result<Json<RepairView>, Problem> {
+    // A replica that lags would take a running repair for one that has ended.
+    admin.api.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await?;
     let repairs = admin
         .replicas
         .catalogue
         .read(|it, _, _| it.repairs().clone());
     let generations = repairs.generations.values();
-    Json(RepairView {
+    Ok(Json(RepairView {
         is_running: repairs.is_running,
         generations: generations.map(|it| (it.shard.0, it.number)).collect(),
         findings: repairs.findings,
         lost: Vec::from_iter(admin.node.lost_majorities().iter().map(|it| it.group)),
-    })
+    }))
 }
 
 pub(super) async fn begin(

@@ -24,6 +24,7 @@ use super::operator::Operator;
 use super::{RunningNode, World};
 use crate::checker::Violation;
 use crate::history::History;
+use crate::scenario::Scenario;
 use crate::seed::Stream;
 
 const EVENTUALLY: Duration = Duration::from_secs(120);
@@ -44,8 +45,6 @@ struct Case {
     victims: Vec<usize>,
     /// A core node that survives.
     core: RunningNode,
-    /// Differences between replicas that the corruption of a state has caused before.
-    earlier_differences: usize,
 }
 
 /// `None` if the cluster has too few nodes or shards. Otherwise the violation, if there is one.
@@ -61,8 +60,8 @@ pub async fn run(world: &Arc<World>, history: &Arc<History>) -> Option<Option<Vi
     let mut others = registry.members();
     others.retain(|node| !system.contains(node));
     let shards = world.scenario.all_shards();
-    // The other runs of this size have a drill.
-    if random.percent(25)
+    // Findings need the usual size of commands. The other runs have a drill.
+    if world.scenario.command_bytes_max < Scenario::default().command_bytes_max
         || cluster_version < version::REPAIRS
         || placement.replication != 3
         || others.len() < 2
@@ -83,12 +82,12 @@ pub async fn run(world: &Arc<World>, history: &Arc<History>) -> Option<Option<Vi
         victims: victims.iter().map(|id| *id as usize - 1).collect(),
         core: world.running_node(*survivor as usize - 1)?,
         operator: Operator::new(world.clone(), history.clone(), "repair"),
-        earlier_differences: world.injector.log.replica_differences().len(),
         world: world.clone(),
         random,
     };
     let row = format!("shard {} loses the nodes {victims:?}", case.shard);
     history.note(&row);
+    world.injector.log.forget_digests();
     let played = case.play(system, voters.into_iter().collect()).await;
     Some(played.err().map(|found| Violation {
         property: "lost_shard_is_repaired",
@@ -146,6 +145,8 @@ impl Case {
             repair => Err(format!("the repair is running: {repair}")),
         })
         .await?;
+        // The feed waits for facts that a member may have.
+        witness.into_iter().for_each(|node| world.restart(node));
         self.pause(500, 2_000).await;
         let told = buyers.stop().await;
         let findings =

@@ -266,7 +266,7 @@ impl Generator {
                     generation,
                     restore,
                     may_lack_tickets: self.below(2) == 0,
-                    at: Timestamp(self.below(2) as u64 * 5_000),
+                    at: Timestamp(self.below(2) * 5_000),
                 }
             }
             Kind::RecordFindings => {

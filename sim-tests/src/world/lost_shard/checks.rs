@@ -43,9 +43,10 @@ pub(super) async fn all(
     payments_are_those_of_paid_orders(case, &ledgers)?;
     replicas_have_the_generation(case, &ledgers[&case.shard], first_fact).await?;
     let log = &case.world.injector.log;
-    let differences = log.replica_differences().into_iter();
-    let differences = differences.skip(case.earlier_differences);
-    let mut wrong = log.raft_violations().into_iter().chain(differences);
+    let mut wrong = log
+        .raft_violations()
+        .into_iter()
+        .chain(log.replica_differences());
     wrong.next().map_or(Ok(()), Err)
 }
 
