@@ -12,6 +12,7 @@ use common::names::{EVENT, buyer, order};
 use common::plan;
 use common::world::World;
 use ledger::command::*;
+use ledger::event::Sale;
 use ledger::outcome::OrderPhase;
 use ledger::payment::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
@@ -431,16 +432,38 @@ fn a_payment_is_captured_at_most_once_and_never_kept_without_seats_in_any_histor
     assert!(played > 5_000, "{played} histories");
 }
 
+/// Repairs the shard, whose sale is in this state.
+fn repair(history: &mut History, sale: Sale) {
+    let ledger = &mut history.world.shards[0];
+    ledger.begin_generation(1);
+    let mut plan = ledger.event(EVENT).unwrap().plan.clone();
+    (plan.version, plan.rules.sale) = (plan.version + 1, sale);
+    assert!(history.apply(Command::InstallEvent(Box::new(plan))));
+    let open = RepairStep::Open { generation: 1 };
+    assert!(history.apply(Command::Repair(Box::new(open))));
+}
+
 #[test]
 fn a_repaired_shard_asks_at_once_about_a_payment_that_its_buyer_had_to_confirm() {
-    let mut history = beginning();
-    history.call_undecided(|account| account.awaits_buyer = true);
-    assert_eq!(history.phase(), Some(OrderPhase::AwaitingBuyer));
-    history.confirm_at_bank();
-    history.world.shards[0].begin_generation(1);
-    assert!(history.apply(Command::Repair(Box::new(RepairStep::Open {
-        generation: 1
-    }))));
-    while history.call(false, true) {}
-    assert_eq!(history.phase(), Some(OrderPhase::Paid));
+    for sale in [Sale::Open, Sale::Paused] {
+        let mut history = beginning();
+        history.call_undecided(|account| account.awaits_buyer = true);
+        assert_eq!(history.phase(), Some(OrderPhase::AwaitingBuyer));
+        history.confirm_at_bank();
+        repair(&mut history, sale);
+        while history.call(false, true) {}
+        assert_eq!(history.phase(), Some(OrderPhase::Paid));
+    }
+}
+
+#[test]
+fn a_repair_ends_the_holds_of_a_paused_sale_also_after_a_payment_that_fails_later() {
+    for (sale, expected) in [(Sale::Open, Some(OrderPhase::Held)), (Sale::Paused, None)] {
+        let (mut held, mut paying) = (beginning(), beginning());
+        held.call(true, true);
+        repair(&mut held, sale);
+        repair(&mut paying, sale);
+        paying.call(true, true);
+        assert_eq!([held.phase(), paying.phase()], [expected; 2]);
+    }
 }

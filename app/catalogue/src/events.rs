@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use ledger::event::{EventPlan, EventRules, Layout, SectionPlan};
+use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::limits::{
     SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX,
 };
@@ -147,6 +147,7 @@ impl Catalogue {
         self.installed
             .retain(|(installed, _), _| *installed != event);
         self.archive.restored.remove(&event);
+        self.repairs.paused_unopened.remove(&event);
         self.events.remove(&event)
     }
 
@@ -171,6 +172,9 @@ impl Catalogue {
         let record = Arc::make_mut(record);
         record.plan.rules = rules.clone();
         record.plan.version = version;
+        if rules.sale != Sale::Paused {
+            self.repairs.paused_unopened.remove(&event);
+        }
         Ok(CatalogueReceipt::EventSaved { version })
     }
 

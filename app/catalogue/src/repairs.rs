@@ -1,12 +1,12 @@
 //! Repairs of shards that have lost their voters (ADR 0117): the generation of each, and what the latest repair has found.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cluster::SYSTEM_GROUP;
 use ledger::event::Sale;
 use ledger::repair::Measure;
-use ledger::{ShardId, Timestamp, shard_generation};
+use ledger::{EventId, ShardId, Timestamp, shard_generation};
 
 use crate::{
     Catalogue, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, EventRecord, Restore, text,
@@ -15,6 +15,8 @@ use crate::{
 /// Further findings take effect and are logged, but are not listed.
 pub const FINDINGS_MAX: usize = 10_000;
 pub const FINDING_BYTES_MAX: usize = 1_024;
+/// Of an event's name in a finding.
+const NAME_CHARS_MAX: usize = 100;
 
 /// The present generation of a repaired shard.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +44,8 @@ pub struct Repairs {
     pub is_running: bool,
     /// Of the latest repair, oldest first.
     pub findings: Vec<String>,
+    /// Events whose sale was scheduled when a repair paused it. Resuming such a sale does not open it early.
+    pub paused_unopened: BTreeSet<EventId>,
 }
 
 impl Catalogue {
@@ -114,10 +118,14 @@ impl Catalogue {
             let measure = measure.filter(|it| self.archive.is_live(it.event()));
             if let Some(measure) = measure
                 && let Some(record) = self.events.get_mut(&measure.event())
+                && let Some(version) = record.plan.version.checked_add(1)
             {
                 let plan = &mut Arc::make_mut(record).plan;
+                if matches!(measure, Measure::Pause { .. }) && plan.rules.sale == Sale::Scheduled {
+                    self.repairs.paused_unopened.insert(plan.event);
+                }
                 measure.apply(plan);
-                plan.version = plan.version.saturating_add(1);
+                plan.version = version;
             }
         }
         Ok(CatalogueReceipt::RepairRecorded)
@@ -132,14 +140,15 @@ fn unknown_tickets(record: &EventRecord, shard: ShardId, now: Timestamp) -> Opti
     if !has_seats || plan.rules.sale == Sale::Cancelled || has_passed(details.over_at()) {
         return None;
     }
-    // A sale that was paused before its opening would open as soon as it is resumed.
-    let sells = plan.selling(now).is_ok() && !has_passed(details.sale_end(plan.rules.opens_at));
-    let (action, event) = (if sells { "paused" } else { "check" }, plan.event);
+    let has_ended = plan.rules.sale.is_over() || has_passed(details.sale_end(plan.rules.opens_at));
+    let (action, event) = (if has_ended { "check" } else { "paused" }, plan.event);
+    let name = record.name.chars().filter(|it| !it.is_control());
+    let name: String = name.take(NAME_CHARS_MAX).collect();
     Some(Finding {
         text: format!(
-            "{action}: event {}, because a core node's copy is missing, and with it perhaps the newest tickets",
+            "{action}: event {} ({name}) can lack its newest tickets, because a core node was down or has restarted",
             text::id(event.0)
         ),
-        measure: sells.then_some(Measure::Pause { event }),
+        measure: (!has_ended).then_some(Measure::Pause { event }),
     })
 }

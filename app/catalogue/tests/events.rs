@@ -178,7 +178,7 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
         // shard, sale, opening, start and end of the event, finding
         (1, Sale::Open, later, None, Some("paused")),
         (1, Sale::Scheduled, now, Some(later), Some("paused")),
-        (1, Sale::Scheduled, later, None, Some("check")),
+        (1, Sale::Scheduled, later, None, Some("paused")),
         (1, Sale::Closed, now, Some(later), Some("check")),
         (1, Sale::Open, Timestamp(0), Some(now), None),
         (1, Sale::Cancelled, now, None, None),
@@ -229,6 +229,8 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
                 (sale, 1)
             };
             assert_eq!((plan.rules.sale, plan.version), expected, "{number}");
+            let is_noted = catalogue.repairs().paused_unopened.contains(&plan.event);
+            assert_eq!(is_noted, may_lack_tickets && sale == Sale::Scheduled);
         }
     }
 }

@@ -41,6 +41,7 @@ pub async fn run(mut args: Args) -> Result<ExitCode, CliError> {
     if !args.shards.is_empty() {
         print_line(
             "Later changes may be missing. Orders that other shards or the payment provider know of are completed or refunded.\n\
+             The newest holds, transfers and scans can be lost without a trace.\n\
              Unreachable members can have these changes: first start those that still have their disks. The others must never run again.",
         );
         let RepairView { mut lost, .. } = client.get_json("/admin/repair").await?;
@@ -98,7 +99,7 @@ fn describe(plan: &RepairPlanView) -> String {
     let sales = match plan.missing_cores.is_empty() {
         true => "continue, because every issued ticket is in the copy".to_owned(),
         false => format!(
-            "ARE PAUSED, because these core nodes are unreachable or have restarted, and can have issued further tickets: {}",
+            "WILL BE PAUSED, because tickets can be missing. Core nodes that are unreachable or have restarted: {}",
             list(&plan.missing_cores)
         ),
     };

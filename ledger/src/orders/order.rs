@@ -400,6 +400,13 @@ impl Order {
         matches!(self.state(), OrderState::Opening { .. } | OrderState::Held)
     }
 
+    /// Moves the deadline of an order that is being paid to `now`, so that a failed payment ends it.
+    pub(crate) fn forbid_further_payments(&mut self, now: Timestamp) {
+        let left_ms = u32::try_from(self.until.since_ms(now)).unwrap_or(u32::MAX);
+        self.hold_ms = self.hold_ms.saturating_sub(left_ms);
+        self.until = self.until.min(now);
+    }
+
     /// Whether the outcome of the latest payment attempt decides about the order.
     pub(crate) fn awaits_payment(&self) -> bool {
         !self.is_hold() && !matches!(self.state(), OrderState::Pinning { .. })

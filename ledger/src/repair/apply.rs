@@ -149,7 +149,12 @@ impl Ledger {
         Ok(Receipt::Acknowledged)
     }
 
-    fn end_unpaid_order(&mut self, id: OrderId, is_sold: bool, now: Timestamp) -> Outcome {
+    pub(super) fn end_unpaid_order(
+        &mut self,
+        id: OrderId,
+        is_sold: bool,
+        now: Timestamp,
+    ) -> Outcome {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         if order.was_paid() || order.is_sold() != is_sold {
             return Err(Rejection::OrderInPayment);

@@ -3,6 +3,7 @@
 use probes::planted;
 
 use crate::command::Command;
+use crate::event::Sale;
 use crate::feed::Feed;
 use crate::ids::{Generation, OrderId, Timestamp};
 use crate::ledger::Ledger;
@@ -100,6 +101,24 @@ impl Ledger {
             }
         }
         self.extend_holds(since, now)?;
+        self.end_holds_of_paused_sales(now)
+    }
+
+    /// The lost entries may have released a hold and given its seats to somebody else. A pause does not stop the payment of a hold.
+    fn end_holds_of_paused_sales(&mut self, now: Timestamp) -> Outcome {
+        let is_doubtful = |order: &Order| {
+            let sale = self.event(order.event).map(|it| it.plan.rules.sale);
+            sale == Some(Sale::Paused)
+                && !order.is_sold()
+                && !order.was_paid()
+                && !order.is_by_office()
+        };
+        for id in self.orders_where(is_doubtful) {
+            match self.orders.get_mut(&id) {
+                Some(order) if order.awaits_payment() => order.forbid_further_payments(now),
+                _ => drop(self.end_unpaid_order(id, false, now)?),
+            }
+        }
         Ok(Receipt::Acknowledged)
     }
 

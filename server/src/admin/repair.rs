@@ -1,6 +1,6 @@
 //! `/admin/repair`: continues a shard that has lost its voters from its best copy (ADR 0117), and shows the result.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -189,8 +189,12 @@ async fn plan(
     let copy = |node: &u64| copies.get(node).filter(|it| is_usable(it));
     // Answers and emails show only tickets that the replica of a core node has. A removed member may have been one.
     let missing_cores = admin.replicas.catalogue.read(|it, _, _| {
-        let cores = members
+        let known: BTreeSet<u64> = members
             .clone()
+            .chain(system.replicas.keys().copied())
+            .collect();
+        let cores = known
+            .into_iter()
             .filter(|node| !it.registry().is_shard_node(*node));
         cores
             .filter(|node| !copy(node).is_some_and(|it| it.has_caught_up))

@@ -154,7 +154,7 @@ impl Case {
         for (kind, row) in [
             ("blocked", "lost shard: seats are blocked"),
             ("paused", "lost shard: a sale is paused"),
-            ("core node", "lost shard: a core node's copy is missing"),
+            ("a core node", "lost shard: a core node's copy is missing"),
             ("returned", "lost shard: a payment is returned"),
             ("refunded", "lost shard: tickets are refunded"),
         ] {

@@ -35,6 +35,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
                 generations,
                 is_running,
                 findings,
+                paused_unopened,
             },
         deleted,
         deleted_by_house,
@@ -150,6 +151,11 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(generations.values().map(|it| Kind::Generation(it.encode())))
         .chain(is_running.then_some(Kind::RepairRunning(v1::Empty {})))
         .chain(findings.iter().cloned().map(Kind::Finding))
+        .chain(
+            paused_unopened
+                .iter()
+                .map(|it| Kind::PausedUnopened(it.encode())),
+        )
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .chain(super::archive::parts(archive))
         .chain(subscriptions.map(|one| Kind::Subscription(one.encode())))
@@ -284,6 +290,10 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
                 .insert(generation.shard, generation);
         }
         Kind::RepairRunning(_) => catalogue.repairs.is_running = true,
+        Kind::PausedUnopened(event) => {
+            let event = Wire::decode(event, "paused_unopened")?;
+            catalogue.repairs.paused_unopened.insert(event);
+        }
         Kind::Finding(text) => catalogue.repairs.findings.push(text),
         Kind::KeyBinding(wire) => {
             let binding = KeyBinding::decode(wire, "key_binding")?;

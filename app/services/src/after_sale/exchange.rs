@@ -152,11 +152,11 @@ impl<'a> Exchange<'a> {
         }
         self.copy_personal_data(&exchange).await?;
         let command = Command::ExchangeTickets(Box::new(exchange));
-        let committed = context
-            .backend
-            .propose(home, command, context.config.limits.deadline)
-            .await?;
+        let deadline = context.config.limits.deadline;
+        let committed = context.backend.propose(home, command, deadline).await?;
         committed.outcome.map_err(rejections::problem)?;
+        // The repair of a lost shard relies on it (ADR 0117).
+        context.backend.catch_up(home, deadline).await?;
         Ok(id)
     }
 

@@ -3,6 +3,7 @@
 
 use api_types::events::{SaleAnswer, SaleRequest};
 use api_types::problem::{Code, Problem};
+use catalogue::backend::read_catalogue;
 use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord, text,
 };
@@ -46,7 +47,10 @@ pub async fn change_sale(
         let record = context.event_to_change(event).await?;
         authorize(&record)?;
         let now = context.backend.now();
-        let mut rules = changed_rules(request, &record.plan.rules, now)?;
+        let was_scheduled = read_catalogue(&*context.backend, |it| {
+            it.repairs().paused_unopened.contains(&event)
+        });
+        let mut rules = changed_rules(request, &record.plan.rules, was_scheduled, now)?;
         if rules == record.plan.rules {
             return Ok(answer(&rules, record.plan.version, now));
         }
@@ -116,11 +120,12 @@ fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
 fn changed_rules(
     request: &SaleRequest,
     rules: &EventRules,
+    was_scheduled: bool,
     now: Timestamp,
 ) -> Result<EventRules, Problem> {
     let mut rules = rules.clone();
     if let Some(action) = &request.action {
-        rules.sale = next_state(&rules, action, now)?;
+        rules.sale = next_state(&rules, action, was_scheduled, now)?;
     }
     if let Some(rate) = request.admit_per_minute {
         let queue = rules.queue.as_mut();
@@ -133,7 +138,14 @@ fn changed_rules(
 }
 
 /// The state after an action. Repeating an action changes nothing; `Closed` and `Cancelled` are final.
-fn next_state(rules: &EventRules, action: &str, now: Timestamp) -> Result<Sale, Problem> {
+///
+/// `was_scheduled`: the repair of a shard has paused a scheduled sale.
+fn next_state(
+    rules: &EventRules,
+    action: &str,
+    was_scheduled: bool,
+    now: Timestamp,
+) -> Result<Sale, Problem> {
     let illegal =
         |detail: &'static str| Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("action"));
     let opened = match rules.sale {
@@ -146,6 +158,7 @@ fn next_state(rules: &EventRules, action: &str, now: Timestamp) -> Result<Sale, 
         ("close", _) => Ok(Sale::Closed),
         (_, Sale::Closed | Sale::Cancelled) => illegal("a closed sale cannot be opened again"),
         ("open", _) => Ok(Sale::Open),
+        ("resume", Sale::Paused) if was_scheduled && now < rules.opens_at => Ok(Sale::Scheduled),
         ("resume", Sale::Paused) => Ok(Sale::Open),
         ("resume", sale) if opened => Ok(sale),
         ("pause", Sale::Paused) => Ok(Sale::Paused),
@@ -185,5 +198,24 @@ fn answer(rules: &EventRules, version: u64, now: Timestamp) -> SaleAnswer {
         sale: state(rules, now).into(),
         admit_per_minute: rules.queue.as_ref().map(|queue| queue.admit_per_minute),
         version,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn resuming_does_not_open_a_sale_early_that_a_repair_has_paused() {
+        let mut rules = ledger::examples::rules();
+        (rules.sale, rules.opens_at) = (Sale::Paused, Timestamp(2));
+        for (was_scheduled, now, expected) in [
+            (true, 1, Sale::Scheduled),
+            (true, 2, Sale::Open),
+            (false, 1, Sale::Open),
+        ] {
+            let resumed = next_state(&rules, "resume", was_scheduled, Timestamp(now));
+            assert_eq!(resumed.ok(), Some(expected));
+        }
     }
 }
