@@ -9,7 +9,9 @@ use bytes::Bytes;
 use catalogue::version::REPLICA_CHECKS;
 use cluster::SYSTEM_GROUP;
 use ledger::command::{HoldLeg, Want};
-use ledger::{BuyerId, Command, Ledger, LegKey, OrderId, SectionNo, ShardId, Stamp, Timestamp};
+use ledger::{
+    BuyerId, Command, Ledger, LegKey, OrderId, Receipt, SectionNo, ShardId, Stamp, Timestamp,
+};
 use people::PeopleCommand;
 use raft_node::feed::Facts;
 use raft_node::{GroupStatus, Quarantine};
@@ -127,14 +129,17 @@ fn stray_commands(core: &RunningNode) -> Vec<(&'static str, u32, Bytes)> {
         found.extend(core.replicas.ledgers.iter().find_map(|(shard, ledger)| {
             let (mut ledger, ..) = ledger.copy();
             let mut commands = candidates(&ledger).into_iter();
-            let command = commands.find(|command| ledger.apply(stamp, command).is_ok())?;
+            let command = commands.find(|command| {
+                let outcome = ledger.apply(stamp, command);
+                outcome.is_ok_and(|it| !matches!(it, Receipt::LegRefused(_)))
+            })?;
             Some((what, shard.0.into(), proto::encode_command(&command)))
         }));
     }
     found
 }
 
-/// Holds of one seat for an order that does not exist.
+/// Holds of one seat for an order that does not exist. Its home is another shard, because a shard knows its own orders.
 fn holds(ledger: &Ledger) -> Vec<Command> {
     let sections = ledger.events().flat_map(|event| {
         let numbers = (0..).zip(&event.plan.sections);
@@ -144,7 +149,7 @@ fn holds(ledger: &Ledger) -> Vec<Command> {
     let hold = |(number, (event, section))| {
         Command::HoldLeg(Box::new(HoldLeg {
             leg: LegKey {
-                order: OrderId::new(ledger.shard(), number),
+                order: OrderId::new(ShardId(ledger.shard().0 + 1), number),
                 leg: 0,
             },
             event,
