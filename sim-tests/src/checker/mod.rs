@@ -165,9 +165,13 @@ impl Evidence {
             .map_or(0, |shard| shard.now_ms)
     }
 
-    /// Orders for which a refund was requested here or made at the provider, or whose debit has bounced.
+    /// Orders for which a refund was requested here or made at the provider, whose debit has bounced, or whose event was cancelled.
     fn refunds(&self) -> impl Iterator<Item = &str> {
-        let asked = |success: &&Success| success.kind == SuccessKind::RefundRequested;
+        let asked = |success: &&Success| {
+            success.kind == SuccessKind::RefundRequested
+                || self.cancelled
+                || self.of_cancelled_events.contains(&success.order)
+        };
         let asked = self.successes.iter().filter(asked);
         let undone = self.payments.iter().filter(|it| it.may_void_tickets());
         asked
