@@ -104,7 +104,7 @@ impl Ledger {
         self.end_holds_of_paused_sales(now)
     }
 
-    /// The lost entries may have released a hold and given its seats to somebody else. A pause does not stop the payment of a hold.
+    /// The lost entries may have released a hold and sold its seats to another buyer. A pause does not stop the payment of a hold.
     fn end_holds_of_paused_sales(&mut self, now: Timestamp) -> Outcome {
         let is_doubtful = |order: &Order| {
             let sale = self.event(order.event).map(|it| it.plan.rules.sale);

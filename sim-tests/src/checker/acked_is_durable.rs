@@ -37,7 +37,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     let moved = evidence.moved();
     let is_cancelled =
         |order: &str| evidence.cancelled || evidence.of_cancelled_events.contains(order);
-    let may_be_refunded = |order: &str| is_cancelled(order) || refunds.contains(order);
+    let may_be_refunded = |order: &str| refunds.contains(order);
     let mut wrong = Vec::new();
     for success in &evidence.successes {
         let order = orders.get(&success.order);
