@@ -7,8 +7,8 @@
 //! earlier majority has confirmed is preferred, then one that is not behind the log, and then the earlier one:
 //! a time that is too early can be left forwards, while one that is too late ends holds for good.
 
-/// A node's own judgement of its clock, from the best to the worst.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// A node's own judgement of its clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Standing {
     /// A majority agrees with it.
     Confirmed,
@@ -68,8 +68,11 @@ impl Readings {
         let is_possible = |clock: &Reading| !self.contradict(*clock, self.tolerance_ms);
         let clocks = self.peers.iter().copied().chain([own]);
         let best = clocks.filter(is_possible).min_by_key(|clock| {
-            let is_behind_log = stamped.is_ahead_of(*clock, self.limit_ms);
-            (clock.standing, is_behind_log, clock.at_ms)
+            // Two clocks that each agree with a third one can be twice the limit apart.
+            let is_behind_log = stamped.is_ahead_of(*clock, self.limit_ms.saturating_mul(2));
+            // That one clock is wrong does not make the other one right.
+            let is_unconfirmed = clock.standing != Standing::Confirmed;
+            (is_unconfirmed, is_behind_log, clock.at_ms)
         });
         let is_own_as_good =
             |best: &Reading| is_possible(&own) && best.agrees_with(own, self.tolerance_ms);
@@ -191,6 +194,15 @@ mod tests {
         clocks.peers[0].standing = Standing::Confirmed;
         assert_eq!(clocks.agreed_ms(0), NOW);
         assert_eq!(clocks.standing(), Standing::Wrong);
+    }
+
+    /// Seed 781410: a clock jumped an hour ahead, and the third node was down. The peer's clock was seconds behind
+    /// the third one's last reading, so the peer judged it wrong, and the leader stamped its own time.
+    #[test]
+    fn a_peer_that_judges_its_clock_wrong_does_not_confirm_the_own_clock() {
+        let mut clocks = readings(3, NOW + DAY, &[NOW - 4_700]);
+        clocks.peers[0].standing = Standing::Wrong;
+        assert_eq!(clocks.agreed_ms(NOW + 3_000), NOW - 4_700);
     }
 
     #[test]
