@@ -114,6 +114,7 @@ impl Sale {
             status,
             amount,
             reason: "fraudulent".to_owned(),
+            carried: Vec::new(),
         };
         self.propose(order, Command::RecordDispute(Box::new(report)))
             .await;

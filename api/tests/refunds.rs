@@ -6,7 +6,10 @@ use axum::body::Body;
 use ledger::OrderId;
 use ledger::payment::PaymentStep;
 use ledger::payments::DisputeStatus;
-use payments::{AttemptName, GatewayAnswer, payment_key, webhook_signature};
+use payments::{
+    AttemptName, FailedDashboardRefund, GatewayAnswer, Notice, PaymentOrigin, payment_key,
+    webhook_signature,
+};
 use serde_json::{Value, json};
 use support::gateway::WEBHOOK_SECRET;
 use support::server::{Answer, CLUSTER, SHARDS, request};
@@ -16,6 +19,16 @@ use crate::support;
 
 /// The cluster versions whose shards can be asked about refunds in the provider's dashboard.
 const VERSIONS: [u16; 2] = [3, 4];
+
+pub async fn send_webhook(server: &TestServer, body: &Value) -> Answer {
+    let body = body.to_string();
+    let signature = webhook_signature(WEBHOOK_SECRET, server.now_s(), body.as_bytes());
+    let request = request("POST", "/webhooks/payments/sandbox", "");
+    let request = request
+        .header("usher-signature", signature)
+        .body(Body::from(body));
+    server.send(request.expect("a request")).await
+}
 
 /// An order that was paid, and what people need to refund it.
 pub struct Paid<'a> {
@@ -119,13 +132,7 @@ impl<'a> Paid<'a> {
     }
 
     pub async fn webhook(&self, body: &Value) -> Answer {
-        let body = body.to_string();
-        let signature = webhook_signature(WEBHOOK_SECRET, self.server.now_s(), body.as_bytes());
-        let request = request("POST", "/webhooks/payments/sandbox", "");
-        let request = request
-            .header("usher-signature", signature)
-            .body(Body::from(body));
-        self.server.send(request.expect("a request")).await
+        send_webhook(self.server, body).await
     }
 
     pub async fn shown(&self) -> Value {
@@ -502,5 +509,29 @@ async fn a_reported_refund_of_an_unknown_payment_leaves_the_order_paid() {
         let body = json!({"type": "refunded", "order": paid.id, "key": "test", "attempt": attempt, "reference": "other"});
         assert_eq!(paid.webhook(&body).await.status, 200);
         assert_eq!(paid.shown().await["status"], "paid", "attempt {attempt}");
+    }
+}
+
+#[tokio::test]
+async fn a_refund_of_the_dashboard_that_fails_is_owed_once() {
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full", "Half"]).await;
+    for total in [700, 1_400] {
+        assert_eq!(paid.report(total).await.status, 200);
+    }
+    *server.gateway.refunded_total.lock().expect("no panics") = Some(700);
+    let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {
+        reference: "pay".to_owned(),
+        amount: 700,
+        reason: "expired_or_canceled_card".to_owned(),
+    });
+    let origin = PaymentOrigin {
+        order: paid.id.clone(),
+        key: paid.key(),
+    };
+    *server.gateway.notice.lock().expect("no panics") = Some((failure, origin));
+    for _ in 0..2 {
+        assert_eq!(paid.webhook(&json!({})).await.status, 200);
+        assert_eq!(paid.shown().await["money"]["owed"]["amount"], 700);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::credit::{Account, Credit};
 use crate::event::{EventPlan, EventRules};
-pub use crate::exchanges::ExchangeTickets;
+pub use crate::exchanges::{CarriedMoney, CarryLoss, ExchangeTickets};
 use crate::ids::*;
 use crate::mail::MailResult;
 use crate::message::Message;
@@ -121,6 +121,8 @@ pub enum Command {
         /// [`Ledger::refund_failures`](crate::Ledger::refund_failures) before the provider has stated `total`; 0 below cluster
         /// version 5. If it has changed, the command is rejected with `OrderInPayment`, and the provider has to be asked again.
         failures: u32,
+        /// As [`RecordDispute::carried`].
+        carried: Vec<CarriedMoney>,
     },
     /// Records the payment provider's answer about a refund. It was refused if the buyer's bank has sent the money back, even if it
     /// had succeeded before.
@@ -308,6 +310,8 @@ pub enum Command {
     },
     /// One step of the repair of a lost shard (see [`crate::repair`]). From cluster version 6 on.
     Repair(Box<RepairStep>),
+    /// Records in the new order of an exchange what the old one has lost of the carried money. From cluster version 6 on.
+    CarryLoss(Box<CarryLoss>),
 }
 
 /// The content of [`Command::ChangeBuyer`].

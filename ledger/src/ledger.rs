@@ -240,13 +240,14 @@ impl Ledger {
 
             Command::StartRefund { order } => self.start_refund(*order, now),
             Command::RefundTickets { order, tickets } => self.refund_tickets(*order, tickets, now),
-            Command::RecordReturned { order, attempt, opened_s, total, failures } => self.record_returned(key(order, attempt), *opened_s, *total, *failures, now),
+            Command::RecordReturned { order, attempt, opened_s, total, failures, carried } => self.record_returned(key(order, attempt), *opened_s, *total, *failures, carried, now),
             Command::RecordRefund { order, attempt, opened_s, failures, result } => self.record_refund(key(order, attempt), *opened_s, *failures, result, now),
             Command::SettleRefunds { order } => self.settle_refunds(*order, now),
             Command::AbandonRefund { order, attempt, opened_s, failures, reason } => self.abandon_refund(key(order, attempt), *opened_s, *failures, reason, now),
             Command::OfficeRefund(refund) => self.office_refund(refund),
             Command::PayOut(payout) => self.pay_out(payout, now),
             Command::RecordDispute(report) => self.record_dispute(report, now),
+            Command::CarryLoss(report) => self.carry_loss(report),
             Command::ReissueInvoices { order, recipient } => self.reissue_invoices(*order, *recipient),
 
             Command::RecordScans(scans) => self.record_scans(scans),

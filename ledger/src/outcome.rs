@@ -305,6 +305,11 @@ pub enum Rejection {
     /// The shard has lost its voters, and its copy is being compared with the other shards. A repeat succeeds afterwards.
     #[error("the shard is being repaired")]
     Repairing,
+    /// Each partial refund, surcharge and exchange takes one of an order's payment numbers. Below cluster version 6: `Overloaded`.
+    #[error(
+        "the order has too many partial refunds and exchanges; refund or exchange all of its remaining tickets together"
+    )]
+    RefundsMax,
 }
 
 impl Rejection {
@@ -380,6 +385,7 @@ impl Rejection {
             Self::OrderMayBeArchived => 67,
             Self::Busy => 68,
             Self::Repairing => 69,
+            Self::RefundsMax => 70,
         }
     }
 }

@@ -111,3 +111,13 @@ pub const TRANSACTIONS: u16 = 5;
 
 /// A shard can be repaired from a copy that lags.
 pub const REPAIRS: u16 = 6;
+/// Disputes and refunds in the provider's dashboard are posted with the amounts that the provider has moved.
+pub const PROVIDER_AMOUNTS: u16 = 6;
+/// Such losses follow their money into the orders of exchanges.
+pub const LOSSES_CARRIED: u16 = 6;
+/// The price after a move does not depend on earlier moves, and a ticket that keeps its standing place buys none.
+pub const PRICES_WITHOUT_HISTORY: u16 = 6;
+/// Withdrawn credit pays for tickets again only as far as money was refunded in the provider's dashboard.
+pub const GOODWILL_KEPT: u16 = 6;
+/// An order without a free payment number is refused for good, and exchanges leave some for its last tickets.
+pub const REFUNDS_LIMITED: u16 = 6;

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 use bytes::Bytes;
 use common::golden_archive::{parts_with_archive, slice};
 use common::golden_commands::{EVENT, commands, outcomes};
-use common::golden_exchanges::parts_with_exchanges;
+use common::golden_exchanges::{parts_with_exchanges, parts_with_losses};
 use common::golden_facts::changes;
 use common::golden_journal::parts_with_journal;
 use common::golden_snapshots::{
@@ -101,6 +101,10 @@ fn archive_name(index: usize) -> String {
 
 fn transactions_name(index: usize) -> String {
     format!("snapshot_transactions_{index:02}")
+}
+
+fn losses_name(index: usize) -> String {
+    format!("snapshot_losses_{index:02}")
 }
 
 fn exchanges_name(index: usize) -> String {
@@ -196,6 +200,7 @@ fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
     check(parts_with_archive(), archive_name);
     check(parts_with_transactions(), transactions_name);
     check(parts_with_exchanges(), exchanges_name);
+    check(parts_with_losses(), losses_name);
 }
 
 /// Archive files keep slices for as long as a cluster exists.
@@ -253,6 +258,7 @@ fn regenerate() {
     write_all(parts_with_archive(), archive_name);
     write_all(parts_with_transactions(), transactions_name);
     write_all(parts_with_exchanges(), exchanges_name);
+    write_all(parts_with_losses(), losses_name);
     for (index, bytes) in proto::archive::encode(slice()).iter().enumerate() {
         write(&slice_name(index), bytes);
     }

@@ -446,6 +446,7 @@ fn command() -> impl Strategy<Value = Command> {
                     opened_s,
                     total,
                     failures,
+                    carried: Vec::new(),
                 }
             }
         ),

@@ -1,12 +1,12 @@
 //! Commands that wait until a restored cluster is reconciled with its payment provider ([`services::restore`]).
 //!
 //! The ledger fixes the amount of a refund when it begins. Holding back only the provider call would therefore return the money twice
-//! all the same. Refunds and payments that were in progress at the cut go on under their old keys.
+//! all the same. Refunds and payments that were in progress at the cut go on under their old keys, but the sale of a resale ticket
+//! waits: it begins the refund of its seller.
 
 use catalogue::backend::{NoReplica, Shards, read};
-use ledger::orders::Order;
-use ledger::outcome::LegSeats;
-use ledger::{Command, Ledger, SectionKey, ShardId};
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::{Command, Ledger, ShardId, version};
 
 /// Whether a command of this kind can give money or credit to a customer. The match is exhaustive, so that a new command needs a decision.
 pub fn can_begin_refund(command: &Command) -> bool {
@@ -19,16 +19,19 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::OfficeRefund(_)
         | Command::PayOut(_)
         | Command::StartPayment { .. } => true,
+        Command::RecordPayment { step, result, .. } => {
+            matches!(step, PaymentStep::Authorize | PaymentStep::Capture) && matches!(result, PaymentResult::Done { .. })
+        }
         // These continue or record what has begun before. The reconciliation sends some of them, and waits for others.
         Command::ResumePayment { .. }
         | Command::AbandonPayment { .. }
-        | Command::RecordPayment { .. }
         | Command::RecordLatePayment { .. }
         | Command::RecordReturned { .. }
         | Command::RecordRefund { .. }
         | Command::AbandonRefund { .. }
         | Command::SettleRefunds { .. }
         | Command::RecordDispute(_)
+        | Command::CarryLoss(_)
         | Command::Deliver { .. }
         | Command::Repair(_)
         | Command::Tick
@@ -85,7 +88,7 @@ pub fn begins_refund_anywhere(
         for leg in order.legs.iter() {
             begins |= !leg.is_held()
                 || read(shards, leg.shard, |ledger, _| {
-                    may_buy_listed(ledger, &order)
+                    ledger.may_buy_resale_ticket(&order)
                 })?;
         }
     }
@@ -94,26 +97,20 @@ pub fn begins_refund_anywhere(
 
 /// As [`can_begin_refund`], but a payment counts only if it can buy a resale ticket, whose seller is refunded.
 fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
-    let Command::StartPayment { order, .. } = command else {
-        return can_begin_refund(command);
-    };
-    match ledger.order(*order) {
-        Some(order) => may_buy_listed(ledger, order),
+    let may_buy = |id| Some(ledger.may_buy_resale_ticket(ledger.order(id)?));
+    match command {
         // This replica may not have applied the reservation yet.
-        None => ledger.closed_order(*order).is_none(),
+        Command::StartPayment { order, .. } => {
+            may_buy(*order).unwrap_or_else(|| ledger.closed_order(*order).is_none())
+        }
+        // Where the reconciliation needs the sale, it records the payment with `RecordLatePayment`, which that version has.
+        Command::RecordPayment { order, .. } => {
+            can_begin_refund(command)
+                && ledger.version() >= version::ARCHIVE
+                && may_buy(*order) == Some(true)
+        }
+        _ => can_begin_refund(command),
     }
-}
-
-/// Whether general admission comes from a listing is decided at the sale, and other orders may be sold first.
-fn may_buy_listed(ledger: &Ledger, order: &Order) -> bool {
-    ledger.resold_seats(order) > 0
-        || order.held_legs().into_iter().any(|leg| {
-            let (event, section) = (order.event, leg.section);
-            let mut listed = ledger
-                .seats()
-                .tickets_on_sale(SectionKey { event, section });
-            matches!(leg.seats, LegSeats::Standing(_)) && listed.next().is_some()
-        })
 }
 
 #[cfg(test)]
@@ -121,7 +118,6 @@ mod tests {
     use ledger::after_sale::ReturnTerms;
     use ledger::command::{LegWant, OpenOrder, Want};
     use ledger::event::Layout;
-    use ledger::payment::{PaymentResult, PaymentStep};
     use ledger::seats::Resale;
     use ledger::{BuyerId, EventId, OrderId, SectionNo, ShardId, Stamp, Timestamp, examples};
 
@@ -207,5 +203,22 @@ mod tests {
             begins_refund(&Ledger::new(SHARD), &pay),
             "a replica that lags"
         );
+
+        // The payment was in progress at the cut.
+        apply(&mut ledger, &pay);
+        let report = |order, result| Command::RecordPayment {
+            order: OrderId::new(SHARD, order),
+            step: PaymentStep::Authorize,
+            attempt: 1,
+            opened_s: None,
+            result,
+        };
+        let done = || PaymentResult::Done {
+            reference: "pay".to_owned(),
+        };
+        assert!(begins_refund(&ledger, &report(2, done())));
+        assert!(!begins_refund(&ledger, &report(2, PaymentResult::Unknown)));
+        assert!(!begins_refund(&ledger, &report(1, done())), "a repetition");
+        assert!(!begins_refund(&ledger, &report(3, done())), "a lost order");
     }
 }

@@ -146,6 +146,8 @@ struct FaultRates {
     refund_sent_back_percent: u64,
     returned_by_people_percent: u64,
     dispute_percent: u64,
+    /// Whether disputes can be won in part, which clusters record from version 6 on.
+    wins_in_part: bool,
 }
 
 pub struct Provider {
@@ -212,6 +214,7 @@ impl Provider {
                 1.. if scenario.first_version() >= JOURNAL => scenario.dispute_percent,
                 _ => 0,
             },
+            wins_in_part: scenario.first_version() >= ledger::version::PROVIDER_AMOUNTS,
         };
         let provider = Arc::new(Self {
             payments: Mutex::new(BTreeMap::new()),
@@ -680,6 +683,7 @@ impl PaymentGateway for SimGateway {
         let found = payments.get(&notice.reference).and_then(|it| it.dispute);
         let found = found.map(|dispute| payments::Dispute {
             status: dispute.status,
+            amount: dispute.amount,
             ..notice.dispute.clone()
         });
         let found = found.ok_or_else(|| "the payment has no dispute".to_owned());

@@ -625,6 +625,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         fees: BTreeMap::new(),
         returned_otherwise: BTreeMap::new(),
         taken_at_office: BTreeMap::new(),
+        carried_losses: BTreeMap::new(),
         credit: Default::default(),
         journal: BTreeMap::new(),
         began_before_journal: world.scenario.first_version() < ledger::version::JOURNAL,
@@ -708,11 +709,18 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
     let payments = world.provider.payments();
     let undone = payments.values().filter(|paid| paid.may_void_tickets());
     let undone = undone.filter_map(|paid| parse_order(&paid.order));
+    let mut undone: Vec<_> = undone.collect();
+    // The new orders of their exchanges, whose tickets become void with them.
+    let commands = replayed.entries.iter().flat_map(|entry| &entry.commands);
+    undone.extend(commands.filter_map(|applied| match &applied.command {
+        ledger::Command::CarryLoss(report) if report.loss.voids_tickets => Some(report.order),
+        _ => None,
+    }));
     let refused = world.provider.refusals().into_iter();
     let refused = refused.filter_map(|(order, count)| Some((parse_order(&order)?, count)));
     RunRecord {
         refused_payments: refused.collect(),
-        undone_at_provider: undone.collect(),
+        undone_at_provider: undone,
         ops: history.ops(),
         successes: history.successes(),
         forbidden_requests: history.forbidden_requests(),

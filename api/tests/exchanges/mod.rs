@@ -3,6 +3,7 @@
 //! Method: Ann buys two seats at €50 online. The second date has seats at €60 and €30, and children pay €20 at both.
 
 mod dates;
+mod losses;
 
 use serde_json::{Value, json};
 

@@ -18,10 +18,11 @@ pub fn first_report(order: OrderId, status: DisputeStatus, amount: u64) -> Comma
         amount,
         reason: "general".to_owned(),
     };
-    dispute.command(order, 1, None, 0)
+    dispute.command(order, 1, None, 0, Vec::new())
 }
 
 impl TestServer {
+    /// Records a chargeback that has not reached the orders of exchanges yet.
     pub async fn charge_back(&self, order: &str, amount: u64) {
         let order = text::parse_order(order).expect("an id");
         let report = first_report(order, DisputeStatus::ChargedBack, amount);

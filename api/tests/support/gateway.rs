@@ -11,8 +11,8 @@ use ledger::payment::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
 use payments::{
     Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
-    PaymentCall, PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Purchase,
-    WebhookError, WebhookRequest, read_sandbox_webhook,
+    PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderState,
+    Purchase, WebhookError, WebhookRequest, read_sandbox_webhook,
 };
 
 /// Signs webhooks.
@@ -33,6 +33,8 @@ pub struct ScriptedGateway {
     pub dispute_status: Mutex<Option<DisputeStatus>>,
     /// The present sum of every payment's refunds. `None`: as its webhook states.
     pub refunded_total: Mutex<Option<u64>>,
+    /// What every webhook means, and the origin of every payment. `None`: as the sandbox reads it.
+    pub notice: Mutex<Option<(Notice, PaymentOrigin)>>,
     pub orders_per_minute: Mutex<Option<u32>>,
     /// `None`: as `orders_per_minute`.
     pub orders_per_minute_accepted: Mutex<Option<u32>>,
@@ -180,7 +182,15 @@ impl PaymentGateway for ScriptedGateway {
     }
 
     fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
-        read_sandbox_webhook(&[WEBHOOK_SECRET.to_vec()], request)
+        match self.notice.lock().expect("no panics").clone() {
+            Some((notice, _)) => Ok(notice),
+            None => read_sandbox_webhook(&[WEBHOOK_SECRET.to_vec()], request),
+        }
+    }
+
+    fn origin_of<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+        let notice = self.notice.lock().expect("no panics").clone();
+        ready(Ok(notice.map(|(_, origin)| origin))).boxed()
     }
 
     fn list<'a>(

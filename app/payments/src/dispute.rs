@@ -1,7 +1,8 @@
 //! Reports of money that the buyer's bank has taken back.
 
-use ledger::payments::{DisputeStatus, RecordDispute};
-use ledger::{Command, OrderId};
+use ledger::exchanges::CarriedMoney;
+use ledger::payments::{Dispute as RecordedDispute, DisputeStatus, RecordDispute};
+use ledger::{Command, OrderId, version};
 
 /// A chargeback, its reversal, or a payment that has failed after it was accepted.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -9,7 +10,8 @@ pub struct Dispute {
     /// The provider's id, which is the same in all reports about this dispute.
     pub id: String,
     pub status: DisputeStatus,
-    /// Minor units. A bounce is about all that is left of the payment, whatever this says.
+    /// What the bank has taken and not given back, in minor units; after a win, what it had claimed. 0 for a bounce of all that is left
+    /// of the payment.
     pub amount: u64,
     /// The provider's code.
     pub reason: String,
@@ -26,6 +28,14 @@ impl Dispute {
         }
     }
 
+    /// Whether a ledger at this cluster version has recorded it so.
+    pub fn is_recorded_as(&self, known: &RecordedDispute, version: u16) -> bool {
+        let has_amount = self.amount > 0
+            && self.status != DisputeStatus::Won
+            && version >= version::PROVIDER_AMOUNTS;
+        known.status == self.status && (known.amount == self.amount || !has_amount)
+    }
+
     /// The command that records it for an order's payment, from cluster version 5 on.
     pub fn command(
         &self,
@@ -33,6 +43,7 @@ impl Dispute {
         attempt: u8,
         opened_s: Option<u32>,
         earlier_reports: u32,
+        carried: Vec<CarriedMoney>,
     ) -> Command {
         Command::RecordDispute(Box::new(RecordDispute {
             order,
@@ -43,6 +54,7 @@ impl Dispute {
             amount: self.amount,
             reason: self.reason.clone(),
             earlier_reports,
+            carried,
         }))
     }
 }

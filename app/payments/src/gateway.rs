@@ -132,6 +132,8 @@ pub enum Notice {
     /// A refund that Usher has made has failed, also if it was reported as done before: the buyer's bank has sent the money
     /// back.
     RefundFailed(FailedRefund),
+    /// The same for a refund that a person has made in the provider's dashboard.
+    DashboardRefundFailed(FailedDashboardRefund),
     /// Nothing that concerns Usher.
     Irrelevant,
 }
@@ -142,6 +144,16 @@ pub struct FailedRefund {
     pub order: String,
     /// Idempotency key of the refund.
     pub key: String,
+    /// For the organizer.
+    pub reason: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FailedDashboardRefund {
+    /// The provider's payment id.
+    pub reference: String,
+    /// Minor units.
+    pub amount: u64,
     /// For the organizer.
     pub reason: String,
 }

@@ -37,9 +37,9 @@ pub use call_progress::CallProgress;
 pub use check::{Finding, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use gateway::{
-    Checkout, FailedRefund, Fee, GatewayAnswer, KEY_LIFETIME, ListedPayment, LookUp, NotPayable,
-    Notice, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice, PaymentPage, Purchase,
-    WebhookError, WebhookRequest,
+    Checkout, FailedDashboardRefund, FailedRefund, Fee, GatewayAnswer, KEY_LIFETIME, ListedPayment,
+    LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice,
+    PaymentPage, Purchase, WebhookError, WebhookRequest,
 };
 pub use metrics::PaymentMetrics;
 #[cfg(not(madsim))]

@@ -185,7 +185,7 @@ impl Worker<'_> {
             return Ok(GatewayAnswer::Done { reference });
         };
         let bounce = Dispute::bounce(&due.reference, PAYMENT_BOUNCED);
-        let command = bounce.command(due.order, attempt, Some(due.opened_s), 0);
+        let command = bounce.command(due.order, attempt, Some(due.opened_s), 0, Vec::new());
         let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
         Ok(match recorded.await {
             // A rejected report was recorded before.

@@ -61,6 +61,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::RefundNotFailed => Code::REFUND_NOT_FAILED,
         Rejection::AmountTooHigh { .. } => Code::AMOUNT_TOO_HIGH,
         Rejection::PaymentDisputed => Code::PAYMENT_DISPUTED,
+        Rejection::RefundsMax => Code::FIELD_INVALID,
         Rejection::NothingOwed => Code::NOTHING_OWED,
         Rejection::DoorsMax => Code::DOORS_MAX,
         Rejection::ImportedTicketsMax => Code::IMPORTED_TICKETS_MAX,
@@ -104,6 +105,7 @@ pub fn problem(rejection: Rejection) -> Problem {
         | Rejection::OrderClosed {
             why: CloseReason::Declined,
         } => problem.with("attempts_left", 0),
+        Rejection::RefundsMax => problem.with("reason", "too_many_refunds"),
         Rejection::OrderClosed { why } => problem.with("reason", reason(why)),
         _ => problem,
     }

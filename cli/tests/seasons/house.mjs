@@ -9,7 +9,7 @@ export const TYPES = ["Adults", "Children"];
 export const METHODS = ["cash", "card", "transfer"];
 export const VOUCHER = "FRIENDS";
 
-const TAX = {
+export const TAX = {
   seller: { name: "Old Theatre", address: "Harbour Street 4", postcode: "12345", town: "Lindhaven", country: "DE", vat_id: "DE123456789" },
   rates: [{ rate: 1_900 }, { rate: 700 }],
   fee: { amount: 149, tax: { rate: 1_900 } },

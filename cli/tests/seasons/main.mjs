@@ -20,6 +20,7 @@ import { bounce, chargeBack, expirePayment, refundInDashboard, winDispute } from
 import { checkRecord } from "./record.mjs";
 import { checkHouse } from "./reports.mjs";
 import { backUpAndRestore } from "./restore.mjs";
+import { exchangeChangesNoBalance, pathsCostTheSame, typeChangeBuysNoListing } from "./rules.mjs";
 import { buyOnline, buyResold, sellAtCounter, splitReservation } from "./sales.mjs";
 import { Season } from "./season.mjs";
 
@@ -35,7 +36,7 @@ const WEIGHTS = [
   [buyOnline, 10], [sellAtCounter, 5], [splitReservation, 2], [buyResold, 5], [bookGroup, 3],
   [returnTicket, 11], [listForResale, 4], [transfer, 2], [addressInvoice, 2],
   [refundTickets, 6], [refundAmount, 4], [payOutCredit, 2], [withdrawCredit, 2], [move, 10], [splitPaidOrder, 1], [payOutDebts, 4], [closeTill, 2],
-  [refundInDashboard, 6], [chargeBack, 3], [winDispute, 3], [bounce, 1], [expirePayment, 2],
+  [refundInDashboard, 6], [chargeBack, 3], [winDispute, 3], [bounce, 2], [expirePayment, 2],
   [exchange, 8], [postpone, 1], [changeTerms, 1],
 ];
 const ANY = WEIGHTS.flatMap(([step, weight]) => Array(weight).fill(step));
@@ -81,6 +82,7 @@ async function play(cluster, seasons, fault, checkExport) {
   // The books of a season that has failed are not known.
   if (seasons.some((season) => season.failure)) return;
   await checkExport();
+  for (const rule of [pathsCostTheSame, typeChangeBuysNoListing, exchangeChangesNoBalance]) await forAll(seasons, rule);
   await checkCommands(cluster, seasons);
 }
 

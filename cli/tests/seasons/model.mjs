@@ -18,11 +18,15 @@ export const worthOf = (order, tickets) => Math.max(priceOf({ tickets }) - advan
 export const feesOf = (order) => Math.max(order.fees, 0);
 export const isDisputed = (order) => order.chargedBack + order.failed > 0;
 export const incomeOf = (order) => order.paid - order.returned - order.chargedBack;
+/** The refunds and exchanges that a chargeback has replaced. */
+const offsetOf = (order) => (order.failed > 0 ? 0 : sum(order.cover.debts, (debt) => debt.amount) + sum(order.links, (link) => link.disputed));
 /** A chargeback undoes neither a sale nor a refund that it replaces. Negative if a clerk has paid out money whose debit bounced later. */
-export const revenueOf = (order) => order.paid - order.returned - order.cover.debts;
+export const revenueOf = (order) => order.paid - order.returned - offsetOf(order);
 /** Corrections take back no more than was invoiced. */
 export const invoicedOf = (order) => Math.max(revenueOf(order), 0);
-export const atProvider = (order) => order.captured - order.refunded - order.chargedBack - order.failed;
+export const atProvider = (order) => (order.captured > 0 ? order.captured - order.refunded - order.chargedBack - order.failed : 0);
+/** For the new order of an exchange, the account of exchanges stands in for the provider. */
+const inExchanges = (order) => order.carriedIn - order.carriedOut - order.refundedIn - (order.captured > 0 ? 0 : order.chargedBack + order.failed);
 
 /** Online money, and that of several methods, is `carried` after an exchange. The provider no longer refunds it. */
 const isOfProvider = (method) => method === "online" || method === "carried";
@@ -36,12 +40,34 @@ function take(purse, member, amount) {
   return taken;
 }
 
-/** Removes up to `amount` of the debts of money that the provider has taken, and returns how much that was. */
-function settleOnlineDebts(order, amount) {
-  let settled = 0;
-  for (const debt of order.debts.filter(({ method }) => method === "online")) settled += take(debt, "amount", amount - settled);
+/** Takes up to `amount` from some debts, and returns the parts that were taken. */
+function takeDebts(debts, amount) {
+  const purse = { left: amount };
+  return debts.map((debt) => ({ ...debt, amount: take(debt, "amount", take(purse, "left", debt.amount)) }));
+}
+
+const ownDebtsOf = (order) => order.debts.filter(({ method }) => isOfProvider(method));
+/** The debts of money that the provider has taken. */
+export const ownOwedOf = (order) => sum(ownDebtsOf(order), (debt) => debt.amount);
+
+function takeOwnDebts(order, amount) {
+  const taken = takeDebts(ownDebtsOf(order), amount);
   order.debts = order.debts.filter((debt) => debt.amount > 0);
-  return settled;
+  return taken;
+}
+
+/** What the order's payment would have in debts and for tickets without its dispute. */
+const undisputedOf = (order) => [ownOwedOf(order) + sum(order.cover.debts, (debt) => debt.amount), order.own.left + order.cover.tickets];
+
+/** Takes a loss from debts, then from the money of tickets, then from the rest, each time from the order before its exchanges. */
+function divide(amount, own, shares) {
+  const [purse, carried] = [{ left: amount }, shares.map(() => 0)];
+  const taken = own.map((available, turn) => {
+    const part = take(purse, "left", available);
+    shares.forEach(({ owed, held, credited, rest }, index) => (carried[index] += take(purse, "left", [owed, held, credited + rest][turn])));
+    return part;
+  });
+  return [taken, carried];
 }
 
 /** The terms under which the buyer can return tickets now: those of the purchase, unless the present ones are as good. */
@@ -59,13 +85,13 @@ export function statedRefund(order, ticket, terms) {
   return terms.as_credit ? { money: 0, credit: money + credit } : { money: Math.max(money - advanceOf(order), 0), credit };
 }
 
-export const isComplimentary = (ticket) => ticket.discount > 0 && ticket.price + ticket.credit === 0;
+/** Bought for nothing, and not because of a promo code. */
+export const isComplimentary = ({ promo, first }) => !promo && first.discount > 0 && first.paid === 0;
 
-/** The same ticket on a seat whose full price is `full`. A free one stays free. Others keep their discount, and as much credit as they need. */
-export function repriced(ticket, full, changesType) {
-  const kept = isComplimentary(ticket) ? full : ticket.discount;
-  // A promo code applies anew to another type.
-  const discount = Math.min(changesType && ticket.promo > 0 ? ticket.promo : kept, full);
+/** The same ticket on a seat whose full price is `full`. It keeps its promo code or what a clerk has waived, and the credit that it needs. */
+export function repriced(ticket, full) {
+  const waived = isComplimentary(ticket) ? full : Math.min(ticket.first.discount, Math.max(full - ticket.first.paid, 0));
+  const discount = ticket.promo ? Math.min(ticket.promo, full) : waived;
   const credit = Math.min(ticket.credit, full - discount);
   const price = full - discount - credit;
   return { ...ticket, discount, credit, price, lowest: Math.min(ticket.lowest, price) };
@@ -86,7 +112,7 @@ export class Model {
 
   /** Whether the buyer may have got back the money of exchanged tickets. The box office decides about these. */
   hasDoubtfulOrigin(order) {
-    return this.originsOf(order).some((origin) => origin.disputes.length > 0 || origin.hasForeignRefund);
+    return this.originsOf(order).some((origin) => isDisputed(origin));
   }
 
   /** Lets the customer's credit pay for reserved tickets, one after the other. */
@@ -102,9 +128,9 @@ export class Model {
   sell({ id, event, customer, tickets }, method, clerk, carried) {
     const order = {
       id, customer, event: event.id, terms: event.rules.returns,
-      tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer })),
-      own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: 0, tickets: 0 }, disputes: [],
-      paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, ownCarried: 0,
+      tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer, first: { discount: ticket.discount, paid: ticket.price + ticket.credit } })),
+      own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0 }, disputes: [], links: [],
+      paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0,
       spent: sum(tickets, (ticket) => ticket.credit), granted: 0,
     };
     if (carried?.left > 0) Object.assign(order, { own: carried, paid: carried.left, carriedIn: carried.left });
@@ -175,7 +201,7 @@ export class Model {
     const first = own > 0 ? order.own.method : order.extra.method;
     const isMixed = value > own && first !== order.extra.method;
     const left = Math.min(value, priceOf(reserved));
-    order.ownCarried += take(order.own, "left", Math.min(own, left));
+    order.links.push({ id: reserved.id, own: take(order.own, "left", Math.min(own, left)), disputed: 0, isVoid: false });
     take(order.extra, "left", left - own);
     order.returned += left;
     order.carriedOut += left;
@@ -209,10 +235,11 @@ export class Model {
     this.#grant(order, -amount);
   }
 
-  /** The money becomes a fee, unless valid tickets lack some. */
+  /** The money becomes a fee, unless valid tickets lack some that was refunded in the dashboard. */
   withdrawCredit(order, amount) {
     this.#grant(order, -amount);
-    const needed = isDisputed(order) ? 0 : take(order.own, "kept", Math.min(amount, advanceOf(order)));
+    const needed = isDisputed(order) ? 0 : take(order.own, "kept", Math.min(amount, advanceOf(order), order.foreign));
+    order.foreign -= needed;
     order.own.left += needed;
     order.fees += amount - needed;
   }
@@ -224,20 +251,59 @@ export class Model {
     }
   }
 
+  #order(id) {
+    return this.state.orders.find((order) => order.id === id);
+  }
+
+  /** An order, and all that have come from exchanges of its tickets. */
+  familyOf(order) {
+    return [order, ...order.links.flatMap(({ id }) => this.familyOf(this.#order(id)))];
+  }
+
+  /** What has become of the money of each exchange of an order. `lessDisputes`: without what banks have taken of it. */
+  #sharesOf(order, lessDisputes) {
+    return order.links.map((link) => {
+      const [later, purse] = [this.#order(link.id), { rest: link.own - (lessDisputes ? link.disputed : 0) }];
+      const further = this.#sharesOf(later, false);
+      const [debts, tickets] = undisputedOf(later);
+      const owed = take(purse, "rest", debts + sum(further, (share) => share.owed));
+      const held = take(purse, "rest", tickets + sum(further, (share) => share.held));
+      const credited = take(purse, "rest", Math.min(later.own.kept, later.granted) + sum(further, (share) => share.credited));
+      return { owed, held, credited, rest: purse.rest };
+    });
+  }
+
   /** A refund in the provider's dashboard. It pays debts first. If it leaves nothing for tickets or credit, the tickets become void. */
   refundAtProvider(order, total) {
     const { own } = order;
-    const amount = total - settleOnlineDebts(order, total);
+    const shares = this.#sharesOf(order, true);
+    const all = (member) => sum(shares, (share) => share[member]);
+    const [amount, held] = [total - ownOwedOf(order) - all("owed"), own.left + all("held")];
+    const hasAdvance = this.familyOf(order).some((one) => advanceOf(one) > 0);
+    const isAllRetained = amount > 0 && amount >= own.kept + all("credited") + all("rest") && hasAdvance;
     order.refunded += total;
-    order.hasForeignRefund = true;
-    if (amount === 0) return this.#withdrawUnpaidCredit(order);
-    const rest = amount - order.ownCarried;
-    const isRest = own.left > 0 ? rest >= own.left + Math.min(own.kept, order.granted) : rest === own.kept && advanceOf(order) > 0;
-    take(order, "ownCarried", amount - own.left - own.kept);
-    order.fees -= take(own, "kept", amount - take(own, "left", amount));
-    order.returned += amount;
+    this.#refundForeign(order, total, held > 0 ? amount >= held + Math.min(own.kept, order.granted) + all("credited") : isAllRetained);
+  }
+
+  #refundForeign(order, total, isRest) {
+    const { own } = order;
+    const [[debts, left, kept], carried] = divide(total, [ownOwedOf(order), own.left, own.kept], this.#sharesOf(order, true));
+    const lost = total - debts - sum(carried);
+    takeOwnDebts(order, debts);
+    own.left -= left;
+    order.fees -= take(own, "kept", kept);
+    order.returned += lost;
+    order.foreign += lost;
+    order.carriedOut -= sum(carried);
     if (isRest) this.refundTickets(order, order.tickets);
     this.#withdrawUnpaidCredit(order);
+    order.links.forEach((link, index) => {
+      const [later, isNew] = [this.#order(link.id), carried[index] > 0 || (isRest && !link.isVoid)];
+      link.own -= carried[index];
+      link.isVoid ||= isRest;
+      later.refundedIn += carried[index];
+      if (isNew) this.#refundForeign(later, carried[index], link.isVoid);
+    });
   }
 
   /** Takes back credit whose money the organizer has lost, as far as the customer still has any. */
@@ -249,37 +315,60 @@ export class Model {
 
   /** The bank's money replaces debts of the provider first, and then what could still be refunded. */
   #cover(order, amount) {
-    const debts = settleOnlineDebts(order, amount);
-    order.returned -= debts;
-    return { debts, tickets: take(order.own, "left", amount - debts) };
-  }
-
-  chargeBack(order, amount) {
-    order.chargedBack = amount;
-    order.cover = this.#cover(order, amount);
-    order.disputes.push({ status: "charged_back", amount });
-    for (const ticket of order.tickets) ticket.isListed = false;
+    const debts = takeOwnDebts(order, amount);
+    const covered = sum(debts, (debt) => debt.amount);
+    const tickets = take(order.own, "left", amount - covered);
+    order.returned -= covered;
+    order.cover = { debts: [...order.cover.debts, ...debts], tickets: order.cover.tickets + tickets };
+    if (order.failed > 0) order.fees -= take(order.own, "kept", amount - covered - tickets);
   }
 
   /** The money pays for valid tickets again. That of void ones is owed. */
-  winDispute(order) {
-    const needed = Math.min(order.cover.tickets, advanceOf(order));
-    const debts = [{ amount: order.cover.debts, hasFailed: true }, { amount: order.cover.tickets - needed }];
+  #uncover(order, amount) {
+    const tickets = take(order.cover, "tickets", amount);
+    const needed = Math.min(tickets, advanceOf(order));
+    const debts = [{ method: order.own.method, amount: tickets - needed }, ...takeDebts(order.cover.debts, amount - tickets)];
     order.own.left += needed;
     order.returned += sum(debts, (debt) => debt.amount);
-    order.debts.push(...debts.filter((debt) => debt.amount > 0).map((debt) => ({ method: "online", ...debt })));
-    Object.assign(order, { chargedBack: 0, cover: { debts: 0, tickets: 0 } });
-    order.disputes.at(-1).status = "won";
+    order.debts.push(...debts.filter((debt) => debt.amount > 0));
+  }
+
+  /** The bank has `amount` of the order's payment now, after a chargeback or after a bounce. An order of a season has only one of them. */
+  #setDispute(order, status, amount) {
+    const [isBounce, before] = [status === "bounced", order.chargedBack + order.failed];
+    if (before === amount) return;
+    order.disputes = [amount > 0 ? { status, amount } : { status: "won", amount: before }];
+    order[isBounce ? "failed" : "chargedBack"] = amount;
+    order.paid -= order.failed;
+    const [, carried] = divide(amount, [...undisputedOf(order), isBounce ? order.own.kept : 0], this.#sharesOf(order, false));
+    const change = amount - sum(carried) - sum(undisputedOf(order)) + ownOwedOf(order) + order.own.left;
+    if (change > 0) this.#cover(order, change);
+    else this.#uncover(order, -change);
+    if (before === 0) for (const ticket of order.tickets) ticket.isListed = false;
+    if (isBounce) {
+      this.refundTickets(order, order.tickets);
+      this.#withdrawUnpaidCredit(order);
+    }
+    order.links.forEach((link, index) => {
+      const [later, more] = [this.#order(link.id), carried[index] - link.disputed];
+      order.returned -= more;
+      order.carriedOut -= more;
+      Object.assign(link, { disputed: carried[index], isVoid: link.isVoid || isBounce });
+      this.#setDispute(later, status, link.disputed);
+      if (isBounce) this.#refundForeign(later, 0, true);
+    });
+  }
+
+  chargeBack(order, amount) {
+    this.#setDispute(order, "charged_back", amount);
+  }
+
+  winDispute(order, amount) {
+    this.#setDispute(order, "charged_back", order.chargedBack - amount);
   }
 
   bounce(order) {
-    order.failed = atProvider(order);
-    order.paid -= order.failed;
-    const { debts, tickets } = this.#cover(order, order.failed);
-    order.fees -= take(order.own, "kept", order.failed - debts - tickets);
-    order.disputes.push({ status: "bounced", amount: order.failed });
-    this.refundTickets(order, order.tickets);
-    this.#withdrawUnpaidCredit(order);
+    this.#setDispute(order, "bounced", atProvider(order));
   }
 
   /** Debits less credits of each account, for these orders. */
@@ -294,8 +383,8 @@ export class Model {
       owed: -sum(orders, owedOf),
       credit: sum(orders, (order) => order.spent - order.granted),
       fees: -sum(orders, feesOf),
-      exchanges: sum(orders, (order) => order.carriedIn - order.carriedOut),
-      chargebacks: sum(orders, (order) => order.chargedBack - order.cover.debts),
+      exchanges: sum(orders, inExchanges),
+      chargebacks: sum(orders, (order) => order.chargedBack - offsetOf(order)),
     };
     return { ...accounts, sales: -sum(Object.values(accounts)) };
   }

@@ -66,7 +66,7 @@ export async function move(season) {
   const [clerk, keepsPrice, changesType] = [random.pick(season.clerks), random.chance(0.1), random.chance(0.25)];
   const seat = changesType ? { seat: ticket.seat, prices: ticket.prices } : newSeat(event, random.pick(SECTIONS));
   const type = changesType ? 1 - ticket.type : ticket.type;
-  const moved = { ...(keepsPrice ? ticket : repriced(ticket, seat.prices[type], changesType)), ...seat, type };
+  const moved = { ...(keepsPrice ? ticket : repriced(ticket, seat.prices[type])), ...seat, type };
   if (changesType) season.count("change a ticket type");
   const method = (order.surchargeMethod ??= random.pick(METHODS));
   season.note(order.id, `${clerk.name}, ${method}: ${ticket.price} (credit ${ticket.credit}) to ${moved.price} (credit ${moved.credit})`);
@@ -84,7 +84,7 @@ function replacements({ random }, order, tickets, event, keepsPrice) {
   let [money, credit] = [worthOf(order, tickets), sum(tickets, (ticket) => ticket.credit)];
   return tickets.map((old) => {
     const [seat, type, kept] = [newSeat(event, section), random.below(TYPES.length), Math.min(old.price, money)];
-    const full = keepsPrice || isComplimentary(old) ? kept + old.credit : seat.prices[type];
+    const full = keepsPrice || (isComplimentary(old) && old.price + old.credit === 0) ? kept + old.credit : seat.prices[type];
     const spent = Math.min(full, credit);
     [money, credit] = [money - kept, credit - spent];
     return { ...seat, type, discount: Math.max(seat.prices[type] - full, 0), credit: spent, price: full - spent };
@@ -135,9 +135,7 @@ export async function payOutDebts(season) {
   const [clerk, method] = [random.pick(season.clerks), random.chance(0.3) ? random.pick(METHODS) : undefined];
   season.note(order.id, `${clerk.name}: ${owedOf(order)} by ${method ?? "the methods of the payments"}`);
   const [path, request] = [`/organizer/orders/${order.id}/payout`, { amount: euros(owedOf(order)), method }];
-  const isCarried = order.debts.some((debt) => debt.method === "carried");
-  if (isCarried && season.model.originsOf(order).some(isDisputed)) await season.refused(clerk, path, request);
-  await season.post(clerk, path, { ...request, despite_dispute: season.model.hasDoubtfulOrigin(order) });
+  await season.post(clerk, path, request);
   season.model.payOutDebts(order, clerk.email, method);
   return [order];
 }

@@ -1,9 +1,14 @@
 //! Prices of tickets that get other seats or types. All amounts are in minor units.
+//!
+//! A ticket's price follows from its seat, its type and the terms of its purchase, so every path of changes costs the same. Below
+//! cluster version 6, a move keeps the amount of the present discount instead.
 
 use crate::command::MoveTickets;
-use crate::event::EventPlan;
+use crate::event::{EventPlan, EventRules};
+use crate::ids::{SectionNo, TicketId};
 use crate::orders::{Order, SeatPrice};
-use crate::vouchers::Discount;
+use crate::version;
+use crate::vouchers::{Discount, SHARE_MAX};
 
 /// The price of an order after a move of these places.
 pub(super) fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> u64 {
@@ -20,6 +25,7 @@ pub(super) fn new_prices(
     from: &[u8],
     moved: &MoveTickets,
     is_kept: bool,
+    version: u16,
 ) -> Option<Vec<SeatPrice>> {
     let mut prices = Vec::with_capacity(from.len());
     for leg in &moved.legs {
@@ -27,17 +33,21 @@ pub(super) fn new_prices(
         for _ in 0..leg.want.count() {
             let place = *from.get(prices.len())?;
             let mut seat = order.price_at(place)?;
-            let mut discount = kept_discount(&seat);
+            let before = seat;
             if let Some(&ticket_type) = moved.types.get(prices.len()) {
                 plan.section(section)?.price_of_type(ticket_type)?;
-                if ticket_type != seat.ticket_type {
-                    discount = voucher_discount(order, plan, place).unwrap_or(discount);
-                }
                 seat.ticket_type = ticket_type;
             }
             if !is_kept {
                 let full = plan.section(section)?.price_of_type(seat.ticket_type)?;
-                seat.discount = discount.of(full);
+                seat.discount = match version >= version::PRICES_WITHOUT_HISTORY {
+                    true => order.discount_on(&plan.rules, place, section, full)?,
+                    false => {
+                        let anew = seat.ticket_type != before.ticket_type;
+                        let code = order.code_discount(&plan.rules, place).filter(|_| anew);
+                        code.unwrap_or(kept_discount(before)).of(full)
+                    }
+                };
                 seat.credit = seat.credit.min(full - seat.discount);
                 seat.price = full - seat.discount - seat.credit;
             }
@@ -47,16 +57,58 @@ pub(super) fn new_prices(
     Some(prices)
 }
 
-/// On another seat, a discount keeps its amount, and a ticket that it has made free stays free.
-fn kept_discount(seat: &SeatPrice) -> Discount {
+/// A discount keeps its amount, and a ticket that it has made free stays free.
+fn kept_discount(seat: SeatPrice) -> Discount {
     match (seat.price + seat.credit, seat.discount) {
         (0, 1..) => Discount::Price(0),
         (_, amount) => Discount::Amount(amount),
     }
 }
 
-/// A ticket of another type is priced as if it were bought with the order's voucher.
-fn voucher_discount(order: &Order, plan: &EventPlan, place: u8) -> Option<Discount> {
-    let used = order.voucher().filter(|used| used.covers(place.into()))?;
-    used.discount(&plan.rules)
+impl Order {
+    /// Whether a ticket is free whatever its seat and type would cost.
+    pub fn is_complimentary(&self, rules: &EventRules, ticket: TicketId) -> bool {
+        self.place_of(ticket).is_some_and(|(leg, ordinal)| {
+            let place = self.place(leg, ordinal);
+            let is_free =
+                |seat: Option<SeatPrice>| seat.map(kept_discount) == Some(Discount::Price(0));
+            is_free(self.price_at(place))
+                && match self.code_discount(rules, place) {
+                    Some(code) => matches!(code, Discount::Price(0) | Discount::Share(SHARE_MAX..)),
+                    None => is_free(self.first_price(place)),
+                }
+        })
+    }
+
+    /// The discount of the ticket at `place` on a seat of `section` whose list price is `full`.
+    fn discount_on(
+        &self,
+        rules: &EventRules,
+        place: u8,
+        section: SectionNo,
+        full: u64,
+    ) -> Option<u64> {
+        if let Some(code) = self.code_discount(rules, place) {
+            let voucher = rules.voucher(self.voucher()?.code.voucher);
+            let applies = voucher.is_none_or(|it| it.counts_in(section));
+            return Some(if applies { code.of(full) } else { 0 });
+        }
+        // A clerk has waived a difference in an exchange, or the code was deleted. That amount is not charged later, and never refunded.
+        let first = self.first_price(place)?;
+        Some(match first.price + first.credit {
+            0 => kept_discount(first).of(full),
+            paid => first.discount.min(full.saturating_sub(paid)),
+        })
+    }
+
+    /// `None` if the ticket at `place` was bought without a code, or if the event no longer has it.
+    fn code_discount(&self, rules: &EventRules, place: u8) -> Option<Discount> {
+        let used = self.voucher().filter(|used| used.covers(place.into()))?;
+        used.discount(rules)
+    }
+
+    /// The price of the ticket at `place` before its first move.
+    fn first_price(&self, place: u8) -> Option<SeatPrice> {
+        self.prices_of(self.with_earlier_places(1 << place)).next()
+    }
 }

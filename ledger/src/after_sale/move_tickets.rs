@@ -96,13 +96,13 @@ impl Ledger {
         let returned = seats_of(order, &places(order, &moved.tickets)?);
         let own = || moved.legs.iter().filter(|leg| leg.shard == self.shard);
         own().try_for_each(|leg| self.seats.check_move(order.event, &leg.want, &returned))?;
-
-        self.plan_resale_refunds(
-            order.event,
-            own().filter_map(|leg| leg.want.named()),
-            Pins::Sold,
-            &[],
-        )
+        // A ticket that stays in its place does not buy it.
+        let kept = match self.version >= version::PRICES_WITHOUT_HISTORY {
+            true => &returned[..],
+            false => &[],
+        };
+        let bought = own().filter_map(|leg| self.seats.missing(&leg.want, kept)?.named());
+        self.plan_resale_refunds(order.event, bought, Pins::Sold, kept)
     }
 
     fn check_unused_tickets(&self, moved: &MoveTickets) -> Result<(), Rejection> {
@@ -213,7 +213,7 @@ impl Ledger {
         }
         self.check_unused_tickets(moved)?;
         let is_kept = moved.price == MovedPrice::Kept;
-        let prices = new_prices(order, plan, &from, moved, is_kept);
+        let prices = new_prices(order, plan, &from, moved, is_kept, self.version);
         let prices = prices.ok_or(Rejection::OrderInvalid)?;
         let amount = amount_after(order, &from, &prices);
         if let MovedPrice::New { expected, .. } = &moved.price
@@ -240,7 +240,7 @@ impl Ledger {
         let order = self.orders.get(&moved.order)?;
         let plan = &self.events.get(&order.event)?.plan;
         let from = places(order, &moved.tickets).ok()?;
-        let prices = new_prices(order, plan, &from, moved, false)?;
+        let prices = new_prices(order, plan, &from, moved, false, self.version)?;
         Some(amount_after(order, &from, &prices))
     }
 

@@ -9,7 +9,7 @@ use super::rules::kept_part;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::Order;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{HeldLeg, LegSeats, Outcome, Receipt, Rejection};
 use crate::seats::{Pins, Resale, Ticket};
 use crate::step::{Answer, Grant, Step};
 
@@ -125,6 +125,20 @@ impl Ledger {
                 .resold_by(SectionKey { event, section }, &leg.seats, Pins::Unsold)
         });
         resold.map(|resold| resold.count as u8).sum()
+    }
+
+    /// Whether the sale of an unpaid order can refund a seller, as far as this shard knows. Whether general admission comes from a
+    /// listing is decided at the sale, and other orders may be sold first.
+    pub fn may_buy_resale_ticket(&self, order: &Order) -> bool {
+        let has_listing = |leg: HeldLeg| {
+            let (event, section) = (order.event, leg.section);
+            let mut listed = self.seats.tickets_on_sale(SectionKey { event, section });
+            matches!(leg.seats, LegSeats::Standing(_)) && listed.next().is_some()
+        };
+        !order.is_sold()
+            && (order.has_listed_seats()
+                || self.resold_seats(order) > 0
+                || order.held_legs().into_iter().any(has_listing))
     }
 
     /// Checks that a ticket can be listed, apart from its order. Returns the terms and the end of the listing.

@@ -32,7 +32,7 @@ impl PlannedRefunds {
     /// Finds refunds for which the orders have enough payment numbers: one for each ticket, or else one for each order and fee.
     ///
     /// # Errors
-    /// `Overloaded` if neither fits.
+    /// `RefundsMax` if neither fits.
     pub(crate) fn check(
         mut self,
         ledger: &Ledger,

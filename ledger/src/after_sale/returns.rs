@@ -73,7 +73,7 @@ impl Ledger {
     /// all of the tickets were returned before.
     ///
     /// # Errors
-    /// The rejection of [`Command::ReturnTickets`](crate::Command::ReturnTickets), except for `Overloaded`.
+    /// The rejection of [`Command::ReturnTickets`](crate::Command::ReturnTickets), except for `RefundsMax`.
     pub fn check_return(
         &self,
         order: &Order,

@@ -62,6 +62,7 @@ fn reported_order(command: &Command) -> Option<OrderId> {
         | Command::RecordRefund { order, .. }
         | Command::AbandonRefund { order, .. } => Some(*order),
         Command::RecordDispute(report) => Some(report.order),
+        Command::CarryLoss(report) => Some(report.order),
         _ => None,
     }
 }

@@ -62,6 +62,7 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
             Command::OfficeRefund(refund) => vec![Self::Order(refund.order)],
             Command::PayOut(payout) => vec![Self::Order(payout.order)],
             Command::RecordDispute(report) => vec![Self::Order(report.order)],
+            Command::CarryLoss(report) => vec![Self::Order(report.order)],
 
             Command::RenewTicket { ticket, .. }
             | Command::OfferTicket { ticket, .. }

@@ -1,8 +1,10 @@
-//! Record of an exchange in each of its two orders.
+//! Record of an exchange in each of its two orders, and the amounts by which a later loss is passed along it (ADR 0121).
+
+use std::hash::{Hash, Hasher};
 
 use crate::ids::*;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExchangeLink {
     /// The other order.
     pub order: OrderId,
@@ -12,4 +14,80 @@ pub struct ExchangeLink {
     pub places: u64,
     pub clerk: BuyerId,
     pub at: Timestamp,
+    /// In the old order, what the new one has to bear. In the new order, what it has recorded of that.
+    pub loss: CarriedLoss,
+}
+
+impl Hash for ExchangeLink {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            order,
+            event,
+            places,
+            clerk,
+            at,
+            loss,
+        } = self;
+        (order, event, places, clerk, at).hash(state);
+        // Replicas of earlier releases do not have the field, and must have the same digest.
+        if *loss != CarriedLoss::default() {
+            loss.hash(state);
+        }
+    }
+}
+
+/// The part of an exchange's money that has left the payment provider since, in minor units.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct CarriedLoss {
+    pub charged_back: u64,
+    pub failed: u64,
+    /// Refunded in the provider's dashboard. Never decreases.
+    pub refunded: u64,
+    /// Whether the payment has failed or was refunded as a whole, which voids all of its tickets. Stays `true`.
+    pub voids_tickets: bool,
+}
+
+impl CarriedLoss {
+    pub(crate) fn disputed(self) -> u64 {
+        self.charged_back.saturating_add(self.failed)
+    }
+
+    /// What an order that has recorded `self` records when its origin states `stated`. A repaired origin can lack a refund.
+    pub fn followed_by(self, stated: Self) -> Self {
+        Self {
+            refunded: self.refunded.max(stated.refunded),
+            voids_tickets: self.voids_tickets || stated.voids_tickets,
+            ..stated
+        }
+    }
+}
+
+/// What has become of an exchange's money in its new order and in those that follow it, in minor units. Disputes are not deducted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct CarriedMoney {
+    /// The new order.
+    pub order: OrderId,
+    /// Owed to the buyer.
+    pub owed: u64,
+    /// Pays for tickets.
+    pub held: u64,
+    /// Has become store credit.
+    pub credited: u64,
+    /// Whether valid tickets have cost more than is left of their payments.
+    pub has_advance: bool,
+}
+
+/// The content of [`Command::CarryLoss`](crate::Command::CarryLoss).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct CarryLoss {
+    /// The new order of an exchange.
+    pub order: OrderId,
+    /// The loss in its link, read before `loss`. With another one the command is refused, because `loss` may be outdated.
+    pub earlier: CarriedLoss,
+    /// The loss in the link of the old order.
+    pub loss: CarriedLoss,
+    /// The provider's code for the old order's latest dispute.
+    pub reason: String,
+    /// As [`RecordDispute::carried`](crate::payments::RecordDispute::carried).
+    pub carried: Vec<CarriedMoney>,
 }

@@ -6,12 +6,14 @@
 //! the rest is refunded                          the rest is a surcharge
 //! ```
 //!
-//! Both sides calculate these amounts from the command alone (`terms`). Afterwards, no command needs both orders.
+//! Both sides calculate these amounts from the command alone (`terms`). Afterwards, no command needs both orders; a loss at the
+//! payment provider is passed on by a second one (`losses`).
 
 mod link;
+mod losses;
 mod sale;
 mod terms;
 mod trade_in;
 
-pub use link::ExchangeLink;
+pub use link::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
 pub use terms::{ExchangeTickets, Settlement, TicketValue};

@@ -1,6 +1,6 @@
 //! The new order's side of an exchange: a box office order that is opened, sold and paid in one log entry.
 
-use super::{ExchangeLink, ExchangeTickets};
+use super::{CarriedLoss, ExchangeLink, ExchangeTickets};
 use crate::buyers::BuyerKey;
 use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant};
@@ -180,6 +180,7 @@ impl Ledger {
             places: 0,
             clerk: exchange.clerk,
             at: now,
+            loss: CarriedLoss::default(),
         });
         self.buyers
             .take(exchange.buyer_key(), order.seat_count(), None);

@@ -1,6 +1,6 @@
 //! The old order's side of an exchange: an ordinary refund of tickets, after the new order's share of their money is set aside.
 
-use super::{ExchangeLink, ExchangeTickets, TicketValue};
+use super::{CarriedLoss, ExchangeLink, ExchangeTickets, TicketValue};
 use crate::credit::Credit;
 use crate::ids::*;
 use crate::journal::{Account, Cause};
@@ -11,6 +11,10 @@ use crate::outcome::Rejection;
 use crate::payments::{AttemptKey, AttemptState, place_mask, seats_of_tickets};
 use crate::step::{Answer, Grant, Step};
 use crate::transactions::Lock;
+use crate::version;
+
+/// Payment numbers that exchanges of some tickets leave for an exchange of the rest, and for reports of the provider.
+const PART_NUMBERS_RESERVED: usize = 4;
 
 impl Ledger {
     /// What tickets of an order of this shard are worth in an exchange. Money that was refunded in advance is deducted.
@@ -56,19 +60,27 @@ impl Ledger {
     /// Prepares [`Step::TradeIn`].
     pub(crate) fn prepare_trade_in(&self, exchange: &ExchangeTickets) -> Answer {
         self.check_unlocked([Lock::Order(exchange.from)])?;
-        self.check_trade_in(exchange)?;
-        Ok(Grant::default())
+        let after = self.check_trade_in(exchange)?;
+        let free = after.payments.free_part_numbers(exchange.from);
+        let is_short = free < probes::limit(PART_NUMBERS_RESERVED, 1)
+            && after.paid_order(exchange.from)?.is_paid();
+        match is_short && self.version >= version::REFUNDS_LIMITED {
+            true => Err(Rejection::RefundsMax),
+            false => Ok(Grant::default()),
+        }
     }
 
     /// The result depends only on the order's tickets, amounts and disputes. Messages and timers change none of these in a paid
     /// order, the lock refuses commands and other steps, and an event with a prepared step is not archived. So it holds until the
-    /// commit, which `invariants` checks.
-    fn check_trade_in(&self, exchange: &ExchangeTickets) -> Result<(), Rejection> {
+    /// commit, which `invariants` checks. Returns the dry run.
+    fn check_trade_in(&self, exchange: &ExchangeTickets) -> Result<Self, Rejection> {
         let value = self.ticket_value(exchange.from, &exchange.tickets)?;
         if value != exchange.value {
             return Err(Rejection::PriceChanged { price: value.money });
         }
-        self.dry_run_copy([exchange.from]).book_trade_in(exchange)
+        let mut copy = self.dry_run_copy([exchange.from]);
+        copy.book_trade_in(exchange)?;
+        Ok(copy)
     }
 
     pub(crate) fn prepared_trade_ins_are_possible(&self) -> bool {
@@ -121,6 +133,7 @@ impl Ledger {
             places,
             clerk: exchange.clerk,
             at: now,
+            loss: CarriedLoss::default(),
         });
         Ok(())
     }

@@ -7,6 +7,7 @@ use probes::planted;
 
 use super::posting::{Account, Posting, PostingKind};
 use super::totals::Flow;
+use crate::exchanges::ExchangeLink;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::Order;
@@ -96,10 +97,11 @@ impl Derived<'_> {
             return self.add(PostingKind::ProviderRefund, [Sales, source], amount, begun);
         }
         let payer = details.and_then(|refund| refund.paid_by);
+        if payer.is_some() && details.is_some_and(|refund| refund.in_dashboard) {
+            // The buyer has received this money twice.
+            self.add(PostingKind::ProviderRefund, [Sales, source], amount, later);
+        }
         if payer == Some(Account::Exchanges) {
-            if details.is_some_and(|refund| refund.in_dashboard) {
-                self.add(PostingKind::ProviderRefund, [Sales, source], amount, later);
-            }
             return self.add(
                 PostingKind::Refund,
                 [Sales, Account::Exchanges],
@@ -182,8 +184,22 @@ impl Ledger {
                 DisputeStatus::Bounced => (PostingKind::FailedPayment, Account::Sales),
                 DisputeStatus::Won => continue,
             };
-            let accounts = [debit, Account::Provider];
+            let accounts = [debit, own.map_or(Account::Provider, |own| own.account())];
             derived.add(kind, accounts, dispute.amount, (dispute.at, 0));
+        }
+        // The orders of exchanges post these amounts as disputes of their own.
+        for ExchangeLink { loss, at, .. } in order.later_exchanges() {
+            for (bank, amount) in [
+                (Account::Chargebacks, loss.charged_back),
+                (Account::Sales, loss.failed),
+            ] {
+                derived.add(
+                    PostingKind::Offset,
+                    [Account::Exchanges, bank],
+                    amount,
+                    (*at, 0),
+                );
+            }
         }
         derived.postings.sort_by_key(|posting| posting.at);
         derived.postings

@@ -60,7 +60,8 @@ impl Account {
     }
 }
 
-/// The reason for a posting. The postings of one command are in this order.
+/// The reason for a posting. The postings of one command are in this order. In the new order of an exchange, the account of exchanges
+/// stands in for the provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PostingKind {
     /// The customer has paid. Debits the provider, a till or exchanges, and credits sales.
@@ -81,7 +82,8 @@ pub enum PostingKind {
     Chargeback,
     /// The provider will not carry out a refund. Debits pending refunds, and credits owed.
     Debt,
-    /// The customer's bank has taken the money of a debt already. Debits owed, and credits chargebacks, or sales after a failed payment.
+    /// The customer's bank has taken the money of a debt or of an exchange. Debits owed or exchanges, and credits chargebacks, or sales
+    /// after a failed payment.
     Offset,
     /// The customer has received money. Debits pending refunds or owed, and credits the account that has paid. Reversed when the
     /// customer's bank sends a refund back.

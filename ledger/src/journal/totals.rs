@@ -177,16 +177,19 @@ impl Totals {
     }
 
     pub fn money(&self) -> OrderMoney {
+        use Account::{Exchanges, Owed};
         let is_paid_out =
-            |flow: Flow| flow.kind == PostingKind::Payout && flow.debit == Account::Owed;
+            |it: Flow| it.kind == PostingKind::Payout && it.debit == Owed && it.credit != Exchanges;
+        let carried = self.sum(|it| it.kind == PostingKind::Refund && it.credit == Exchanges);
+        let taken_back = self.sum(|it| it.kind == PostingKind::Offset && it.debit == Exchanges);
         let [paid, returned, charged_back] = income_parts(|kind| self.net(kind)).map(unsigned);
         OrderMoney {
             paid,
             returned,
             pending: unsigned(-self.balance(Account::PendingRefunds)),
-            owed: unsigned(-self.balance(Account::Owed)),
+            owed: unsigned(-self.balance(Owed)),
             paid_out: unsigned(self.sum(is_paid_out)),
-            exchanged: unsigned(self.sum(|flow| flow.credit == Account::Exchanges)),
+            exchanged: unsigned(carried - taken_back),
             stuck: 0,
             charged_back,
             failed: unsigned(self.net(PostingKind::FailedPayment)),

@@ -9,6 +9,7 @@ use crate::mail::MailReason;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{AttemptKey, AttemptState, place_mask, seats_of_tickets, unreturned_seats};
+use crate::version;
 
 /// The highest amounts for the scopes of a refund, in minor units. Credit is also limited by the buyer's balance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -206,15 +207,32 @@ impl Ledger {
         Ok(amount - left)
     }
 
-    /// Lets money whose credit was withdrawn pay for valid tickets again, as far as their own was refunded in advance. That is the case
-    /// after the credit was paid out in the provider's dashboard.
+    /// Lets money whose credit was withdrawn pay for valid tickets again, as far as their own was refunded in the provider's dashboard:
+    /// that refund has paid out the credit. An amount that a clerk has refunded here stays deducted.
     fn cover_advance(&mut self, id: OrderId, withdrawn: u64) {
         let order = self.orders.get(&id).filter(|_| !self.is_disputed(id));
         let Some((order, fee)) = order.zip(self.payments.retained_part(id)) else {
             return;
         };
         let amount = withdrawn.min(self.refunded_in_advance(order));
-        self.payments.merge_back(fee, order.payment_key(), amount);
+        if self.version < version::GOODWILL_KEPT {
+            self.payments.merge_back(fee, order.payment_key(), amount);
+            return;
+        }
+        let (mut foreign, mut restored) = (0, 0);
+        for (_, part) in self.parts_of_payment(order) {
+            if let Some(details) = part.rare.refund() {
+                foreign += if details.in_dashboard { part.amount } else { 0 };
+                restored += details.restored;
+            }
+        }
+        let open = u64::saturating_sub(foreign, restored);
+        let merged = self
+            .payments
+            .merge_back(fee, order.payment_key(), amount.min(open));
+        self.payments.change(fee, |fee| {
+            fee.rare.change_refund(|it| it.restored += merged)
+        });
     }
 }
 

@@ -18,7 +18,7 @@ impl Order {
     }
 
     /// The places, and all from which their tickets were moved.
-    fn with_earlier_places(&self, places: u64) -> u64 {
+    pub(crate) fn with_earlier_places(&self, places: u64) -> u64 {
         let pairs = self.moves().iter().rev().flat_map(|moved| moved.pairs());
         pairs.fold(places, |all, (from, to)| all | (all >> to & 1) << from)
     }
@@ -69,7 +69,7 @@ impl Ledger {
         let (first, last) = PaymentKind::Surcharge.assignable_numbers().into_inner();
         match (first..last).any(is_free) && PaymentKind::Part.assignable_numbers().any(is_free) {
             true => Ok(()),
-            false => Err(Rejection::Overloaded),
+            false => Err(self.no_payment_number()),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::Order;
 use crate::after_sale::Move;
 use crate::credit::OrderCredit;
-use crate::exchanges::ExchangeLink;
+use crate::exchanges::{CarriedLoss, ExchangeLink};
 use crate::invoices::{Correction, FactsNumber, FurtherInvoice, Invoice, Issued, Reissue};
 use crate::vouchers::VoucherUse;
 
@@ -70,6 +70,22 @@ impl Order {
     pub fn exchanged_from(&self) -> Option<ExchangeLink> {
         let first = self.exchanges().first()?;
         (first.places == 0).then_some(*first)
+    }
+
+    /// The links to the orders for which its own tickets were exchanged, oldest first.
+    pub fn later_exchanges(&self) -> impl Iterator<Item = &ExchangeLink> {
+        self.exchanges().iter().filter(|link| link.places != 0)
+    }
+
+    pub(crate) fn change_losses(
+        &mut self,
+        is_wanted: impl Fn(&ExchangeLink) -> bool,
+        mut change: impl FnMut(&mut CarriedLoss),
+    ) {
+        if let Some(rare) = &mut self.rare {
+            let links = rare.exchanges.iter_mut().filter(|link| is_wanted(link));
+            links.for_each(|link| change(&mut link.loss));
+        }
     }
 
     /// Whether the order has ended with an exchange of its last tickets.

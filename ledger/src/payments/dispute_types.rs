@@ -1,5 +1,6 @@
 //! Chargebacks and failed payments, as the provider reports them and as the ledger keeps them.
 
+use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::text::Text;
 
@@ -25,13 +26,17 @@ pub struct RecordDispute {
     /// provider's present state.
     pub id: String,
     pub status: DisputeStatus,
-    /// Minor units. Ignored for a bounce, which is about all that the provider has.
+    /// What the bank has taken and not given back, in minor units. 0 for a bounce of all that the provider has; below cluster version 6
+    /// every bounce is taken for that.
     pub amount: u64,
     /// The provider's code.
     pub reason: String,
     /// [`Dispute::reports`] before the provider was asked; 0 for a new dispute. With another count the report is refused, because
     /// it may be older than the one that was recorded since.
     pub earlier_reports: u32,
+    /// What has become of the money of the order's exchanges. It only decides which order bears which part of the loss. Empty below
+    /// cluster version 6.
+    pub carried: Vec<CarriedMoney>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

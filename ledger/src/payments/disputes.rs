@@ -2,10 +2,12 @@
 //!
 //! The amount first replaces refunds that the provider has not made, and then leaves what can still be refunded. So the buyer does not
 //! get it a second time. After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void,
-//! and credit that the payment had become is withdrawn. Both end the order's resale listings.
+//! and credit that the payment had become is withdrawn. Both end the order's resale listings. Money that exchanges have carried
+//! away takes part in all of this (`exchanges/losses.rs`).
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
+use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::journal::Account;
 use crate::ledger::Ledger;
@@ -16,6 +18,10 @@ use crate::mail::MailReason;
 use crate::message::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
+use crate::version;
+
+/// Keeps sums of disputes from overflowing. Minor units.
+const AMOUNT_MAX: u64 = 1 << 53;
 
 impl Attempt {
     /// Whether the buyer has received this money from their bank.
@@ -58,49 +64,98 @@ impl Ledger {
         let id = report.order;
         let amount = self.check_dispute(report)?;
         self.begin_posting(id);
-        let disputes = self.disputes.entry(id).or_default();
-        let mut known = disputes.iter_mut().find(|it| it.id.as_str() == report.id);
-        if let Some(known) = &mut known {
-            known.reports = known.reports.wrapping_add(1);
+        let known = self
+            .dispute(id, &report.id)
+            .map(|it| (it.status, it.amount));
+        self.set_dispute(id, &report.id, (report.status, amount), &report.reason);
+        let was = known.map(|(status, _)| status);
+        // A dispute that an earlier release has recorded reaches the order's exchanges with its next report.
+        let is_open = self.version >= version::LOSSES_CARRIED
+            && self.uncovered_disputes(self.paid_order(id)?) > 0;
+        if known == Some((report.status, amount)) && !is_open {
+            return self.payment_receipt(id);
         }
-        match known {
-            Some(known) if known.status == report.status => return self.payment_receipt(id),
-            Some(known) if report.status == DisputeStatus::Won => {
-                known.status = DisputeStatus::Won;
-                self.uncover_disputes(id, now);
+        probes::reached(probes::Mark::DisputeRecorded);
+        if was.is_some()
+            && report.status == DisputeStatus::Won
+            && self.version < version::PROVIDER_AMOUNTS
+        {
+            self.uncover_disputes(id, u64::MAX);
+        }
+        self.settle_disputes(id, &report.carried);
+        if was != Some(report.status) && report.status != DisputeStatus::Won {
+            self.restrict_disputed_order(id, report.status, now)?;
+        }
+        self.payment_receipt(id)
+    }
+
+    /// Stores a report about the dispute with the id `name`.
+    pub(crate) fn set_dispute(
+        &mut self,
+        id: OrderId,
+        name: &str,
+        (status, amount): (DisputeStatus, u64),
+        reason: &str,
+    ) {
+        let disputes = self.disputes.entry(id).or_default();
+        match disputes.iter_mut().find(|it| it.id.as_str() == name) {
+            Some(known) => {
+                (known.status, known.amount) = (status, amount);
+                known.reports = known.reports.wrapping_add(1);
             }
-            Some(known) => (known.status, known.amount) = (report.status, amount),
             None => disputes.push(Dispute {
-                id: report.id.as_str().into(),
-                status: report.status,
+                id: name.into(),
+                status,
                 amount,
-                reason: report.reason[..report.reason.floor_char_boundary(REFUND_REASON_BYTES_MAX)]
-                    .into(),
-                at: now,
+                reason: reason[..reason.floor_char_boundary(REFUND_REASON_BYTES_MAX)].into(),
+                at: self.clock.now,
                 reports: 1,
             }),
         }
-        probes::reached(probes::Mark::DisputeRecorded);
+    }
+
+    /// Makes the order's payment and its exchanges bear what banks have now.
+    pub(crate) fn settle_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
+        self.carry_disputes(id, carried);
+        let order = self.orders.get(&id);
+        if let Some(order) = order.filter(|_| self.version >= version::PROVIDER_AMOUNTS) {
+            let excess = self
+                .covered_amount(order)
+                .saturating_sub(self.disputed_amount(id));
+            self.uncover_disputes(id, excess);
+        }
         self.cover_disputes(id);
-        if report.status != DisputeStatus::Won {
-            let tickets = self.paid_order(id)?.tickets().collect::<Vec<_>>();
-            for ticket in tickets {
-                match ticket.shard() == self.shard {
-                    true => self.end_resale(ticket),
-                    false => self
-                        .outboxes
-                        .send(ticket.shard(), Message::EndListing { ticket }),
-                }
+    }
+
+    /// Ends the listings of an order whose money a bank has taken. A bounce also voids its tickets, and withdraws its credit.
+    pub(crate) fn restrict_disputed_order(
+        &mut self,
+        id: OrderId,
+        status: DisputeStatus,
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        let order = self.paid_order(id)?;
+        let carried: u64 = order.later_exchanges().map(|link| link.loss.failed).sum();
+        let (is_paid, is_own) = (order.is_paid(), carried < self.disputed_amount(id));
+        for ticket in order.tickets().collect::<Vec<_>>() {
+            match ticket.shard() == self.shard {
+                true => self.end_resale(ticket),
+                false => self
+                    .outboxes
+                    .send(ticket.shard(), Message::EndListing { ticket }),
             }
         }
-        if report.status == DisputeStatus::Bounced {
-            match self.orders.get(&id).is_some_and(Order::is_paid) {
-                true => drop(self.start_refund(id, now)?),
-                false => self.schedule_mail(id, MailReason::Refund),
+        if status == DisputeStatus::Bounced {
+            match (is_paid, is_own) {
+                (true, _) => drop(self.start_refund(id, now)?),
+                (false, true) => self.schedule_mail(id, MailReason::Refund),
+                // The orders that have the money inform the buyer.
+                (false, false) => {}
             }
             self.withdraw_unpaid_credit(id);
+            self.change_carried_losses(id, |loss| loss.voids_tickets = true);
         }
-        self.payment_receipt(id)
+        Ok(())
     }
 
     /// Returns the amount that the bank has taken.
@@ -133,10 +188,15 @@ impl Ledger {
         if known.map_or(0, |known| known.reports) != report.earlier_reports {
             return Err(Rejection::PaymentStale);
         }
-        match (known.map(|known| known.status), report.status) {
-            (Some(known), reported) if known == reported => return Ok(0),
-            (Some(DisputeStatus::ChargedBack), DisputeStatus::Won) => return Ok(0),
-            (Some(DisputeStatus::Won), DisputeStatus::ChargedBack) => {}
+        let has_amounts = self.version >= version::PROVIDER_AMOUNTS;
+        let is_exact = has_amounts && report.amount > 0 && report.status != DisputeStatus::Won;
+        match (known.map(|it| (it.status, it.amount)), report.status) {
+            (Some((known, _)), reported) if known == reported && is_exact => {}
+            (Some((known, amount)), reported) if known == reported => return Ok(amount),
+            (Some((DisputeStatus::ChargedBack, amount)), DisputeStatus::Won) => return Ok(amount),
+            (Some((_, amount)), DisputeStatus::Won) if has_amounts => return Ok(amount),
+            (Some((DisputeStatus::Won, _)), DisputeStatus::ChargedBack) => {}
+            (Some((DisputeStatus::Won, _)), _) if is_exact => {}
             (Some(_), _) => return Err(Rejection::PaymentStale),
             (None, _) if disputes.len() >= DISPUTES_PER_ORDER_MAX => {
                 return Err(Rejection::PaymentAttemptsMax);
@@ -146,6 +206,8 @@ impl Ledger {
         let (price, _) = self.original_price(key).unwrap_or_default();
         let disputed = self.disputed_amount(order.id);
         let amount = match report.status {
+            // It can exceed the price: banks also take money that was refunded, and at another exchange rate.
+            _ if is_exact => report.amount.min(AMOUNT_MAX),
             DisputeStatus::Won => return Ok(report.amount.min(price)),
             DisputeStatus::ChargedBack => report.amount.min(price.saturating_sub(disputed)),
             DisputeStatus::Bounced => self.unrefunded(order).saturating_sub(disputed),
@@ -155,13 +217,42 @@ impl Ledger {
             .ok_or(Rejection::PaymentStale)
     }
 
-    fn disputed_amount(&self, order: OrderId) -> u64 {
+    /// What disputes have taken of an order's own payment, and what its exchanges have to bear of them.
+    fn covered_amount(&self, order: &Order) -> u64 {
+        let parts = self.parts_of_payment(order).map(|(_, part)| part);
+        let own = parts
+            .filter(|part| part.is_covered_by_dispute())
+            .map(|part| part.amount);
+        own.chain(order.later_exchanges().map(|link| link.loss.disputed()))
+            .sum()
+    }
+
+    /// What banks have taken beyond that.
+    pub(crate) fn uncovered_disputes(&self, order: &Order) -> u64 {
+        self.disputed_amount(order.id)
+            .saturating_sub(self.covered_amount(order))
+    }
+
+    /// What the order's own payment would have in debts and for tickets without its disputes.
+    pub(crate) fn undisputed_money(&self, order: &Order) -> (u64, u64) {
+        use AttemptState::{Captured, ChargedBack, Owed, RefundFailed};
+        let parts = self.parts_of_payment(order).map(|(_, part)| part);
+        let offset = parts.filter(|it| it.is_covered_by_dispute() && it.state != ChargedBack);
+        let offset: u64 = offset.map(|part| part.amount).sum();
+        (
+            offset + self.sum_of_parts(order, &[Owed, RefundFailed]),
+            self.sum_of_parts(order, &[Captured, ChargedBack]),
+        )
+    }
+
+    pub(crate) fn disputed_amount(&self, order: OrderId) -> u64 {
         let disputes = self.disputes_of(order).iter();
         let taken = disputes.filter(|dispute| dispute.status != DisputeStatus::Won);
         taken.fold(0, |sum, dispute| sum.saturating_add(dispute.amount))
     }
 
-    /// A refund that was in progress at a bounce has succeeded, so the provider has made it first, and has lost that much less.
+    /// A refund that was in progress at a bounce has succeeded, so the provider has made it first, and has lost that much less. That
+    /// only holds for a bounce without an amount of its own, which is named after its payment.
     pub(super) fn reduce_bounce(&mut self, id: OrderId) {
         let is_bounced = |_: &&Order| self.has_dispute(id, DisputeStatus::Bounced);
         let Some(order) = self.orders.get(&id).filter(is_bounced) else {
@@ -170,8 +261,15 @@ impl Ledger {
         let excess = self
             .disputed_amount(id)
             .saturating_sub(self.unrefunded(order));
+        let payment = self.payments.get(order.payment_key());
+        let is_open_ended = |it: &Dispute| {
+            self.version < version::PROVIDER_AMOUNTS
+                || payment.is_some_and(|paid| *paid.reference == *it.id.as_str())
+        };
         let mut disputes = self.disputes.get_mut(&id).into_iter().flatten();
-        if let Some(bounce) = disputes.find(|it| it.status == DisputeStatus::Bounced) {
+        if let Some(bounce) =
+            disputes.find(|it| it.status == DisputeStatus::Bounced && is_open_ended(it))
+        {
             bounce.amount = bounce.amount.saturating_sub(excess);
         }
     }
@@ -190,10 +288,7 @@ impl Ledger {
             return;
         };
         let is_bounced = self.has_dispute(id, DisputeStatus::Bounced);
-        let parts = self.parts_of_payment(order);
-        let covered = parts.filter(|(_, part)| part.is_covered_by_dispute());
-        let covered: u64 = covered.map(|(_, part)| part.amount).sum();
-        let mut left = self.disputed_amount(id).saturating_sub(covered);
+        let mut left = self.uncovered_disputes(order);
         let bank = match is_bounced {
             true => Account::Sales,
             false => Account::Chargebacks,
@@ -234,25 +329,28 @@ impl Ledger {
         }
     }
 
-    /// Undoes [`Self::cover_disputes`]. Money of tickets that became void meanwhile is owed, so that a person decides about it.
-    fn uncover_disputes(&mut self, id: OrderId, now: Timestamp) {
+    /// Undoes [`Self::cover_disputes`] for `amount`, in the opposite turn. Money of tickets that became void meanwhile is owed, so that
+    /// a person decides about it.
+    fn uncover_disputes(&mut self, id: OrderId, mut amount: u64) {
         let Some(order) = self.orders.get(&id) else {
             return;
         };
         let (own, mut missing) = (order.payment_key(), self.refunded_in_advance(order));
         let parts = self.parts_of_payment(order);
         let covered = parts.filter(|(_, part)| part.is_covered_by_dispute());
-        let covered: Vec<_> = covered.map(|(key, part)| (key, part.state)).collect();
-        for (key, state) in covered {
-            if state == AttemptState::ChargedBack {
-                missing -= self.payments.merge_back(key, own, missing);
+        let mut covered: Vec<_> = covered.map(|(key, part)| (key, part.clone())).collect();
+        covered.sort_by_key(|(_, part)| part.state != AttemptState::ChargedBack);
+        for (key, part) in covered {
+            if part.state == AttemptState::ChargedBack {
+                let merged = self.payments.merge_back(key, own, missing.min(amount));
+                (missing, amount) = (missing - merged, amount - merged);
             }
-            self.payments.change(key, |part| {
-                if part.amount > 0 {
-                    part.enter(AttemptState::Owed, now);
-                    part.rare.change_refund(|refund| refund.paid_by = None);
-                }
+            // Without a free payment number, a part that is won only in part stays covered.
+            let taken = self.take_from_payment(key, amount, AttemptState::Owed, |refund| {
+                *refund = part.rare.refund().cloned().unwrap_or_default();
+                refund.paid_by = None;
             });
+            amount -= taken.unwrap_or(0);
         }
     }
 }

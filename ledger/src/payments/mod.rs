@@ -35,6 +35,7 @@ mod rare_fields;
 mod record;
 mod refund;
 mod returned_at_provider;
+mod share;
 mod table;
 mod unclaimed;
 
@@ -46,4 +47,5 @@ pub use kind::PaymentKind;
 pub(crate) use partial_refund::{place_mask, seats_of_tickets, unreturned_seats};
 pub use rare_fields::{RareFields, RefundDetails};
 pub use returned_at_provider::ReturnedSum;
+pub(crate) use share::Share;
 pub(crate) use table::Payments;

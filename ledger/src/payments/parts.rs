@@ -7,11 +7,11 @@ use super::kind::PaymentKind;
 use super::rare_fields::{RareFields, RefundDetails};
 use super::table::Payments;
 use crate::ids::*;
-use crate::journal::Account;
 use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::Rejection;
 use crate::text::Text;
+use crate::version;
 
 impl Order {
     /// Key of the latest payment attempt, which is the payment of a paid order.
@@ -53,6 +53,13 @@ impl Payments {
         Some(parts.find(|(_, state)| *state == AttemptState::Kept)?.0)
     }
 
+    pub(crate) fn free_part_numbers(&self, order: OrderId) -> usize {
+        let numbers = PaymentKind::Part.assignable_numbers();
+        numbers
+            .filter(|&attempt| self.get(AttemptKey { order, attempt }).is_none())
+            .count()
+    }
+
     /// Moves up to `amount` from a part back to its payment, unless that is being refunded. Returns how much has moved.
     pub(crate) fn merge_back(&mut self, part: AttemptKey, paid: AttemptKey, amount: u64) -> u64 {
         let is_captured = |paid: &Attempt| paid.state == AttemptState::Captured;
@@ -76,8 +83,16 @@ impl Ledger {
         }
     }
 
+    /// The rejection of a change for which an order has no payment number left.
+    pub(crate) fn no_payment_number(&self) -> Rejection {
+        match self.version >= version::REFUNDS_LIMITED {
+            true => Rejection::RefundsMax,
+            false => Rejection::Overloaded,
+        }
+    }
+
     /// The order's own payment, and the parts that were split off it.
-    pub(super) fn parts_of_payment<'a>(
+    pub(crate) fn parts_of_payment<'a>(
         &'a self,
         order: &'a Order,
     ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
@@ -86,7 +101,7 @@ impl Ledger {
     }
 
     /// How much of the order's own payment is in one of these states, in minor units.
-    pub(super) fn sum_of_parts(&self, order: &Order, states: &[AttemptState]) -> u64 {
+    pub(crate) fn sum_of_parts(&self, order: &Order, states: &[AttemptState]) -> u64 {
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let wanted = parts.filter(|part| states.contains(&part.state));
         wanted.fold(0, |sum, part| sum.saturating_add(part.amount))
@@ -97,18 +112,16 @@ impl Ledger {
     /// Refunds that a restore has lost are among these. The provider still knows their keys, and would answer a new refund with the
     /// same key as done without making it. The sum is 0 below cluster version 5.
     pub(super) fn refund_key_offset(&self, id: OrderId) -> u64 {
-        let is_foreign =
-            |it: &RefundDetails| it.in_dashboard || it.paid_by == Some(Account::Provider);
         let parts = self.orders.get(&id).map(|it| self.parts_of_payment(it));
         let parts = parts.into_iter().flatten().map(|(_, part)| part);
-        let foreign = parts.filter(|part| part.rare.refund().is_some_and(is_foreign));
+        let foreign = parts.filter(|part| part.is_foreign_refund());
         foreign.fold(0, |sum, part| sum.saturating_add(part.amount))
     }
 
     /// Gives up to `amount` of a payment or of a part another state. Returns how much it had of that amount.
     ///
     /// # Errors
-    /// `Overloaded` if the order has no payment number left; nothing has changed then.
+    /// `RefundsMax` if the order has no payment number left; nothing has changed then.
     pub(crate) fn take_from_payment(
         &mut self,
         key: AttemptKey,
@@ -164,7 +177,7 @@ impl Ledger {
         };
         let mut numbers = kind.assignable_numbers();
         let number = numbers.find(|number| self.payments.get(key(*number)).is_none());
-        let number = number.ok_or(Rejection::Overloaded)?;
+        let number = number.ok_or(self.no_payment_number())?;
         let whole = self.payments.change(paid, |whole| {
             whole.amount -= amount;
             whole.clone()

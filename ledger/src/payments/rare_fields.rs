@@ -25,6 +25,8 @@ pub struct RefundDetails {
     pub in_dashboard: bool,
     /// As [`PaymentDue::request`](crate::payment::PaymentDue::request).
     pub request: u64,
+    /// Of retained money: how much of it pays for tickets again since credit was withdrawn, in minor units. From cluster version 6 on.
+    pub restored: u64,
 }
 
 impl Hash for RefundDetails {
@@ -38,11 +40,15 @@ impl Hash for RefundDetails {
             paid_by,
             in_dashboard,
             request,
+            restored,
         } = self;
         (seats, failures, reason, begun, next).hash(state);
         // Replicas of earlier releases do not have these fields, and must have the same digest.
         if paid_by.is_some() || *in_dashboard || *request != 0 {
             (paid_by, in_dashboard, request).hash(state);
+        }
+        if *restored > 0 {
+            restored.hash(state);
         }
     }
 }

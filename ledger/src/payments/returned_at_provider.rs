@@ -6,13 +6,17 @@
 //! for the tickets that are refunded next.
 //!
 //! From cluster version 5 on, the sum contains no refund that has failed, and what people have returned first settles what the
-//! provider could not refund. Credit whose money they have returned is withdrawn. So the buyer does not get that money twice. Money that an
-//! exchange has carried to another order is taken last. That order keeps its tickets, so the amount is a loss until people act.
+//! provider could not refund. Credit whose money they have returned is withdrawn. So the buyer does not get that money twice.
+//!
+//! From version 6 on, money that exchanges have carried away counts as if the order still had it (`exchanges/losses.rs`), and a
+//! refund of money that a clerk has paid out already is a loss. Below, carried money is taken last, and its order keeps its tickets.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
 use super::rare_fields::RefundDetails;
+use super::share::Share;
 use super::table::keys_of_order;
+use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::journal::{Account, Posting, PostingKind};
 use crate::ledger::Ledger;
@@ -34,12 +38,19 @@ pub enum ReturnedSum {
 }
 
 impl Attempt {
+    /// Whether only the provider has reported this refund.
+    pub(super) fn is_foreign_refund(&self) -> bool {
+        let is_foreign =
+            |it: &RefundDetails| it.in_dashboard || it.paid_by == Some(Account::Provider);
+        self.rare.refund().is_some_and(is_foreign)
+    }
+
     /// The turn in which a refund in the dashboard settles this money; `None` if it does not. The organizer may have declared
     /// the refund as paid otherwise before the provider has reported it.
     fn settlement_rank(&self) -> Option<u8> {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         match self.state {
-            _ if !self.is_online() => None,
+            _ if self.office_way().is_some() => None,
             AttemptState::Owed | AttemptState::RefundFailed => Some(0),
             AttemptState::ReturnedOtherwise if payer.is_none() => Some(1),
             _ => None,
@@ -64,12 +75,22 @@ impl Ledger {
     }
 
     /// What it means that the provider has returned `total` of a payment so far. `None` if no known order was paid with it.
-    pub fn judge_returned(&self, key: AttemptKey, total: u64) -> Option<ReturnedSum> {
-        self.weigh_returned(key, total).map(|(sum, _)| sum)
+    pub fn judge_returned(
+        &self,
+        key: AttemptKey,
+        total: u64,
+        carried: &[CarriedMoney],
+    ) -> Option<ReturnedSum> {
+        self.weigh_returned(key, total, carried).map(|(sum, _)| sum)
     }
 
     /// Also returns the part of `total` that Usher does not know yet.
-    fn weigh_returned(&self, key: AttemptKey, total: u64) -> Option<(ReturnedSum, u64)> {
+    fn weigh_returned(
+        &self,
+        key: AttemptKey,
+        total: u64,
+        carried: &[CarriedMoney],
+    ) -> Option<(ReturnedSum, u64)> {
         let order = self.orders.get(&key.order)?;
         let paid = self.payment_of(key);
         if order.attempts != paid.attempt {
@@ -109,25 +130,28 @@ impl Ledger {
             }
             false => (self.refunds_ever_begun(paid)?, 0, 0),
         };
-        let [carried, lost] = [false, true].map(|is_refunded| {
-            self.carried_parts(order, is_refunded)
-                .iter()
-                .map(|(_, amount)| amount)
-                .sum::<u64>()
+        let [spent, lost] = [false, true].map(|is_refunded| {
+            let parts = self.spent_parts(order, is_refunded).into_iter();
+            parts.map(|(_, part)| part.amount).sum::<u64>()
         });
+        let shares = self.shares(order, carried, true);
+        let sum = |of: fn(&Share) -> u64| shares.iter().map(of).sum::<u64>();
+        let (owed, held) = (owed + sum(|it| it.owed), kept + sum(|it| it.held));
+        let (exchanged, paid_out) = match self.version >= version::LOSSES_CARRIED {
+            true => (0, spent),
+            false => (spent, 0),
+        };
+        let beyond = retained + exchanged + sum(|it| it.credited + it.rest);
         let foreign = total
             .saturating_sub(own + lost)
-            .min(kept + retained + owed + carried);
-        let for_tickets = foreign.saturating_sub(owed);
+            .min(owed + held + beyond + paid_out);
+        let for_tickets = foreign.saturating_sub(owed).min(held + beyond);
         // The refund may have been meant for money that has become credit or other tickets, so the tickets stay valid while that is left.
-        let credited = retained.min(order.credit().map_or(0, |credit| credit.granted));
-        let is_rest = match kept {
-            0 => {
-                for_tickets > 0
-                    && for_tickets == retained + carried
-                    && self.refunded_in_advance(order) > 0
-            }
-            _ => for_tickets >= kept.saturating_add(credited + carried),
+        let granted = order.credit().map_or(0, |credit| credit.granted);
+        let credited = retained.min(granted) + exchanged + sum(|it| it.credited);
+        let is_rest = match held {
+            0 => for_tickets > 0 && for_tickets == beyond && self.has_advance(order, carried),
+            _ => for_tickets >= held.saturating_add(credited),
         };
         let sum = match foreign {
             0 => ReturnedSum::Own,
@@ -147,25 +171,66 @@ impl Ledger {
         Some(begun.saturating_sub(fees.map(|fee| fee.amount).sum()))
     }
 
-    /// The parts of an order's payment that exchanges have carried away, with their amounts. `is_refunded`: in the dashboard, since.
-    fn carried_parts(&self, order: &Order, is_refunded: bool) -> Vec<(AttemptKey, u64)> {
+    /// The parts of an order's payment whose refund in the dashboard is a loss: those that a clerk has paid out, or below cluster
+    /// version 6 those that exchanges have carried away. `is_refunded`: that has happened.
+    fn spent_parts(&self, order: &Order, is_refunded: bool) -> Vec<(AttemptKey, Attempt)> {
+        let is_new = self.version >= version::LOSSES_CARRIED;
         let is_wanted = |it: &RefundDetails| {
-            it.paid_by == Some(Account::Exchanges) && it.in_dashboard == is_refunded
+            it.in_dashboard == is_refunded
+                && match it.paid_by {
+                    Some(Account::Exchanges) => is_refunded || !is_new,
+                    Some(Account::Till(_)) => is_new,
+                    _ => false,
+                }
         };
-        let parts = self
-            .parts_of_payment(order)
-            .filter(|(_, part)| part.rare.refund().is_some_and(is_wanted));
-        parts.map(|(key, part)| (key, part.amount)).collect()
+        let parts = self.parts_of_payment(order).filter(|(_, part)| {
+            part.state == AttemptState::ReturnedOtherwise
+                && part.rare.refund().is_some_and(is_wanted)
+        });
+        parts.map(|(key, part)| (key, part.clone())).collect()
     }
 
-    /// Whether the buyer may have got back money that exchanges have carried away: from their bank, or in the provider's dashboard.
-    pub fn may_lack_carried_money(&self, order: &Order) -> bool {
-        let Some(first) = order.exchanges().iter().find(|link| link.places != 0) else {
-            return false;
-        };
-        let is_later_refund =
-            |it: &Posting| it.kind == PostingKind::ProviderRefund && it.at >= first.at;
-        self.is_disputed(order.id) || self.postings(order).iter().any(is_later_refund)
+    /// Whether money that an exchange has carried away was refunded in the dashboard below cluster version 6.
+    pub(crate) fn has_refunded_exchange(&self, order: &Order) -> bool {
+        let mut parts = self.spent_parts(order, true).into_iter();
+        parts.any(|(_, it)| it.rare.refund().and_then(|it| it.paid_by) == Some(Account::Exchanges))
+    }
+
+    pub(crate) fn has_dashboard_refund_since(&self, order: &Order, since: Timestamp) -> bool {
+        let is_later = |it: &Posting| it.kind == PostingKind::ProviderRefund && it.at >= since;
+        self.postings(order).iter().any(is_later)
+    }
+
+    /// The part of an order's own payment that has become credit.
+    pub(crate) fn credited_money(&self, order: &Order) -> u64 {
+        let granted = order.credit().map_or(0, |credit| credit.granted);
+        self.sum_of_parts(order, &[AttemptState::Kept]).min(granted)
+    }
+
+    /// Whether valid tickets of an order or of its exchanges have cost more than is left of their payments.
+    pub(crate) fn has_advance(&self, order: &Order, carried: &[CarriedMoney]) -> bool {
+        self.refunded_in_advance(order) > 0 || carried.iter().any(|it| it.has_advance)
+    }
+
+    /// [`RefundDetails::paid_by`] of a debt that a refund in the dashboard has settled.
+    pub(crate) fn dashboard_payer(&self, order: &Order) -> Option<Account> {
+        let own = self.payments.get(order.payment_key());
+        own.is_some_and(Attempt::is_online)
+            .then_some(Account::Provider)
+    }
+
+    /// The sum that the provider should state for the refunds of an order's payment, and the refunds that people have made there,
+    /// newest first. `None` while a call about a refund is pending.
+    pub fn dashboard_refunds(&self, order: &Order) -> Option<(u64, Vec<Attempt>)> {
+        use AttemptState::{RefundAccepted, Refunded, Refunding};
+        let lost = self.spent_parts(order, true).into_iter();
+        let lost: u64 = lost.map(|(_, part)| part.amount).sum();
+        let parts = self.parts_of_payment(order).map(|(_, part)| part);
+        let foreign = parts.filter(|it| it.state == Refunded && it.is_foreign_refund());
+        let mut foreign: Vec<Attempt> = foreign.cloned().collect();
+        foreign.sort_by_key(|part| std::cmp::Reverse(part.since));
+        let total = lost + self.sum_of_parts(order, &[RefundAccepted, Refunded]);
+        (self.sum_of_parts(order, &[Refunding]) == 0).then_some((total, foreign))
     }
 
     /// The parts that a refund in the dashboard settles, in turn, with their amounts.
@@ -186,6 +251,7 @@ impl Ledger {
         opened_s: Option<u32>,
         total: u64,
         failures: u32,
+        carried: &[CarriedMoney],
         now: Timestamp,
     ) -> Outcome {
         let paid = self.payment_of(key);
@@ -196,7 +262,7 @@ impl Ledger {
         if self.version >= version::JOURNAL && failures != self.refund_failures(key.order) {
             return Err(Rejection::OrderInPayment);
         }
-        let (is_rest, foreign) = match self.weigh_returned(key, total) {
+        let (is_rest, foreign) = match self.weigh_returned(key, total, carried) {
             None | Some((ReturnedSum::Early | ReturnedSum::Own, _)) => {
                 return Err(Rejection::PaymentStale);
             }
@@ -206,8 +272,8 @@ impl Ledger {
             Some((sum, foreign)) => (sum == ReturnedSum::Rest, foreign),
         };
         self.dry_run_copy([key.order])
-            .post_foreign_refund(paid, foreign, is_rest)?;
-        let receipt = self.post_foreign_refund(paid, foreign, is_rest)?;
+            .post_foreign_refund(paid, foreign, is_rest, carried)?;
+        let receipt = self.post_foreign_refund(paid, foreign, is_rest, carried)?;
         if self.version >= version::JOURNAL {
             self.withdraw_unpaid_credit(key.order);
         }
@@ -215,39 +281,62 @@ impl Ledger {
     }
 
     /// Sets a refund against debts, then takes it from the payment, and beyond that from the money that was retained of it.
-    fn post_foreign_refund(&mut self, paid: AttemptKey, amount: u64, is_rest: bool) -> Outcome {
+    pub(crate) fn post_foreign_refund(
+        &mut self,
+        paid: AttemptKey,
+        amount: u64,
+        is_rest: bool,
+        carried: &[CarriedMoney],
+    ) -> Outcome {
+        let (id, now) = (paid.order, self.clock.now);
         let in_dashboard = self.version >= version::JOURNAL;
         let describe = |refund: &mut RefundDetails| refund.in_dashboard = in_dashboard;
-        self.begin_posting(paid.order);
-        let mut amount = amount;
-        let order = self.orders.get(&paid.order).filter(|_| in_dashboard);
-        for (debt, owed) in order.map_or(Vec::new(), |order| self.settled_in_dashboard(order)) {
-            let settled = self.take_from_payment(debt, amount, AttemptState::Refunded, |it| {
-                it.paid_by = Some(Account::Provider);
-            })?;
-            amount -= settled;
+        self.begin_posting(id);
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        let mut debts = self.settled_in_dashboard(order);
+        debts.retain(|_| in_dashboard);
+        let (payer, spent) = (self.dashboard_payer(order), self.spent_parts(order, false));
+        let own = [
+            debts.iter().map(|(_, owed)| owed).sum(),
+            self.payments.kept(paid),
+            self.sum_of_parts(order, &[AttemptState::Kept]),
+        ];
+        let (own, of_exchanges) = Share::divide(amount, own, &self.shares(order, carried, true));
+        let mut beyond = amount - own.iter().chain(&of_exchanges).sum::<u64>();
+        let [mut for_debts, from_payment, from_retained] = own;
+        let is_paid = order.is_paid();
+        for (debt, owed) in debts {
+            let settled =
+                self.take_from_payment(debt, for_debts, AttemptState::Refunded, |it| {
+                    it.paid_by = payer;
+                })?;
+            for_debts -= settled;
             if settled == owed {
                 self.refund_ended(debt);
             }
         }
-        let from_payment = amount.min(self.payments.kept(paid));
-        let mut beyond = amount - from_payment;
-        if let Some(retained) = self.payments.retained_part(paid.order) {
-            beyond -= self.take_from_payment(retained, beyond, AttemptState::Refunded, describe)?;
+        if let Some(retained) = self.payments.retained_part(id) {
+            self.take_from_payment(retained, from_retained, AttemptState::Refunded, describe)?;
         }
-        let order = self.orders.get(&paid.order);
-        for (part, _) in order.map_or(Vec::new(), |order| self.carried_parts(order, false)) {
-            beyond -=
-                self.take_from_payment(part, beyond, AttemptState::ReturnedOtherwise, |it| {
-                    (it.paid_by, it.in_dashboard) = (Some(Account::Exchanges), true);
-                })?;
+        self.carry_refund(id, &of_exchanges)?;
+        for (key, part) in spent {
+            let payer = part.rare.refund().and_then(|it| it.paid_by);
+            beyond -= self.take_from_payment(key, beyond, part.state, |it| {
+                (it.paid_by, it.in_dashboard) = (payer, true);
+            })?;
         }
-        if is_rest {
-            return self.void_refunded_order(paid, self.clock.now);
+        self.change_carried_losses(id, |loss| loss.voids_tickets |= is_rest);
+        let voids_own = is_rest && is_paid;
+        if voids_own && from_payment == self.payments.kept(paid) {
+            return self.void_refunded_order(paid, now);
         }
         probes::reached(probes::Mark::PartReturnedByPeople);
         self.take_from_payment(paid, from_payment, AttemptState::Refunded, describe)?;
-        self.payment_receipt(paid.order)
+        match voids_own {
+            // An exchange has also brought money of a till, which is owed now.
+            true => self.start_refund(id, now),
+            false => self.payment_receipt(id),
+        }
     }
 
     /// The payment that an attempt is about, which can be a refund of a part of it.

@@ -190,7 +190,7 @@ impl Ledger {
             .refund_tickets_less_fee(id, tickets, fee, now)
         {
             Ok(_) => self.refund_tickets_less_fee(id, tickets, fee, now),
-            Err(Rejection::Overloaded) => self.start_refund(id, now),
+            Err(Rejection::RefundsMax) => self.start_refund(id, now),
             Err(rejection) => Err(rejection),
         }
     }

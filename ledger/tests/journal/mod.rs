@@ -52,6 +52,7 @@ fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
             opened_s: None,
             total,
             failures: 0,
+            carried: Vec::new(),
         };
         assert_eq!(season.apply(report), Ok(total > 0));
         assert_eq!(season.apply(Command::StartRefund { order }), Ok(true));

@@ -187,6 +187,7 @@ impl Season {
             opened_s: None,
             total: self.books.refunded,
             failures: self.ledger.refund_failures(self.id),
+            carried: Vec::new(),
         };
         self.apply(report.clone())?;
         self.apply(report)?;
@@ -231,6 +232,7 @@ impl Season {
             status,
             amount,
             reason: "fraudulent".into(),
+            carried: Vec::new(),
         }));
         ensure!(self.apply(report.clone())?, "the report is refused");
         ensure!(!self.apply(report)?, "the report counts twice");

@@ -41,7 +41,8 @@ impl Story {
                 order: order(rest[0]),
                 attempt: 1,
                 opened_s: None,
-                id: "dispute".into(),
+                // A bounce without an amount is named after its payment.
+                id: "pay-1".into(),
                 status: match rest[1] {
                     "won" => DisputeStatus::Won,
                     "bounced" => DisputeStatus::Bounced,
@@ -53,10 +54,11 @@ impl Story {
                     Some(_) => number(4) as u32,
                     None => {
                         let home = self.world.shard(order(rest[0]).home());
-                        home.dispute(order(rest[0]), "dispute")
+                        home.dispute(order(rest[0]), "pay-1")
                             .map_or(0, |it| it.reports)
                     }
                 },
+                carried: Vec::new(),
             })),
             // `abandon-refund o1 64`
             "abandon-refund" => Command::AbandonRefund {

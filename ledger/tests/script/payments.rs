@@ -74,6 +74,7 @@ impl Story {
                     opened_s: self.world.opened_s(order(rest[0]), attempt),
                     total: rest[1].parse().unwrap(),
                     failures: rest.get(2).map_or(0, |count| count.parse().unwrap()),
+                    carried: Vec::new(),
                 };
                 self.apply_at_home(rest[0], command)
             }

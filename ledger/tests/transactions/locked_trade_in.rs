@@ -84,6 +84,7 @@ fn changes_of_order(exchange: &ExchangeTickets) -> [Command; 5] {
         amount: exchange.value.money,
         reason: String::new(),
         earlier_reports: 0,
+        carried: Vec::new(),
     };
     let again = ExchangeTickets {
         order: OrderId::new(order.home(), 1),

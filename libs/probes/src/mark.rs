@@ -58,6 +58,8 @@ marks! {
     AmountRefunded,
     /// A chargeback, its reversal or a failed payment was recorded.
     DisputeRecorded,
+    /// The new order of an exchange has recorded a loss of the old one.
+    LossCarried,
     /// Credit was sent to another shard.
     CreditSent,
     /// Credit paid for an order, or for a part of it.

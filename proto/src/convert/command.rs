@@ -1,6 +1,6 @@
 use ledger::command::*;
 use ledger::credit::{Account, Credit};
-use ledger::exchanges::TicketValue;
+use ledger::exchanges::{CarriedLoss, TicketValue};
 use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
 use ledger::payment::{PaymentResult, PaymentStep};
@@ -36,7 +36,10 @@ messages! {
     ChangeBuyer = ChangeBuyer { order, from, new_order, to }
     OfficeRefund = OfficeRefund { order, clerk, request, scope, pay_out }
     PayOut = PayOut { order, clerk, request, amount, way }
-    RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports }
+    RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried }
+    CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }
+    CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets }
+    CarryLoss = CarryLoss { order, earlier, loss, reason, carried }
 }
 
 numbers! {
@@ -87,7 +90,7 @@ oneof! { Command = command::Kind in Command {
     RecordPayment { order, step, attempt, opened_s, result },
     StartRefund { order },
     RefundTickets { order, tickets },
-    RecordReturned { order, attempt, opened_s, total, failures },
+    RecordReturned { order, attempt, opened_s, total, failures, carried },
     RecordRefund { order, attempt, opened_s, failures, result },
     SettleRefunds(order),
     Deliver { from, first, messages },
@@ -106,6 +109,7 @@ oneof! { Command = command::Kind in Command {
     UseVoucher { order, buyer, code },
     MoveTickets(0),
     ExchangeTickets(0),
+    CarryLoss(0),
     OfferTicket { ticket, holder, offer },
     AcceptTicket { ticket, buyer },
     ReturnTickets { order, tickets, refund, credit, holder },

@@ -192,4 +192,5 @@ numbered! { Rejection = Rejection {
     OrderMayBeArchived = 67,
     Busy = 68,
     Repairing = 69,
+    RefundsMax = 70,
 }}

@@ -18,6 +18,13 @@ use ledger::vouchers::*;
 use ledger::*;
 
 pub const ORDER: OrderId = OrderId(0x0102_0304_0506_8002_8008_0900_0a0b_0c0d);
+const CARRIED: CarriedMoney = CarriedMoney {
+    order: OrderId(0x7c),
+    owed: 1,
+    held: 2,
+    credited: 3,
+    has_advance: true,
+};
 pub const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
 pub const BUYER: BuyerId = BuyerId(0xf1e2_d3c4_b5a6_9788_7966_5544_3322_1100);
 pub const LEG: LegKey = LegKey {
@@ -438,7 +445,7 @@ pub fn commands() -> Vec<(&'static str, Command)> {
         ("start_payment_instrument", Command::StartPayment { order: ORDER, buyer: BUYER, method: "tok".to_owned(), instrument: Some(Instrument(0x0102_0304_0506_0708)), price: None }),
         ("start_payment_price", Command::StartPayment { order: ORDER, buyer: BUYER, method: "tok".to_owned(), instrument: None, price: Some(0) }),
         ("record_mails_numbered", Command::RecordMails { results: vec![MailResult { order: ORDER, reason: MailReason::RefundAndChange, number: MailNumber(201), is_sent: false }] }),
-        ("record_returned", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: Some(1_700_000_007), total: 12_346, failures: 0 }),
+        ("record_returned", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: Some(1_700_000_007), total: 12_346, failures: 0, carried: Vec::new() }),
         ("record_refund", Command::RecordRefund { order: ORDER, attempt: 65, opened_s: 1_700_000_007, failures: 3, result: PaymentResult::Refused { reason: "expired_or_canceled_card".into() } }),
         ("settle_refunds", Command::SettleRefunds { order: ORDER }),
         ("draw_queue", Command::DrawQueue { event: EVENT, round: 21_000_003, signature: vec![0xb7; 48] }),
@@ -559,14 +566,17 @@ pub fn commands() -> Vec<(&'static str, Command)> {
         ("office_refund_withdraw_credit", office_refund(RefundScope::WithdrawCredit { amount: 6 })),
         ("pay_out", Command::PayOut(Box::new(PayOut { order: ORDER, clerk: BUYER, request: 7, amount: 8, way: Some(OfficeWay::Card) }))),
         ("abandon_refund", Command::AbandonRefund { order: ORDER, attempt: 64, opened_s: 9, failures: 10, reason: "too_old".into() }),
-        ("record_dispute", Command::RecordDispute(Box::new(RecordDispute { order: ORDER, attempt: 2, opened_s: Some(11), id: "dp_1".into(), status: DisputeStatus::Bounced, amount: 12, reason: "fraudulent".into(), earlier_reports: 0 }))),
+        ("record_dispute", Command::RecordDispute(Box::new(RecordDispute { order: ORDER, attempt: 2, opened_s: Some(11), id: "dp_1".into(), status: DisputeStatus::Bounced, amount: 12, reason: "fraudulent".into(), earlier_reports: 0, carried: Vec::new() }))),
+        ("record_dispute_after_exchange", Command::RecordDispute(Box::new(RecordDispute { order: ORDER, attempt: 2, opened_s: None, id: "dp_1".into(), status: DisputeStatus::Won, amount: 12, reason: String::new(), earlier_reports: 1, carried: vec![CARRIED] }))),
+        ("record_returned_after_exchange", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: None, total: 13, failures: 0, carried: vec![CARRIED] }),
+        ("carry_loss", Command::CarryLoss(Box::new(CarryLoss { order: ORDER, earlier: Default::default(), loss: super::golden_exchanges::LOSS, reason: "general".into(), carried: vec![CARRIED] }))),
         ("seal_event", Command::SealEvent { event: EVENT, seal: 15, ignores_mail: true }),
         ("unseal_event", Command::UnsealEvent { event: EVENT, seal: 16 }),
         ("drop_event", Command::DropEvent { event: EVENT, seal: 17 }),
         ("restore_event", Command::RestoreEvent(Box::new(super::golden_archive::piece()))),
         ("record_late_payment", Command::RecordLatePayment { order: ORDER, step: PaymentStep::Capture, attempt: 3, opened_s: Some(18), result: PaymentResult::Done { reference: "pay".into() }, drops: 19 }),
         ("reissue_invoices", Command::ReissueInvoices { order: ORDER, recipient: 4 }),
-        ("record_returned_after_failures", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: None, total: 13, failures: 14 }),
+        ("record_returned_after_failures", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: None, total: 13, failures: 14, carried: Vec::new() }),
         ("extend_order", Command::ExtendOrder { order: ORDER, until: Timestamp(1_700_000_600_007) }),
         ("open_order_of_group", Command::OpenOrder(Box::new(OpenOrder { order: ORDER, event: EVENT, buyer: BUYER, pass: None, legs: vec![leg(2, want_seats())], instead_of: None, voucher: None, office: Some(OfficeOrder { until: Timestamp(1_700_000_600_008), types: vec![1, 0, 2], complimentary: 0b10 }) }))),
         ("change_buyer", Command::ChangeBuyer(ChangeBuyer { order: ORDER, from: BUYER, new_order: OrderId(0x79), to: BuyerId(0xbb << 100) })),
@@ -666,6 +676,7 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
             "amount_too_high",
             Err(Rejection::AmountTooHigh { max: 1 << 41 }),
         ),
+        ("refunds_max", Err(Rejection::RefundsMax)),
         ("payment_disputed", Err(Rejection::PaymentDisputed)),
         ("event_sealed", Ok(Receipt::EventSealed)),
         ("event_unsealed", Ok(Receipt::EventUnsealed)),

@@ -2,9 +2,10 @@
 
 use ledger::command::{LegWant, MoveTickets, MovedPrice, Want};
 use ledger::credit::Credit;
-use ledger::exchanges::{ExchangeLink, ExchangeTickets, TicketValue};
+use ledger::exchanges::{CarriedLoss, ExchangeLink, ExchangeTickets, TicketValue};
 use ledger::journal::Account;
 use ledger::office::OfficeWay;
+use ledger::payments::{RareFields, RefundDetails};
 use ledger::snapshot::Part;
 use ledger::step::Step;
 use ledger::transaction::{AskedStep, Pending};
@@ -25,12 +26,38 @@ pub fn parts_with_exchanges() -> Vec<Part> {
     let mut parts = super::golden_journal::parts_with_journal();
     for part in &mut parts {
         match part {
-            Part::Orders(orders) => orders[0].exchanges.push(ExchangeLink { order, event, places: 1, clerk, at: Timestamp(17) }),
+            Part::Orders(orders) => orders[0].exchanges.push(ExchangeLink { order, event, places: 1, clerk, at: Timestamp(17), loss: CarriedLoss::default() }),
             Part::Postings(postings) => postings[0].1.debit = Account::Exchanges,
             _ => {}
         }
     }
     parts.push(Part::LastTransaction(2));
     parts.push(Part::Pending(vec![pending(1, Command::ExchangeTickets(exchange)), pending(2, Command::MoveTickets(Box::new(moved)))]));
+    parts
+}
+
+pub const LOSS: CarriedLoss = CarriedLoss {
+    charged_back: 18,
+    failed: 19,
+    refunded: 20,
+    voids_tickets: true,
+};
+
+/// The same with what cluster version 6 adds to links and payments.
+pub fn parts_with_losses() -> Vec<Part> {
+    let mut parts = parts_with_exchanges();
+    for part in &mut parts {
+        match part {
+            Part::Orders(orders) => orders[0].exchanges[0].loss = LOSS,
+            Part::Attempts(attempts) => {
+                let details = RefundDetails {
+                    restored: 21,
+                    ..attempts[0].1.rare.refund().cloned().unwrap_or_default()
+                };
+                attempts[0].1.rare = RareFields::new(attempts[0].1.rare.method().into(), details);
+            }
+            _ => {}
+        }
+    }
     parts
 }

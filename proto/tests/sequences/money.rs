@@ -1,7 +1,9 @@
 //! Actions of clerks who refund and pay out, and of banks that take money back.
 
 use ledger::command::*;
+use ledger::exchanges::CarriedLoss;
 use ledger::office::OfficeWay;
+use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::DisputeStatus;
 
@@ -12,6 +14,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (2, pay_out),
     (2, abandon_refund),
     (2, dispute),
+    (3, carry_loss),
     (1, reissue),
 ];
 
@@ -87,8 +90,56 @@ fn dispute(world: &mut World) -> Option<()> {
         status: world.one_of(&[ChargedBack, ChargedBack, Won, Won, Won, Bounced]),
         amount: world.one_of(&[0, 1, 700, u64::MAX]),
         reason: "refusé".repeat(world.one_of(&[1, 20])),
+        carried: carried(world, &order),
     };
     world.attempt(order.id.home(), Command::RecordDispute(Box::new(report)))
+}
+
+/// Any statement about an order's exchanges: it only divides a loss.
+fn carried(world: &mut World, order: &Order) -> Vec<CarriedMoney> {
+    let state = |link: &ledger::exchanges::ExchangeLink| {
+        let [owed, held, credited] = [(); 3].map(|()| world.one_of(&[0, 1, 700, u64::MAX]));
+        let has_advance = world.rng.one_in(2);
+        CarriedMoney {
+            order: link.order,
+            owed,
+            held,
+            credited,
+            has_advance,
+        }
+    };
+    order.later_exchanges().map(state).collect()
+}
+
+/// Mostly what the old order states, and otherwise any loss.
+fn carry_loss(world: &mut World) -> Option<()> {
+    let ledgers = world.ledgers();
+    let orders = ledgers.iter().flat_map(|it| it.orders());
+    let orders: Vec<Order> = orders
+        .filter(|it| it.exchanged_from().is_some())
+        .cloned()
+        .collect();
+    let order = orders.get(world.rng.below(orders.len().max(1)))?;
+    let link = order.exchanged_from()?;
+    let old = world.ledger(link.order.home()).order(link.order);
+    let stated =
+        old.and_then(|old| Some(old.later_exchanges().find(|it| it.order == order.id)?.loss));
+    let [charged_back, failed, refunded] =
+        [(); 3].map(|()| world.one_of(&[0, 0, 0, 1, 300, 700, u64::MAX]));
+    let any = CarriedLoss {
+        charged_back,
+        failed,
+        refunded,
+        voids_tickets: world.rng.one_in(8),
+    };
+    let report = CarryLoss {
+        order: order.id,
+        earlier: link.loss,
+        loss: stated.filter(|it| *it != link.loss).unwrap_or(any),
+        reason: "refusé".repeat(world.one_of(&[1, 20])),
+        carried: carried(world, order),
+    };
+    world.attempt(order.id.home(), Command::CarryLoss(Box::new(report)))
 }
 
 fn reissue(world: &mut World) -> Option<()> {

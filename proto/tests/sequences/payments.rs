@@ -193,6 +193,7 @@ fn return_in_dashboard(world: &mut World) -> Option<()> {
         opened_s: Some(order.opened_s.seconds()),
         total: money.returned + more,
         failures: world.ledger(order.id.home()).refund_failures(order.id),
+        carried: Vec::new(),
     };
     world.attempt(order.id.home(), command)
 }

@@ -64,6 +64,7 @@ pub mod wgl;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use credit_is_conserved::Credits;
+use ledger::exchanges::CarriedLoss;
 use ledger::journal::{Account, Totals};
 use ledger::payments::AttemptState;
 use ledger::{Ledger, OrderId};
@@ -94,6 +95,8 @@ pub struct Evidence {
     pub returned_otherwise: BTreeMap<OrderId, u64>,
     /// Money that the box office has taken or an exchange has carried over, and that was not returned, by order.
     pub taken_at_office: BTreeMap<OrderId, u64>,
+    /// What the new orders of exchanges have recorded of losses at the provider. `exchanges_balance` ties it to the old orders.
+    pub carried_losses: BTreeMap<String, CarriedLoss>,
     pub credit: Credits,
     /// The sums of the postings of each order that was paid.
     pub journal: BTreeMap<OrderId, Totals>,
@@ -145,6 +148,16 @@ impl Evidence {
         for order in ledger.orders().into_iter().filter(|it| it.was_paid()) {
             let totals = Totals::of(ledger.postings(order).iter());
             self.journal.insert(order.id, totals);
+            let id = catalogue::text::id(order.id.0);
+            self.carried_losses
+                .extend(order.exchanged_from().map(|link| (id, link.loss)));
+            // The bank has paid this part of the carried money.
+            if let Some(sum) = self.returned_otherwise.get_mut(&order.id) {
+                let losses = order
+                    .later_exchanges()
+                    .map(|link| link.loss.charged_back + link.loss.failed);
+                *sum -= losses.sum::<u64>();
+            }
         }
     }
 
@@ -174,8 +187,13 @@ impl Evidence {
         };
         let asked = self.successes.iter().filter(asked);
         let undone = self.payments.iter().filter(|it| it.may_void_tickets());
+        let carried = self
+            .carried_losses
+            .iter()
+            .filter(|(_, loss)| loss.voids_tickets);
         asked
             .map(|success| success.order.as_str())
+            .chain(carried.map(|(order, _)| order.as_str()))
             .chain(undone.map(|payment| payment.order.as_str()))
     }
 

@@ -44,7 +44,9 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         let kept = balance.saturating_sub(otherwise(order)) + at_office.unwrap_or_default();
         // What has gone back without tickets counts for those that are refunded next.
         let at_provider = payment.map_or(0, |it| it.returned_by_people + it.disputed());
-        let in_advance = at_provider + refunded_amounts(evidence, *order);
+        let carried = evidence.carried_losses.get(&catalogue::text::id(order.0));
+        let carried = carried.map_or(0, |it| it.charged_back + it.refunded);
+        let in_advance = at_provider + carried + refunded_amounts(evidence, *order);
         if !(kept..=kept + in_advance).contains(amount) {
             wrong.push(format!(
                 "{order} is paid ({amount}); at the box office: {at_office:?}; charged: {payment:?}"

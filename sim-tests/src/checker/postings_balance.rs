@@ -52,6 +52,10 @@ impl OtherMovements {
                 self.reported = self.reported.max(*total);
             }
             Some(Command::RecordDispute(_)) => self.is_disputed = true,
+            Some(Command::CarryLoss(report)) => {
+                self.reported = self.reported.max(report.loss.refunded);
+                self.is_disputed |= report.loss.charged_back + report.loss.failed > 0;
+            }
             _ => {}
         }
     }

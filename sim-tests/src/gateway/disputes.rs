@@ -12,7 +12,7 @@ use super::{Payment, Provider, Webhook, payment_of};
 
 /// Percentage of disputes that are bounced debits.
 const BOUNCED_PERCENT: u64 = 25;
-/// Percentage of chargebacks that are about a part of the payment.
+/// Percentage of chargebacks that are about a part of the payment, and of wins that are about a part of the chargeback.
 const PART_PERCENT: u64 = 30;
 /// Percentage of chargebacks that the organizer wins.
 const WON_PERCENT: u64 = 50;
@@ -88,9 +88,26 @@ impl Provider {
         if status != Some(DisputeStatus::ChargedBack) || !self.banks.percent(WON_PERCENT) {
             return;
         }
+        if self.banks.percent(PART_PERCENT) {
+            return self.win_part(&reference).await;
+        }
         self.decide(&reference, DisputeStatus::Won).await;
         if self.banks.percent(LOST_AGAIN_PERCENT) {
             self.decide(&reference, DisputeStatus::ChargedBack).await;
+        }
+    }
+
+    /// The bank gives half of the money back after a while.
+    async fn win_part(&self, reference: &str) {
+        self.wait(self.banks.between(1, 12_000)).await;
+        if let Some(payment) = self.payments().get_mut(reference)
+            && let Some(dispute) = &mut payment.dispute
+            && self.fault_rates().wins_in_part
+            && !self.is_healed()
+        {
+            self.fault_counts.count("34 a dispute is won");
+            dispute.amount = dispute.amount.div_ceil(2);
+            self.report_dispute(reference, payment);
         }
     }
 

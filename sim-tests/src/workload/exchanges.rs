@@ -15,9 +15,13 @@ impl<D: Endpoint> BuyerClient<D> {
     pub(super) async fn exchange_at_counter(&self, key: &str) {
         let office = self.office().await;
         if let Some(order) = office.exchange_twice(&format!("{key}-exchange")).await {
-            self.announce_change(SuccessKind::RefundRequested, &order);
-            office.request_refund(&order, "rest", &json!({})).await;
+            office.refund_exchanged(&order).await;
         }
+    }
+
+    pub(super) async fn refund_exchanged(&self, order: &Success) {
+        self.announce_change(SuccessKind::RefundRequested, order);
+        self.request_refund(order, "rest", &json!({})).await;
     }
 
     /// Returns the last order.

@@ -41,8 +41,12 @@ impl<D: Endpoint> BuyerClient<D> {
     pub(super) async fn refund_in_steps(&self, order: &Success) {
         let office = self.office().await;
         self.name_recipient(order, "First Ltd").await;
-        if self.client.random().percent(30) {
-            office.exchange_for_new_date(order).await;
+        if self.client.random().percent(50)
+            && let Some(new) = office.exchange_for_new_date(order).await
+            && self.client.random().percent(50)
+        {
+            // A later loss meets a debt.
+            office.refund_exchanged(&new).await;
         }
         let credit = match self.client.random().percent(50) {
             true => self.return_first_ticket(order).await,

@@ -174,6 +174,7 @@ fn refunds(ledger: &Ledger) -> Vec<Command> {
         opened_s: None,
         total: 1,
         failures: 0,
+        carried: Vec::new(),
     };
     paid.map(refund).collect()
 }

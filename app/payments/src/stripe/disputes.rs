@@ -2,6 +2,7 @@
 //! (<https://docs.stripe.com/disputes/how-disputes-work>, <https://docs.stripe.com/payments/sepa-debit>).
 //!
 //! Events come in any order, so only the present state of the dispute decides what is recorded, and not the type of the event.
+//! Its balance transactions give the amount: a dispute that is won in part has the status `lost`.
 
 use ledger::payments::DisputeStatus;
 use serde_json::Value;
@@ -22,34 +23,62 @@ const BOUNCE_REASONS: [&str; 3] = [
 /// `None` if the dispute has withdrawn no money, or is not understood.
 pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     let reason = dispute["reason"].as_str().unwrap_or_default();
-    let (withdrawals, reinstatements) = count_movements(dispute);
-    let is_withdrawn = withdrawals > reinstatements;
-    let status = match dispute["status"].as_str()? {
-        "warning_needs_response" | "warning_under_review" | "warning_closed" => return None,
-        "prevented" if withdrawals == 0 => return None,
-        "prevented" if !is_withdrawn => DisputeStatus::Won,
-        // A win can be reported before the money is back. Only a withdrawal after a reinstatement contradicts it.
-        "won" if !is_withdrawn || reinstatements == 0 => DisputeStatus::Won,
-        _ if BOUNCE_REASONS.contains(&reason) => DisputeStatus::Bounced,
-        _ => DisputeStatus::ChargedBack,
+    let claimed = dispute["amount"].as_u64()?;
+    // An event can precede the first balance transaction.
+    let taken = match (withdrawn(dispute), dispute["status"].as_str()?) {
+        (Some(taken), _) => taken,
+        (None, "won") => 0,
+        (
+            None,
+            "warning_needs_response" | "warning_under_review" | "warning_closed" | "prevented",
+        ) => return None,
+        (None, _) => claimed,
+    };
+    let (status, amount) = match taken {
+        0 => (DisputeStatus::Won, claimed),
+        _ if BOUNCE_REASONS.contains(&reason) => (DisputeStatus::Bounced, taken),
+        _ => (DisputeStatus::ChargedBack, taken),
     };
     let currency = dispute["currency"].as_str()?.to_ascii_uppercase();
     Some(Dispute {
         id: dispute["id"].as_str()?.to_owned(),
         status,
-        amount: from_stripe(dispute["amount"].as_u64()?, &currency),
+        amount: from_stripe(amount, &currency),
         reason: reason.to_owned(),
     })
 }
 
-/// How often money was withdrawn, and how often it was reinstated. Exchange rates can make the amounts differ.
-fn count_movements(dispute: &Value) -> (usize, usize) {
-    let transactions = dispute["balance_transactions"].as_array().into_iter();
-    let amounts = transactions
-        .flatten()
-        .filter_map(|it| it["amount"].as_i64());
-    let withdrawals = amounts.clone().filter(|amount| *amount < 0).count();
-    (withdrawals, amounts.filter(|amount| *amount > 0).count())
+/// What a dispute's balance transactions have withdrawn and not reinstated, in its own currency. `None` without any.
+fn withdrawn(dispute: &Value) -> Option<u64> {
+    let transactions = dispute["balance_transactions"]
+        .as_array()
+        .filter(|it| !it.is_empty())?;
+    let claimed = dispute["amount"].as_i64()?;
+    let in_own_currency = |transaction: &Value| {
+        let amount = transaction["amount"].as_i64()?;
+        // Each transaction has the rate of its day, and is rounded to the unit of the account's currency.
+        let Some(rate) = transaction["exchange_rate"]
+            .as_f64()
+            .filter(|rate| *rate > 0.0)
+        else {
+            return Some(amount);
+        };
+        let is_whole = (amount.abs() as f64 - claimed as f64 * rate).abs() <= 1.0;
+        Some(match is_whole {
+            true => claimed * amount.signum(),
+            false => (amount as f64 / rate).round() as i64,
+        })
+    };
+    // A reinstatement of the same amount needs no rate.
+    let amounts = transactions.iter().filter_map(|it| it["amount"].as_i64());
+    if amounts.fold(0, i64::saturating_add) == 0 {
+        return Some(0);
+    }
+    let sum = transactions
+        .iter()
+        .filter_map(in_own_currency)
+        .fold(0, i64::saturating_sub);
+    Some(u64::try_from(sum).unwrap_or(0))
 }
 
 impl Stripe {
@@ -69,12 +98,11 @@ impl Stripe {
         }
     }
 
-    /// All disputes of a payment that have moved money.
-    async fn disputes_of(&self, payment: &str) -> Result<Vec<Dispute>, String> {
+    async fn disputes_of(&self, payment: &str) -> Result<Vec<Value>, String> {
         let path = format!("/v1/disputes?payment_intent={payment}&limit=100");
         let page = self.page(&path, None).await;
         let page = page.map_err(|why| format!("the disputes of {payment}: {why}"))?;
-        Ok(page.items.iter().filter_map(read_dispute).collect())
+        Ok(page.items)
     }
 
     pub(super) async fn read_current_dispute(
@@ -83,24 +111,37 @@ impl Stripe {
     ) -> Result<Dispute, String> {
         let id = &notice.dispute.id;
         let disputes = self.disputes_of(&notice.reference).await?;
-        let found = disputes.into_iter().find(|dispute| dispute.id == *id);
+        let found = disputes
+            .iter()
+            .filter_map(read_dispute)
+            .find(|dispute| dispute.id == *id);
         found.ok_or_else(|| format!("{id} is not listed as a dispute that has moved money"))
     }
 
     /// Adds what banks have taken to a listed payment. Its charge only states that there is a dispute.
+    ///
+    /// The sum is that of the balance transactions, whatever the disputes' statuses are, so a reconciliation checks how those were read.
     pub(super) async fn add_disputes(&self, payment: &mut ListedPayment) -> Result<(), String> {
-        for dispute in self.disputes_of(&payment.reference).await? {
-            payment.disputed += match dispute.status {
-                DisputeStatus::Won => 0,
-                DisputeStatus::ChargedBack => dispute.amount,
-                // The bank also takes what was refunded before.
-                DisputeStatus::Bounced => {
-                    payment.state = ProviderState::Refunded;
-                    let captured = std::mem::take(&mut payment.captured);
-                    dispute.amount.saturating_sub(captured)
-                }
-            };
-            payment.disputes.push(dispute);
+        let disputes = self.disputes_of(&payment.reference).await?;
+        let taken = disputes
+            .iter()
+            .filter_map(withdrawn)
+            .fold(0, u64::saturating_add);
+        payment.disputed = from_stripe(taken, &payment.currency);
+        payment
+            .disputes
+            .extend(disputes.iter().filter_map(read_dispute));
+        if payment
+            .disputes
+            .iter()
+            .any(|it| it.status == DisputeStatus::Bounced)
+        {
+            let failed = payment.captured.min(payment.disputed);
+            (payment.captured, payment.disputed) =
+                (payment.captured - failed, payment.disputed - failed);
+            if payment.captured == 0 {
+                payment.state = ProviderState::Refunded;
+            }
         }
         Ok(())
     }

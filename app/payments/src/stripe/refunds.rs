@@ -143,7 +143,7 @@ impl Stripe {
     }
 }
 
-fn has_failed(refund: &Value) -> bool {
+pub(super) fn has_failed(refund: &Value) -> bool {
     matches!(refund["status"].as_str(), Some("failed" | "canceled"))
 }
 

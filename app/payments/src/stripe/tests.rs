@@ -363,6 +363,7 @@ fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -
             assert_eq!((&*failed.order, &*failed.key), (THIS_ORDER, THIS_KEY));
             format!("refund failed: {}", failed.reason)
         }
+        Ok(Notice::DashboardRefundFailed(failed)) => format!("{} are back", failed.amount),
         Ok(Notice::Alarm { about, .. }) => format!("alarm about {about}"),
         Ok(Notice::Irrelevant) => "irrelevant".to_owned(),
         Err(error) => format!("refused: {}", error.field.unwrap_or("signature")),
@@ -407,7 +408,17 @@ fn webhooks_are_believed_only_if_they_are_signed_new_and_of_the_same_mode() {
     assert_eq!(good("refund.created", &by_hand), "irrelevant");
     let mut failed = refund("failed");
     assert_eq!(good("refund.failed", &failed), "alarm about pi_1");
+    (failed["amount"], failed["currency"]) = (json!(700), json!("eur"));
+    assert_eq!(good("refund.failed", &failed), "700 are back");
     failed["metadata"][ORDER] = json!(THIS_ORDER);
+    let mut updated = failed.clone();
+    (updated["status"], updated["failure_reason"]) = (json!("canceled"), json!("merchant_request"));
+    assert_eq!(
+        good("refund.updated", &updated),
+        "refund failed: merchant_request"
+    );
+    updated["status"] = json!("succeeded");
+    assert_eq!(good("refund.updated", &updated), "irrelevant");
     let failed = good("refund.failed", &failed);
     assert_eq!(failed, "refund failed: lost_or_stolen_card");
     assert_eq!(good(created, &intent("a_new_state")), "refused: status");

@@ -6,10 +6,11 @@ use super::amounts::from_stripe;
 use super::answers::read_intent;
 use super::disputes::read_dispute;
 use super::errors::reason_of;
+use super::refunds::has_failed;
 use super::{KEY, ORDER};
 use crate::{
-    DisputeNotice, FailedRefund, Notice, PaymentNotice, ProviderPayment, ProviderState,
-    WebhookError, WebhookRequest, verify_webhook,
+    DisputeNotice, FailedDashboardRefund, FailedRefund, Notice, PaymentNotice, ProviderPayment,
+    ProviderState, WebhookError, WebhookRequest, verify_webhook,
 };
 
 const SIGNATURE_HEADER: &str = "stripe-signature";
@@ -48,6 +49,8 @@ pub(super) fn read(
         | "charge.dispute.funds_reinstated"
         | "charge.dispute.closed" => dispute(object).unwrap_or(Notice::Irrelevant),
         "refund.failed" => failed_refund(object),
+        // The only report of a refund that was cancelled in Stripe's dashboard. The second name is the deprecated one.
+        "refund.updated" | "charge.refund.updated" if has_failed(object) => failed_refund(object),
         // Also if the refund was begun in Stripe's dashboard. `refunded` is only set if nothing is left.
         "charge.refunded" => {
             let state = match object["refunded"] == true {
@@ -98,9 +101,21 @@ fn dispute(object: &Value) -> Option<Notice> {
 fn failed_refund(refund: &Value) -> Notice {
     let metadata = |name: &str| refund["metadata"][name].as_str().map(str::to_owned);
     let reason = reason_of(refund);
-    match metadata(ORDER).zip(metadata(KEY)) {
-        Some((order, key)) => Notice::RefundFailed(FailedRefund { order, key, reason }),
-        None => Notice::Alarm {
+    let currency = refund["currency"].as_str().map(str::to_ascii_uppercase);
+    let amount = refund["amount"].as_u64().zip(currency);
+    match (
+        metadata(ORDER).zip(metadata(KEY)),
+        refund["payment_intent"].as_str().zip(amount),
+    ) {
+        (Some((order, key)), _) => Notice::RefundFailed(FailedRefund { order, key, reason }),
+        (None, Some((reference, (amount, currency)))) => {
+            Notice::DashboardRefundFailed(FailedDashboardRefund {
+                reference: reference.to_owned(),
+                amount: from_stripe(amount, &currency),
+                reason,
+            })
+        }
+        (None, None) => Notice::Alarm {
             about: reference_of(refund),
             what: format!("a refund has failed: {reason}"),
         },

@@ -23,7 +23,7 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::delivery::tickets_later;
 use crate::input::id_of_key;
 use crate::office::booking::amount_in;
-use crate::orders::{answers, answers_kept_until, companions, is_waived, origin};
+use crate::orders::{answers, answers_kept_until, companions, origin};
 use crate::{Context, receipts, rejections};
 
 pub struct Exchange<'a> {
@@ -196,7 +196,7 @@ impl<'a> Exchange<'a> {
             event: target.plan.event,
             prices: match keeps_price {
                 true => kept_prices(self.order, &seats.tickets, &value),
-                false => list_prices(self.order, target, &seats)?,
+                false => list_prices((self.record, self.order), target, &seats)?,
             },
             types: seats.types(),
             tickets: seats.tickets,
@@ -282,11 +282,15 @@ fn kept_prices(order: &Order, tickets: &[TicketId], value: &TicketValue) -> Vec<
 }
 
 /// The prices of the new date. Complimentary tickets stay free.
-fn list_prices(order: &Order, target: &EventRecord, seats: &NewSeats) -> Result<Vec<u64>, Problem> {
+fn list_prices(
+    (record, order): (&EventRecord, &Order),
+    target: &EventRecord,
+    seats: &NewSeats,
+) -> Result<Vec<u64>, Problem> {
     let seats = seats.tickets.iter().zip(&seats.typed);
     let prices = seats.map(|(&ticket, &((section, _), kind))| {
         let price = target.plan.section(section)?.price_of_type(kind)?;
-        let is_free = order.ticket_price(ticket).is_some_and(is_waived);
+        let is_free = order.is_complimentary(&record.plan.rules, ticket);
         Some(if is_free { 0 } else { price })
     });
     prices

@@ -129,6 +129,7 @@ fn cause_of(command: &Command) -> RestoreCause {
         | Command::RecordReturned { .. }
         | Command::RecordRefund { .. }
         | Command::AbandonRefund { .. }
+        | Command::CarryLoss(_)
         | Command::RecordDispute(_) => RestoreCause::ProviderReport,
         _ => RestoreCause::Change,
     }

@@ -1,10 +1,13 @@
-//! The earlier orders from which exchanges have carried an order's money.
+//! The orders that exchanges link: the earlier ones from which an order's money has come, and the later ones to which it has gone.
 //!
-//! A dispute is recorded only in the order that the provider has charged (ADR 0111), so whatever returns carried money asks here first.
+//! A loss at the payment provider follows the money into the later orders (ADR 0121). Where it has not, because it is on its way or was
+//! recorded below cluster version 6, whatever returns carried money asks the earlier ones first.
 
 use api_types::problem::Problem;
-use ledger::exchanges::ExchangeLink;
-use ledger::{OrderId, Rejection};
+use futures::future::BoxFuture;
+use ledger::exchanges::{CarriedMoney, ExchangeLink};
+use ledger::orders::Order;
+use ledger::{EventId, Ledger, OrderId, Rejection, version};
 
 use crate::{Context, rejections};
 
@@ -13,21 +16,23 @@ const ORIGINS_MAX: usize = 16;
 
 struct Origin {
     order: OrderId,
-    /// Whether the buyer may have got its money back.
     is_disputed: bool,
+    /// Whether the buyer may have got back money that the later orders still count.
+    may_lack_money: bool,
 }
 
-/// An order that was exchanged for this one, directly or in several steps, and whose money the buyer may have got back.
+/// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded.
 pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
     let mut origins = origins(context, id).await?.into_iter();
-    Ok(origins.find(|it| it.is_disputed).map(|it| it.order))
+    Ok(origins.find(|it| it.may_lack_money).map(|it| it.order))
 }
 
 /// Refuses a holder's return or resale if the buyer may have the money already. The box office decides then.
 pub async fn check_self_service(context: &Context, id: OrderId) -> Result<(), Problem> {
-    match disputed_origin(context, id).await? {
-        Some(_) => Err(rejections::problem(Rejection::ReturnsEnded)),
-        None => Ok(()),
+    let origins = origins(context, id).await?;
+    match origins.iter().any(|it| it.is_disputed || it.may_lack_money) {
+        true => Err(rejections::problem(Rejection::ReturnsEnded)),
+        false => Ok(()),
     }
 }
 
@@ -41,23 +46,79 @@ pub async fn check_exchanges_left(context: &Context, id: OrderId) -> Result<(), 
 }
 
 /// The latest one first.
-async fn origins(context: &Context, id: OrderId) -> Result<Vec<Origin>, Problem> {
+async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Problem> {
     let mut next = context.read(id.home(), |ledger, _| ledger.order(id)?.exchanged_from())?;
     let mut origins = Vec::new();
-    while let Some(ExchangeLink { order, event, .. }) = next.filter(|_| origins.len() < ORIGINS_MAX)
-    {
-        let (live, deadline) = (context.live(), context.config.limits.deadline);
-        live.backend.catch_up(order.home(), deadline).await?;
-        let reading = live.read_event(event, move |open| {
-            std::future::ready(open.context.read(order.home(), |ledger, _| {
-                let known = ledger.order(order)?;
-                Some((ledger.may_lack_carried_money(known), known.exchanged_from()))
-            }))
+    while let Some(link) = next.filter(|_| origins.len() < ORIGINS_MAX) {
+        let read = read_order(context, link.event, link.order, move |ledger, order| {
+            let may_lack_money = ledger.may_lack_carried_money(order, id, link.loss);
+            (
+                ledger.is_disputed(order.id),
+                may_lack_money,
+                order.exchanged_from(),
+            )
         });
         // The orders of a deleted event get no more disputes.
-        let (is_disputed, earlier) = reading.await?.flatten().unwrap_or_default();
-        origins.push(Origin { order, is_disputed });
-        next = earlier;
+        let (is_disputed, may_lack_money, earlier) = read.await?.unwrap_or_default();
+        origins.push(Origin {
+            order: link.order,
+            is_disputed,
+            may_lack_money,
+        });
+        (id, next) = (link.order, earlier);
     }
     Ok(origins)
+}
+
+/// The exchanges of an order's own tickets. None below the cluster version from which losses follow them.
+pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
+    let links = order.later_exchanges().copied();
+    links
+        .filter(|_| ledger.version() >= version::LOSSES_CARRIED)
+        .collect()
+}
+
+/// What has become of the money of an order's exchanges, for a command that records a loss.
+pub(crate) async fn carried_money(
+    context: &Context,
+    id: OrderId,
+) -> Result<Vec<CarriedMoney>, Problem> {
+    let links = context.read(id.home(), |ledger, _| {
+        Some(later_exchanges(ledger, ledger.order(id)?))
+    })?;
+    money_of(context, links.unwrap_or_default()).await
+}
+
+fn money_of(
+    context: &Context,
+    links: Vec<ExchangeLink>,
+) -> BoxFuture<'_, Result<Vec<CarriedMoney>, Problem>> {
+    Box::pin(async move {
+        let mut all = Vec::with_capacity(links.len());
+        for ExchangeLink { event, order, .. } in links {
+            let further = read_order(context, event, order, later_exchanges).await?;
+            let further = money_of(context, further.unwrap_or_default()).await?;
+            let read = |ledger: &Ledger, order: &Order| ledger.carried_money(order, &further);
+            all.extend(read_order(context, event, order, read).await?);
+        }
+        Ok(all)
+    })
+}
+
+/// Reads the present state of an order, live or archived. `None` if its event was deleted, or a repair has lost it.
+pub(crate) async fn read_order<T: Send>(
+    context: &Context,
+    event: EventId,
+    id: OrderId,
+    read: impl Fn(&Ledger, &Order) -> T + Send + Sync,
+) -> Result<Option<T>, Problem> {
+    let (live, deadline) = (context.live(), context.config.limits.deadline);
+    live.backend.catch_up(id.home(), deadline).await?;
+    let reading = live.read_event(event, |open| {
+        std::future::ready(
+            open.context
+                .read(id.home(), |ledger, _| Some(read(ledger, ledger.order(id)?))),
+        )
+    });
+    Ok(reading.await?.flatten())
 }

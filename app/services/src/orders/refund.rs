@@ -86,11 +86,8 @@ fn posted_by(context: &Context, refund: &OfficeRefund) -> Result<Totals, Problem
         ledger.preview_refund(refund)
     })?;
     let postings = postings.map_err(|why| match why {
-        // In a preview it can only mean that, and a repetition would not help.
-        Rejection::Overloaded => {
-            let detail = "the order has too many partial refunds; refund all of it";
-            Problem::new(Code::FIELD_INVALID, detail)
-        }
+        // Below cluster version 6. In a preview it can only mean that.
+        Rejection::Overloaded => rejections::problem(Rejection::RefundsMax),
         why => rejections::problem(why),
     })?;
     Ok(Totals::of(&postings))

@@ -14,6 +14,7 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use catalogue::restores::{RECONCILE_ACTION, end_reconciliation};
 use catalogue::{Actor, AuditEntry, text};
+use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptKey, DisputeStatus, ReturnedSum};
 use ledger::{Command, OrderId, Rejection, Timestamp, version};
 use payments::{
@@ -23,7 +24,8 @@ use payments::{
 pub use self::shard_repair::repair_shards;
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
-use crate::webhook::{current_sum, recorded_dispute, report_unpaid_credit};
+use crate::orders::origin::carried_money;
+use crate::webhook::{carry_losses, current_sum, recorded_dispute, report_unpaid_credit};
 
 /// Pause between two looks at a sale that was in progress at the cut.
 const SALE_PAUSE: Duration = Duration::from_millis(200);
@@ -45,7 +47,7 @@ struct Returned {
 /// The provider or a group has not answered. The call has to be repeated.
 pub async fn reconcile(context: &Context) -> Result<(), Problem> {
     let has_returned = |it: &Returned| it.payment.refunded > 0 || !it.payment.disputes.is_empty();
-    let returned = list_payments(context, Timestamp(0), has_returned).await?;
+    let mut returned = list_payments(context, Timestamp(0), has_returned).await?;
     let deadline = context.config.limits.deadline;
     // Shards learn of a raised version a moment after the catalogue, and would leave out chargebacks until then.
     let cluster_version = context.backend.version();
@@ -54,6 +56,11 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         context.require_version(shard, cluster_version)?;
     }
     let drops_before = drops(context).await?;
+    // A sale that was in progress at the cut can refund the seller of a resale ticket, whose refunds have to be recorded by then.
+    returned.sort_by_cached_key(|it| {
+        it.judge(context)
+            .is_ok_and(|sum| sum == Some(ReturnedSum::Early))
+    });
     let mut lost = Vec::new();
     for returned in &returned {
         lost.extend(lost_orders::find(context, returned)?);
@@ -63,6 +70,7 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         let archive = context.for_order(returned.order).await?;
         let context = archive.as_ref().unwrap_or(context);
         while returned.judge(context)? == Some(ReturnedSum::Early) {
+            returned.complete_sale(context).await?;
             tokio::time::sleep(SALE_PAUSE).await;
         }
         gather_granted(context, returned.order).await?;
@@ -73,6 +81,7 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         returned.record_disputes(context, &won).await?;
         refunded += usize::from(returned.record_refunds(context).await?);
         returned.record_disputes(context, &taken).await?;
+        carry_losses(context, returned.order).await?;
     }
     if drops(context).await? != drops_before {
         let detail = "an event was archived meanwhile, so some of its orders may have been missed";
@@ -162,8 +171,34 @@ impl Returned {
     fn judge(&self, context: &Context) -> Result<Option<ReturnedSum>, Problem> {
         let (order, attempt) = (self.order, self.attempt.number);
         context.read(order.home(), |ledger, _| {
-            ledger.judge_returned(AttemptKey { order, attempt }, self.payment.refunded)
+            ledger.judge_returned(AttemptKey { order, attempt }, self.payment.refunded, &[])
         })
+    }
+
+    /// Records that the payment was authorized, as its refund or dispute proves. For a resale ticket, the payment worker's own report
+    /// waits for the end of the reconciliation.
+    async fn complete_sale(&self, context: &Context) -> Result<(), Problem> {
+        let (order, attempt) = (self.order, self.attempt.number);
+        let is_open = context.read(order.home(), |ledger, _| {
+            let known = ledger
+                .order(order)
+                .filter(|_| ledger.version() >= version::ARCHIVE);
+            known.is_some_and(|it| ledger.may_buy_resale_ticket(it))
+        })?;
+        if is_open {
+            let command = Command::RecordLatePayment {
+                order,
+                step: PaymentStep::Authorize,
+                attempt,
+                opened_s: Some(self.attempt.opened_s),
+                result: PaymentResult::Done {
+                    reference: self.payment.reference.clone(),
+                },
+                drops: 0,
+            };
+            record(context, order, command).await?;
+        }
+        Ok(())
     }
 
     /// Returns whether the ledger has lacked a refund.
@@ -184,6 +219,7 @@ impl Returned {
             opened_s: Some(self.attempt.opened_s),
             total: sum.total,
             failures: sum.failures,
+            carried: carried_money(context, self.order).await?,
         };
         let is_recorded = record(context, self.order, command).await?;
         if is_recorded {
@@ -216,12 +252,16 @@ impl Returned {
         context: &Context,
         disputes: &[&Dispute],
     ) -> Result<(), Problem> {
-        if context.read(self.order.home(), |ledger, _| ledger.version())? < version::JOURNAL {
+        let version = context.read(self.order.home(), |ledger, _| ledger.version())?;
+        if version < version::JOURNAL {
             return Ok(());
         }
         for &listed in disputes {
             let known = recorded_dispute(context, self.order, &listed.id).await?;
-            if known.as_ref().is_some_and(|it| it.status == listed.status) {
+            if known
+                .as_ref()
+                .is_some_and(|it| listed.is_recorded_as(it, version))
+            {
                 continue;
             }
             // A webhook may have recorded a newer status since the list was read.
@@ -230,7 +270,9 @@ impl Returned {
                 None => (listed.clone(), 0),
             };
             let opened_s = Some(self.attempt.opened_s);
-            let command = dispute.command(self.order, self.attempt.number, opened_s, reports);
+            let carried = carried_money(context, self.order).await?;
+            let command =
+                dispute.command(self.order, self.attempt.number, opened_s, reports, carried);
             record(context, self.order, command).await?;
         }
         Ok(())

@@ -178,6 +178,8 @@ async fn record_refunds(
         opened_s: Some(payment.opened_s.seconds()),
         total: sum.total,
         failures: sum.failures,
+        // Other shards may be closed too. The reconciliation after the repair passes the loss on.
+        carried: Vec::new(),
     };
     record(context, order, command).await.map(drop)
 }

@@ -1,13 +1,14 @@
 //! Reports of chargebacks, of disputes that were won, and of debits that bounce after the sale.
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use ledger::payments::{Dispute as RecordedDispute, DisputeStatus};
 use ledger::{OrderId, Rejection, version};
 use payments::{Dispute, DisputeNotice, ProviderPayment};
 
-use super::{Location, PaymentRef, propose, send_again};
+use super::{Location, PaymentRef, carry_losses, not_looked_up, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
+use crate::orders::origin::carried_money;
 
 /// Records a dispute. One that the ledger cannot record still raises the alarm.
 pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(), Problem> {
@@ -16,29 +17,13 @@ pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(
         origin,
         dispute,
     } = &notice;
-    let origin = match origin {
-        Some(origin) => Some(origin.clone()),
-        None => context
-            .gateway
-            .origin_of(reference)
-            .await
-            .map_err(|why| not_looked_up(context, reference, &why))?,
-    };
-    let named = match origin {
-        Some(it) => Some(PaymentRef::find(context, &it.order, &it.key, None).await),
-        None => None,
-    };
-    let is_recorded = match named.transpose() {
-        Ok(Some(named)) => {
-            let location = Location::find(context, named.order).await?;
-            let is_recorded = record_current(&location.context, &named, &notice).await?;
-            location.confirm()?;
-            is_recorded
-        }
-        Err(problem) if problem.code() != Code::WEBHOOK_INVALID => return Err(problem),
-        // Another program or another cluster has made the payment.
-        Ok(None) | Err(_) => false,
-    };
+    let mut is_recorded = false;
+    if let Some(named) = PaymentRef::look_up(context, reference, origin.clone()).await? {
+        let location = Location::find(context, named.order).await?;
+        is_recorded = record_current(&location.context, &named, &notice).await?;
+        carry_losses(&location.context, named.order).await?;
+        location.confirm()?;
+    }
     if !is_recorded {
         context.metrics.payments.count_alarm();
         tracing::error!(
@@ -100,13 +85,6 @@ pub(crate) async fn recorded_dispute(
     context.read(home, |ledger, _| ledger.dispute(order, id).cloned())
 }
 
-/// Raises the alarm, because a key without the permission to read disputes fails until the provider stops repeating the webhook.
-fn not_looked_up(context: &Context, payment: &str, why: &str) -> Problem {
-    context.metrics.payments.count_alarm();
-    tracing::error!(payment, why, "a disputed payment cannot be looked up");
-    send_again()
-}
-
 /// Returns whether the ledger has the dispute, from this report or another one. `known` was read before the provider was asked.
 async fn record(
     context: &Context,
@@ -119,12 +97,14 @@ async fn record(
         gather_granted(context, order).await?;
     }
     let reports = known.as_ref().map_or(0, |known| known.reports);
-    let is_new = known.is_none_or(|known| known.status != dispute.status);
+    let version = context.read(order.home(), |ledger, _| ledger.version())?;
+    let is_new = known.is_none_or(|known| !dispute.is_recorded_as(&known, version));
     // A confirmation only makes the ledger refuse delayed reports, which it does for an archived order anyway.
     if !is_new && context.is_archive() {
         return Ok(true);
     }
-    let command = dispute.command(order, named.attempt, named.opened_s, reports);
+    let carried = carried_money(context, order).await?;
+    let command = dispute.command(order, named.attempt, named.opened_s, reports, carried);
     match propose(context, order, command).await? {
         Ok(_) => {
             if is_new && dispute.status != DisputeStatus::Won {
@@ -132,6 +112,7 @@ async fn record(
                 tracing::error!(
                     %order,
                     status = ?dispute.status,
+                    amount = dispute.amount,
                     reason = dispute.reason,
                     "the buyer's bank has taken money back"
                 );
@@ -141,7 +122,7 @@ async fn record(
         Err(Rejection::OrderInPayment) => Err(send_again()),
         Err(_) => match recorded_dispute(context, order, &dispute.id).await? {
             // A concurrent report was recorded first. Only the provider knows which of the two is newer.
-            Some(other) if other.reports != reports && other.status != dispute.status => {
+            Some(other) if other.reports != reports && !dispute.is_recorded_as(&other, version) => {
                 Err(send_again())
             }
             other => Ok(other.is_some()),

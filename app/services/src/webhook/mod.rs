@@ -10,6 +10,8 @@
 //!
 //! A report about an archived order is handled in the context of its archive, which restores the event only if the report changes it.
 
+mod carried_losses;
+mod dashboard_refunds;
 mod disputes;
 mod location;
 mod refunds;
@@ -17,13 +19,14 @@ mod refunds;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
+pub(crate) use carried_losses::carry_losses;
 use catalogue::text;
 pub(crate) use disputes::recorded_dispute;
 use http::HeaderMap;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;
 use ledger::{Command, OrderId, Outcome, Rejection};
-use payments::{AttemptName, Notice, PaymentNotice, WebhookRequest, attempt_of_key};
+use payments::{AttemptName, Notice, PaymentNotice, PaymentOrigin, WebhookRequest, attempt_of_key};
 pub(crate) use refunds::{current_sum, report_unpaid_credit};
 
 use self::location::Location;
@@ -56,6 +59,7 @@ pub async fn receive(context: &Context, headers: &HeaderMap, body: &[u8]) -> Res
     match notice {
         Notice::Payment(notice) => record_payment(context, &notice).await?,
         Notice::RefundFailed(failed) => refunds::fail(context, failed).await?,
+        Notice::DashboardRefundFailed(failed) => dashboard_refunds::fail(context, failed).await?,
         Notice::Dispute(notice) => disputes::follow(context, notice).await?,
         Notice::Alarm { about, what } => {
             context.metrics.payments.count_alarm();
@@ -86,7 +90,7 @@ async fn follow_payment(
     if disputes::follow_bounce(context, named, &notice.payment).await?
         || refunds::follow(context, named, notice).await?
     {
-        return Ok(());
+        return carry_losses(context, named.order).await;
     }
     let known = context.read(named.order.home(), |ledger, _| {
         Some(ledger.attempt(named.order, named.attempt)?.state)
@@ -154,6 +158,29 @@ impl PaymentRef {
         })
     }
 
+    /// The payment with the provider's id `reference`; `None` if another program or another cluster has made it.
+    async fn look_up(
+        context: &Context,
+        reference: &str,
+        stated: Option<PaymentOrigin>,
+    ) -> Result<Option<Self>, Problem> {
+        let origin = match stated {
+            Some(origin) => Some(origin),
+            None => context
+                .gateway
+                .origin_of(reference)
+                .await
+                .map_err(|why| not_looked_up(context, reference, &why))?,
+        };
+        let Some(origin) = origin else {
+            return Ok(None);
+        };
+        match Self::find(context, &origin.order, &origin.key, None).await {
+            Err(problem) if problem.code() == Code::WEBHOOK_INVALID => Ok(None),
+            found => found.map(Some),
+        }
+    }
+
     fn key(&self) -> AttemptKey {
         AttemptKey {
             order: self.order,
@@ -164,6 +191,13 @@ impl PaymentRef {
 
 fn send_again() -> Problem {
     Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
+}
+
+/// Raises the alarm, because a key without the permission to read it fails until the provider stops repeating the webhook.
+fn not_looked_up(context: &Context, payment: &str, why: &str) -> Problem {
+    context.metrics.payments.count_alarm();
+    tracing::error!(payment, why, "a reported payment cannot be looked up");
+    send_again()
 }
 
 fn invalid(field: &'static str) -> Problem {
@@ -206,7 +240,9 @@ async fn propose(context: &Context, order: OrderId, command: Command) -> Result<
         .propose(order.home(), command, deadline)
         .await;
     match committed.map(|committed| committed.outcome) {
-        Ok(Err(Rejection::Overloaded)) => Err(Problem::new(Code::OVERLOADED, SEND_AGAIN)),
+        Ok(Err(Rejection::Overloaded | Rejection::RefundsMax)) => {
+            Err(Problem::new(Code::OVERLOADED, SEND_AGAIN))
+        }
         Ok(Err(Rejection::EventSealed | Rejection::OrderMayBeArchived)) => Err(send_again()),
         Ok(Err(rejection)) => {
             // The leader may have dropped the order's event. `Location::confirm` sees that in a current replica.

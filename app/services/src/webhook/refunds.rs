@@ -4,6 +4,7 @@
 //! dashboard alike. The ledger has every refund of Usher before the provider makes it, so a current replica can tell them apart.
 
 use api_types::problem::Problem;
+use ledger::exchanges::CarriedMoney;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptState, ReturnedSum};
 use ledger::{Command, OrderId, Rejection, version};
@@ -14,6 +15,7 @@ use payments::{
 use super::{Location, PaymentRef, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
+use crate::orders::origin::carried_money;
 
 /// Follows what people have returned at the provider. `false` if the notice is not about that.
 pub(super) async fn follow(
@@ -29,7 +31,7 @@ pub(super) async fn follow(
     let home = order.home();
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(home, deadline).await?;
-    let judge = |refunded: Option<u64>| {
+    let judge = |refunded: Option<u64>, carried: &[CarriedMoney]| {
         context.read(home, |ledger, _| {
             // The ledger takes any number of a partial refund for the order's payment. Only Usher's key proves that it was one.
             if named.opened_s.is_none() && ledger.attempt(order, key.attempt).is_none() {
@@ -41,17 +43,18 @@ pub(super) async fn follow(
             let is_kept = ledger
                 .attempt(order, paid)
                 .is_some_and(|paid| paid.state == AttemptState::Captured);
-            let sum = ledger.judge_returned(key, total)?;
+            let sum = ledger.judge_returned(key, total, carried)?;
             Some((sum, total, paid, is_kept, ledger.version()))
         })
     };
-    let mut found = judge(notice.refunded)?;
-    let mut failures = 0;
+    let mut found = judge(notice.refunded, &[])?;
+    let (mut failures, mut carried) = (0, Vec::new());
     if let Some((ReturnedSum::Rest | ReturnedSum::Part(_), reported, ..)) = found {
         gather_granted(context, order).await?;
         let current = current_sum(context, order, &notice.payment.reference, reported).await?;
         failures = current.failures;
-        found = judge(Some(current.total))?;
+        carried = carried_money(context, order).await?;
+        found = judge(Some(current.total), &carried)?;
     }
     let Some((sum, total, attempt, is_kept, version)) = found else {
         return Ok(false);
@@ -69,6 +72,7 @@ pub(super) async fn follow(
             opened_s,
             total,
             failures,
+            carried,
         },
         ReturnedSum::Rest => Command::RecordPayment {
             order,

@@ -184,10 +184,10 @@ fn compare_postings(ledger: &Ledger, order: &Order, payment: &ListedPayment) -> 
         order: order.id,
         attempt: order.attempts,
     };
-    let returned = ledger.judge_returned(key, payment.refunded);
+    let returned = ledger.judge_returned(key, payment.refunded, &[]);
     let is_known = |dispute: &Dispute| {
         let known = ledger.dispute(order.id, &dispute.id);
-        known.is_some_and(|it| it.status == dispute.status)
+        known.is_some_and(|it| dispute.is_recorded_as(it, ledger.version()))
     };
     let is_posted = match payment.disputes.iter().all(is_known) {
         true => {

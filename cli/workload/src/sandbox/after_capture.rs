@@ -16,7 +16,10 @@ pub enum BankAction {
         reason: Option<String>,
     },
     /// The merchant wins the latest dispute that is not won yet.
-    WinDispute,
+    WinDispute {
+        /// What the bank gives back, in minor units; `None`: all of it.
+        amount: Option<u64>,
+    },
     /// The payment fails, and the provider loses what is left of it.
     Bounce,
     /// All later refunds are refused.
@@ -64,11 +67,18 @@ impl Payment {
                 });
                 self.disputes.last()?.webhook_fields("charged_back")
             }
-            BankAction::WinDispute => {
+            BankAction::WinDispute { amount } => {
                 let dispute = self.disputes.iter_mut().rfind(|it| !it.is_won)?;
-                dispute.is_won = true;
-                self.disputed_amount -= dispute.amount;
-                dispute.webhook_fields("dispute_won")
+                let amount = amount.unwrap_or(dispute.amount);
+                let left = dispute.amount.checked_sub(amount).filter(|_| amount > 0)?;
+                self.disputed_amount -= amount;
+                if left > 0 {
+                    dispute.amount = left;
+                    dispute.webhook_fields("charged_back")
+                } else {
+                    dispute.is_won = true;
+                    dispute.webhook_fields("dispute_won")
+                }
             }
             BankAction::Bounce if self.left() == 0 || self.disputed_amount > 0 => return None,
             BankAction::Bounce => {

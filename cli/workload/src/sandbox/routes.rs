@@ -134,7 +134,10 @@ fn parse_call(path: &str, body: &[u8], return_url: String) -> Result<Call, (u16,
             let reason = value["reason"].as_str().map(str::to_owned);
             call(bank(id, BankAction::Dispute { amount, reason }))
         }
-        Some((id, "dispute/win")) => call(bank(id, BankAction::WinDispute)),
+        Some((id, "dispute/win")) => {
+            let amount = value["amount"].as_u64();
+            call(bank(id, BankAction::WinDispute { amount }))
+        }
         Some((id, "bounce")) => call(bank(id, BankAction::Bounce)),
         Some((id, "expire")) => call(bank(id, BankAction::ExpireRefunds)),
         _ => Err((404, "no_such_route")),

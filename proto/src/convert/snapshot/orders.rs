@@ -24,7 +24,7 @@ messages! {
     Reissue = SavedReissue { invoice, recipient, cancellation, replacement }
     FurtherInvoice = SavedFurtherInvoice { issued, facts, seats, next_correction }
     Move = SavedMove { from, to }
-    ExchangeLink = SavedExchange { order, event, places, clerk, at: at_ms }
+    ExchangeLink = SavedExchange { order, event, places, clerk, at: at_ms, loss as unless_default }
     Issued = Issued { number, at_s }
     Correction = SavedCorrection { issued, seats, kept_share, exact }
     ExactAmount = SavedExactAmount { invoice, amount }

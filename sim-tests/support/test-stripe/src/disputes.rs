@@ -7,6 +7,10 @@ use crate::intents::page;
 use crate::refusal::Refusal;
 use crate::{Account, LIVE_MODE};
 
+fn transaction(amount: i64, currency: &str) -> Value {
+    json!({"object": "balance_transaction", "amount": amount, "currency": currency, "exchange_rate": null})
+}
+
 impl Account {
     /// The buyer's bank takes a payment back, for a reason such as `fraudulent`.
     ///
@@ -26,6 +30,7 @@ impl Account {
             "id": id, "object": "dispute", "amount": charge.amount_captured, "charge": charge.id, "created": self.now_s,
             "currency": intent.currency, "is_charge_refundable": false, "livemode": LIVE_MODE, "metadata": {},
             "payment_intent": intent.id, "reason": reason, "status": "needs_response",
+            "balance_transactions": [transaction(-(charge.amount_captured as i64), &intent.currency)],
         });
         self.disputes.push(dispute.clone());
         self.report("charge.dispute.created", dispute.clone());
@@ -44,6 +49,12 @@ impl Account {
             .rfind(|it| it["payment_intent"] == payment);
         let dispute = dispute.ok_or("the payment has no dispute")?;
         dispute["status"] = json!("won");
+        let reinstated = transaction(
+            dispute["amount"].as_i64().unwrap_or_default(),
+            dispute["currency"].as_str().unwrap_or_default(),
+        );
+        let withdrawn = dispute["balance_transactions"][0].take();
+        dispute["balance_transactions"] = json!([withdrawn, reinstated]);
         let dispute = dispute.clone();
         self.report("charge.dispute.closed", dispute.clone());
         self.report("charge.dispute.funds_reinstated", dispute);

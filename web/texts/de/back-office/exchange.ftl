@@ -31,4 +31,5 @@ despite-dispute = Ich habe die frühere Bestellung geprüft: Dieses Geld wurde n
 close-debt = Ohne Auszahlung abschließen
 close-debt-question = Wurde der gesamte Betrag bereits zurückgezahlt? Er gilt dann als erledigt, und Ihre Kasse bleibt unverändert. Das lässt sich nicht rückgängig machen.
 debt-closed = Der offene Betrag ist erledigt.
+too-many-refunds = Diese Bestellung wurde zu oft geändert. Tauschen Sie alle übrigen Tickets zusammen um, oder erstatten Sie sie.
 too-often = Tickets lassen sich { $count }-mal für einen anderen Termin umtauschen. Erstatten Sie diese und verkaufen Sie neue.

@@ -34,4 +34,5 @@ despite-dispute = I have checked the earlier order, and the customer has not got
 close-debt = Close without a payout
 close-debt-question = Has the customer got the whole amount back already? The debt ends, and your till does not change. This cannot be undone.
 debt-closed = The debt is closed.
+too-many-refunds = This order has been changed too often. Exchange all of its remaining tickets together, or refund them.
 too-often = Tickets can be exchanged for another date { $count } times. Refund these and sell new ones.

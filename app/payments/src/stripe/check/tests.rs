@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use futures::FutureExt;
 use test_stripe::{Account, Call, WebhookEndpoint};
 
-use super::webhook::{DISPUTE_EVENTS, EVENTS};
+use super::webhook::{EVENTS, LATER_EVENTS};
 use crate::stripe::VERSION;
 use crate::stripe::standin::{SECRET_KEY, StandIn, WEBHOOK_SECRET, read_event, settings};
 use crate::{Finding, Notice, ProviderSettings, Verdict};
@@ -249,7 +249,7 @@ fn the_check_asks_for_all_events_that_the_gateway_reads() {
             read.insert(event.kind);
         }
     }
-    let asked: BTreeSet<_> = EVENTS.into_iter().chain(DISPUTE_EVENTS).collect();
+    let asked: BTreeSet<_> = EVENTS.into_iter().chain(LATER_EVENTS).collect();
     assert!(read.is_subset(&asked), "{read:?}");
     assert!(read.len() >= 9, "{read:?}");
 }

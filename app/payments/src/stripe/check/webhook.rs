@@ -15,11 +15,12 @@ pub(super) const EVENTS: [&str; 7] = [
     "refund.failed",
 ];
 
-/// Without these, a sale works, but a dispute that is won or that follows an inquiry is not recorded.
-pub(super) const DISPUTE_EVENTS: [&str; 3] = [
+/// Without these, a sale works, but a cancelled refund and a dispute that is won or that follows an inquiry are not recorded.
+pub(super) const LATER_EVENTS: [&str; 4] = [
     "charge.dispute.closed",
     "charge.dispute.funds_reinstated",
     "charge.dispute.funds_withdrawn",
+    "refund.updated",
 ];
 
 impl Stripe {
@@ -56,13 +57,13 @@ impl Stripe {
             true => finding(Works, url.to_owned()),
             false => finding(Stops, format!("{url} lacks events: {}", missing.join(", "))),
         }];
-        let missing: Vec<&str> = DISPUTE_EVENTS
+        let missing: Vec<&str> = LATER_EVENTS
             .into_iter()
             .filter(|event| !has(event))
             .collect();
         if !missing.is_empty() {
             let text = format!(
-                "the outcome of disputes is missed without {}",
+                "the outcome of disputes or refunds is missed without {}",
                 missing.join(", ")
             );
             findings.push(finding(Warning, text));

@@ -51,20 +51,25 @@ async fn the_order_of_a_dispute_is_looked_up_and_an_outage_is_not_taken_for_a_fo
 #[tokio::test]
 async fn the_present_state_of_a_dispute_replaces_that_of_its_webhook() {
     use DisputeStatus::{ChargedBack, Won};
-    let rows: [(&str, &[i64], _); 8] = [
-        ("won", &[-10_000], Some(Won)),
-        ("won", &[-10_000, 9_900], Some(Won)),
-        ("won", &[-10_000, 10_000, -10_000], Some(ChargedBack)),
-        ("lost", &[-10_000, 10_000, -10_000], Some(ChargedBack)),
-        ("appeal_under_review", &[-10_000], Some(ChargedBack)),
-        ("prevented", &[-10_000], Some(ChargedBack)),
-        ("prevented", &[-10_000, 10_000], Some(Won)),
+    /// Amounts with their exchange rates; 0 in the dispute's own currency.
+    type Transactions = &'static [(i64, f64)];
+    #[rustfmt::skip] // one row a line
+    let rows: [(&str, Transactions, _); 10] = [
+        ("won", &[(-10_000, 0.0)], Some((ChargedBack, 10_000))),
+        ("won", &[(-12_341, 1.234_1), (12_299, 1.229_9)], Some((Won, 10_000))),
+        ("won", &[(-10_000, 0.0), (10_000, 0.0), (-10_000, 0.0)], Some((ChargedBack, 10_000))),
+        ("lost", &[(-10_000, 0.0), (4_000, 0.0)], Some((ChargedBack, 6_000))),
+        ("lost", &[(-12_341, 1.234_1), (4_920, 1.23)], Some((ChargedBack, 6_000))),
+        ("lost", &[(-10_000, 0.0), (10_000, 0.0)], Some((Won, 10_000))),
+        ("appeal_under_review", &[(-10_000, 0.0)], Some((ChargedBack, 10_000))),
+        ("prevented", &[(-10_000, 0.0)], Some((ChargedBack, 10_000))),
+        ("prevented", &[(-10_000, 0.0), (10_000, 0.0)], Some((Won, 10_000))),
         ("warning_closed", &[], None),
     ];
     let script = rows.map(|(status, amounts, _)| {
         let mut listed = dispute(status, "general");
-        let transactions = amounts.iter().map(|amount| json!({ "amount": amount }));
-        listed["balance_transactions"] = transactions.collect();
+        let transaction = |&(amount, rate): &(i64, f64)| json!({ "amount": amount, "exchange_rate": (rate > 0.0).then_some(rate) });
+        listed["balance_transactions"] = amounts.iter().map(transaction).collect();
         ("GET /v1/disputes?", 200, list(&[listed]))
     });
     let (url, _) = server(script.to_vec()).await;
@@ -81,7 +86,11 @@ async fn the_present_state_of_a_dispute_replaces_that_of_its_webhook() {
     };
     for (status, amounts, expected) in rows {
         let found = gateway.current_dispute(&notice).await.ok();
-        assert_eq!(found.map(|it| it.status), expected, "{status} {amounts:?}");
+        assert_eq!(
+            found.map(|it| (it.status, it.amount)),
+            expected,
+            "{status} {amounts:?}"
+        );
     }
 }
 
@@ -89,13 +98,18 @@ async fn the_present_state_of_a_dispute_replaces_that_of_its_webhook() {
 async fn the_list_states_what_banks_have_kept() {
     let mut disputed = intent("succeeded");
     disputed["latest_charge"]["disputed"] = json!(true);
-    let disputes = |status, reason| ("GET /v1/disputes?", 200, list(&[dispute(status, reason)]));
+    let disputes = |status, reason, amounts: &[i64]| {
+        let mut listed = dispute(status, reason);
+        listed["balance_transactions"] = amounts.iter().map(|it| json!({ "amount": it })).collect();
+        ("GET /v1/disputes?", 200, list(&[listed]))
+    };
     let (url, _) = server(vec![
-        (SEARCH, 200, list(&vec![disputed; 4])),
-        disputes("lost", "fraudulent"),
-        disputes("won", "fraudulent"),
-        disputes("warning_under_review", "fraudulent"),
-        disputes("lost", "insufficient_funds"),
+        (SEARCH, 200, list(&vec![disputed; 5])),
+        disputes("lost", "fraudulent", &[-10_000]),
+        disputes("lost", "fraudulent", &[-10_000, 4_000]),
+        disputes("won", "fraudulent", &[-10_000, 10_000]),
+        disputes("warning_under_review", "fraudulent", &[]),
+        disputes("lost", "insufficient_funds", &[-10_000]),
     ])
     .await;
     let page = gateway(&url).list(Timestamp(0), None).await.unwrap();
@@ -105,6 +119,7 @@ async fn the_list_states_what_banks_have_kept() {
         .collect();
     let expected = [
         (10_000, 10_000, 1),
+        (10_000, 6_000, 1),
         (10_000, 0, 1),
         (10_000, 0, 0),
         (0, 0, 1),

@@ -29,6 +29,9 @@ impl Moving {
                 let limit = fill(m.order_full, &[&SEATS_PER_ORDER_MAX.to_string()]);
                 format!("{limit} {}", fill(m.changes_left, &[&left.to_string()]))
             }),
+            _ if refusal.text("reason") == Some("too_many_refunds") => {
+                Some(x.too_many_refunds.to_owned())
+            }
             _ if self.origin.is_none() => None,
             (Some(Code::PAYMENT_DISPUTED), _) => Some(x.disputed.to_owned()),
             (Some(Code::TICKETS_LATER), _) => Some(x.delayed.to_owned()),

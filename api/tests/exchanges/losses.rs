@@ -1,0 +1,167 @@
+//! Goal: chargebacks, failed debits and refunds in the provider's dashboard have the same effect after an exchange as without one.
+
+use catalogue::text;
+use ledger::payment::PaymentStep;
+use payments::{AttemptName, payment_key};
+use serde_json::{Value, json};
+
+use super::dates::{ANN, Dates, order_id};
+use crate::after_sale::{event, mail_to, ticket};
+use crate::refunds::send_webhook;
+use crate::support::server::CLUSTER;
+use crate::support::{Placement, TestServer, in_both_placements};
+
+impl Dates {
+    /// The provider reports `fields` about the payment of €100. Webhooks come more than once.
+    async fn report(&self, mut fields: Value) {
+        let order = text::parse_order(&self.order).expect("an id");
+        let opened = |ledger: &ledger::Ledger| ledger.attempt(order, 1).map(|it| it.opened_s);
+        let opened = self.server.backend.read_ledger(order.home(), opened);
+        let attempt = AttemptName {
+            number: 1,
+            opened_s: opened.expect("it was paid").seconds(),
+        };
+        let key = payment_key(CLUSTER, order, PaymentStep::Authorize, attempt);
+        let common = json!({"order": self.order, "key": key, "reference": "pay", "amount": 10_000, "currency": "EUR", "dispute": "dp_1"});
+        let all = fields.as_object_mut().expect("an object");
+        all.extend(common.as_object().expect("an object").clone());
+        for _ in 0..2 {
+            assert_eq!(send_webhook(&self.server, &fields).await.status, 200);
+        }
+    }
+
+    async fn dispute(&self, kind: &str, amount: u64) {
+        self.report(json!({"type": kind, "disputed": amount})).await;
+    }
+
+    /// The balances of the statement that are not 0, and the gross amounts of its documents.
+    async fn books(&self) -> Value {
+        let statement = self.get("organizer/statement").await["currencies"][0].take();
+        let lines = |name: &str| statement[name].as_array().expect("lines").iter();
+        let accounts = lines("accounts").map(|it| {
+            (
+                it["account"].as_str().expect("a name").to_owned(),
+                it["closing"].clone(),
+            )
+        });
+        let tax = lines("tax").map(|it| (format!("gross {}", it["rate"]), it["gross"].clone()));
+        accounts
+            .chain(tax)
+            .filter(|(_, amount)| *amount != 0)
+            .collect()
+    }
+}
+
+in_both_placements!(a_chargeback_covers_the_debt_of_the_new_order_until_it_is_won);
+async fn a_chargeback_covers_the_debt_of_the_new_order_until_it_is_won(placement: Placement) {
+    let dates = Dates::new(placement.server().await).await;
+    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+    let last = order_id(dates.seat(&new, &dates.first, &["A-2-1"]).await, 200);
+    dates.dispute("charged_back", 10_000).await;
+    let history = dates.get(&format!("organizer/orders/{last}/history")).await;
+    assert_eq!(
+        history["disputed_origin"],
+        Value::Null,
+        "the order has its own part"
+    );
+    assert_eq!(dates.money(&last, "charged_back").await, 5_000);
+
+    // Only the surcharge is owed.
+    dates.refund(&last).await;
+    assert_eq!(dates.money(&last, "owed").await, 1_000);
+    let payout = json!({"amount": {"amount": 1_000}, "method": "cash"});
+    dates.post(&last, "payout", &payout).await.expect(200);
+    let lost = json!({"sales": -10_000, "chargebacks": 10_000, "gross 1900": 10_000});
+    assert_eq!(dates.books().await, lost);
+
+    dates.dispute("charged_back", 7_000).await;
+    assert_eq!(dates.money(&last, "owed").await, 3_000, "won in part");
+    dates.dispute("dispute_won", 7_000).await;
+    let won = json!({"provider": 10_000, "owed": -5_000, "sales": -5_000, "gross 1900": 5_000});
+    assert_eq!(dates.books().await, won);
+}
+
+#[tokio::test]
+async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, ann) = (&dates.server, &dates.ann);
+    let for_credit = |it: &mut Value| {
+        it["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}})
+    };
+    let date = event(server, for_credit).await;
+    let new = order_id(
+        dates.seat(&dates.order, &date, &["A-1-2", "A-1-3"]).await,
+        200,
+    );
+    let tickets = dates.tickets_of(&new).await;
+    let stated = ticket(server, &tickets[0], ann).await;
+    let request = json!({"ticket_ids": [tickets[0]], "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
+    assert!(
+        server
+            .post("/api/v1/returns", ann, request)
+            .await
+            .status
+            .is_success()
+    );
+
+    dates.report(json!({"type": "bounced"})).await;
+    assert_eq!(ticket(server, &tickets[1], ann).await["status"], "void");
+    assert_eq!(
+        server.get("/api/v1/credit", ann).await.expect(200)["credit"],
+        json!([])
+    );
+    assert_eq!(dates.books().await, json!({}));
+    mail_to(server, ANN, "Your payment of €100").await;
+}
+
+#[tokio::test]
+async fn a_refund_in_the_dashboard_settles_the_debt_of_the_new_order_first() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+    dates.refund(&new).await;
+    dates
+        .report(json!({"type": "captured", "refunded": 5_000}))
+        .await;
+    let settled = json!({"provider": 5_000, "sales": -5_000, "gross 1900": 5_000});
+    assert_eq!(dates.books().await, settled);
+
+    // The rest of the payment voids its ticket, wherever that is.
+    let last = dates.exchange(&dates.request(1, "A-1-3", 6_000)).await;
+    dates
+        .report(json!({"type": "refunded", "refunded": 10_000}))
+        .await;
+    assert!(dates.tickets_of(&last).await.is_empty());
+    assert_eq!(dates.books().await, json!({"cash": 1_000, "owed": -1_000}));
+}
+
+#[tokio::test]
+async fn a_group_that_is_exchanged_one_by_one_is_told_to_exchange_the_rest_together() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let hall = |price: u64| {
+        move |it: &mut Value| {
+            it["sections"] = json!([{"name": "Floor", "capacity": 40, "price": price}])
+        }
+    };
+    let (first, second) = (
+        event(&dates.server, hall(5_000)).await,
+        event(&dates.server, hall(4_000)).await,
+    );
+    let order = dates
+        .sell_for_cash(&first, json!({"tickets": [{"count": 32}]}))
+        .await;
+    let tickets = dates.tickets_of(&order).await;
+    let exchange = async |done: usize, count: usize| {
+        let wanted = tickets[done..done + count]
+            .iter()
+            .map(|id| json!({"ticket_id": id, "section": "Floor"}));
+        let price = (32 - done) * 5_000 - count * 1_000;
+        let request = json!({"event_id": second, "tickets": wanted.collect::<Vec<_>>(), "price": {"amount": price}});
+        dates.post(&order, "move", &request).await
+    };
+    for done in 0..30 {
+        exchange(done, 1).await.expect(200);
+    }
+    let refused = exchange(30, 1).await.refused(422, "FIELD_INVALID");
+    assert_eq!(refused["reason"], "too_many_refunds");
+    exchange(30, 2).await.expect(200);
+}

@@ -1,0 +1,215 @@
+//! Chargebacks, failed debits and refunds in the provider's dashboard that concern money which exchanges have carried away (ADR 0121).
+//!
+//! The order that the provider has charged divides the loss as if it still had all tickets, and notes each exchange's part in its
+//! link. The new order then records that part like a report of a provider, against the account `Exchanges`, and divides it in turn.
+
+use super::link::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
+use crate::ids::*;
+use crate::journal::Account;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::{Outcome, Rejection};
+use crate::payments::{Attempt, AttemptKey, AttemptState, DisputeStatus, Share};
+use crate::version;
+
+/// Ids of the disputes that stand for those of the old order.
+const CHARGEBACK_ID: &str = "exchange:chargeback";
+const BOUNCE_ID: &str = "exchange:bounce";
+
+impl Ledger {
+    /// What has become of the money that an exchange has carried to this order. `further`: the same for its own exchanges.
+    pub fn carried_money(&self, order: &Order, further: &[CarriedMoney]) -> CarriedMoney {
+        let shares = self.shares(order, further, false);
+        let sum = |of: fn(&Share) -> u64| shares.iter().map(of).sum::<u64>();
+        let (owed, held) = self.undisputed_money(order);
+        CarriedMoney {
+            order: order.id,
+            owed: owed + sum(|it| it.owed),
+            held: held + sum(|it| it.held),
+            credited: self.credited_money(order) + sum(|it| it.credited),
+            has_advance: self.has_advance(order, further),
+        }
+    }
+
+    /// Whether the buyer may have got back money that an exchange has carried to the order `new`, which has recorded `known`.
+    pub fn may_lack_carried_money(&self, order: &Order, new: OrderId, known: CarriedLoss) -> bool {
+        let Some(link) = order.later_exchanges().find(|link| link.order == new) else {
+            return false;
+        };
+        if self.version < version::LOSSES_CARRIED {
+            return self.is_disputed(order.id) || self.has_dashboard_refund_since(order, link.at);
+        }
+        // Reports below that version have reached no link.
+        let is_left = self.carried_by(order, link) > link.loss.disputed();
+        known.followed_by(link.loss) != known
+            || is_left && self.uncovered_disputes(order) > 0
+            || self.has_refunded_exchange(order)
+    }
+
+    /// The money of each of an order's exchanges. That of one which `carried` does not name counts as paying for tickets.
+    pub(crate) fn shares(
+        &self,
+        order: &Order,
+        carried: &[CarriedMoney],
+        less_disputes: bool,
+    ) -> Vec<Share> {
+        let share = |link: &ExchangeLink| {
+            let disputed = if less_disputes {
+                link.loss.disputed()
+            } else {
+                0
+            };
+            let mut left = self.carried_by(order, link).saturating_sub(disputed);
+            let known = carried.iter().find(|it| it.order == link.order);
+            let wanted = known.map_or([0, left, 0], |it| [it.owed, it.held, it.credited]);
+            let [owed, held, credited] = wanted.map(|wanted| {
+                let taken = wanted.min(left);
+                left -= taken;
+                taken
+            });
+            Share {
+                owed,
+                held,
+                credited,
+                rest: left,
+            }
+        };
+        let links = order.later_exchanges();
+        let links = links.filter(|_| self.version >= version::LOSSES_CARRIED);
+        links.map(share).collect()
+    }
+
+    /// The part of an order's own payment that one exchange has carried away, and that was not refunded since.
+    fn carried_part(&self, order: &Order, link: &ExchangeLink) -> Option<(AttemptKey, u64)> {
+        let is_carried = |part: &Attempt| {
+            part.rare.refund().is_some_and(|it| {
+                (it.paid_by, it.seats, it.in_dashboard)
+                    == (Some(Account::Exchanges), link.places, false)
+            })
+        };
+        let mut parts = self.parts_of_payment(order);
+        parts.find_map(|(key, part)| is_carried(part).then_some((key, part.amount)))
+    }
+
+    fn carried_by(&self, order: &Order, link: &ExchangeLink) -> u64 {
+        self.carried_part(order, link)
+            .map_or(0, |(_, amount)| amount)
+    }
+
+    /// Divides what banks have taken between an order and its exchanges, in the turns of [`Self::cover_disputes`].
+    pub(crate) fn carry_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
+        use AttemptState::{Kept, RefundAccepted, Refunding};
+        let Some(order) = self.orders.get(&id) else {
+            return;
+        };
+        let shares = self.shares(order, carried, false);
+        let bounces = self.disputes_of(id).iter();
+        let bounces = bounces.filter(|it| it.status == DisputeStatus::Bounced);
+        let mut failed: u64 = bounces.map(|it| it.amount).sum();
+        let (owed, held) = self.undisputed_money(order);
+        // A refund in progress is covered if it fails.
+        let last = match failed {
+            0 => self.sum_of_parts(order, &[Refunding, RefundAccepted]),
+            _ => self.sum_of_parts(order, &[Refunding, RefundAccepted, Kept]),
+        };
+        let (_, amounts) = Share::divide(self.disputed_amount(id), [owed, held, last], &shares);
+        let mut amounts = amounts.into_iter();
+        self.change_carried_losses(id, |loss| {
+            let amount = amounts.next().unwrap_or(0);
+            loss.failed = amount.min(failed);
+            loss.charged_back = amount - loss.failed;
+            failed -= loss.failed;
+        });
+    }
+
+    /// Takes a refund in the dashboard from the money of an order's exchanges; `amounts` has one for each.
+    pub(crate) fn carry_refund(&mut self, id: OrderId, amounts: &[u64]) -> Result<(), Rejection> {
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        let payer = self.dashboard_payer(order);
+        let links = order.later_exchanges().zip(amounts);
+        let parts = links.filter_map(|(link, amount)| {
+            Some((self.carried_part(order, link)?.0, link.places, *amount))
+        });
+        for (part, places, amount) in parts.collect::<Vec<_>>() {
+            self.take_from_payment(part, amount, AttemptState::Refunded, |refund| {
+                (refund.paid_by, refund.seats) = (payer, places);
+            })?;
+        }
+        let mut amounts = amounts.iter();
+        self.change_carried_losses(id, |loss| loss.refunded += amounts.next().unwrap_or(&0));
+        Ok(())
+    }
+
+    /// Changes the link of each exchange of an order's own tickets, oldest first.
+    pub(crate) fn change_carried_losses(
+        &mut self,
+        id: OrderId,
+        change: impl FnMut(&mut CarriedLoss),
+    ) {
+        let order = self.orders.get_mut(&id);
+        if let Some(order) = order.filter(|_| self.version >= version::LOSSES_CARRIED) {
+            order.change_losses(|link| link.places != 0, change);
+        }
+    }
+
+    /// Handles [`Command::CarryLoss`](crate::Command::CarryLoss).
+    pub(crate) fn carry_loss(&mut self, report: &CarryLoss) -> Outcome {
+        if self.version < version::LOSSES_CARRIED {
+            return Err(Rejection::VersionOld);
+        }
+        let order = self.paid_order(report.order)?;
+        let loss = report.earlier.followed_by(report.loss);
+        let known = order.exchanged_from().map(|link| link.loss);
+        if known != Some(report.earlier) || known == Some(loss) {
+            return Err(Rejection::PaymentStale);
+        }
+        let own = self.payments.get(order.payment_key());
+        let price = self.original_price(order.payment_key());
+        let price = price.filter(|_| own.is_some_and(|it| it.account() == Account::Exchanges));
+        if loss.disputed().saturating_add(loss.refunded) > price.unwrap_or_default().0 {
+            return Err(Rejection::OrderInvalid);
+        }
+        self.dry_run_copy([report.order]).book_loss(report, loss)?;
+        probes::reached(probes::Mark::LossCarried);
+        self.book_loss(report, loss)
+    }
+
+    fn book_loss(&mut self, report: &CarryLoss, loss: CarriedLoss) -> Outcome {
+        let (id, known, now) = (report.order, report.earlier, self.clock.now);
+        self.begin_posting(id);
+        let mut begun = Vec::new();
+        for (name, status, before, amount) in [
+            (
+                CHARGEBACK_ID,
+                DisputeStatus::ChargedBack,
+                known.charged_back,
+                loss.charged_back,
+            ),
+            (BOUNCE_ID, DisputeStatus::Bounced, known.failed, loss.failed),
+        ] {
+            match (before, amount) {
+                (0, 0) => continue,
+                (_, 0) => self.set_dispute(id, name, (DisputeStatus::Won, before), &report.reason),
+                _ => self.set_dispute(id, name, (status, amount), &report.reason),
+            }
+            begun.extend((before == 0).then_some(status));
+        }
+        if (known.charged_back, known.failed) != (loss.charged_back, loss.failed) {
+            self.settle_disputes(id, &report.carried);
+        }
+        for status in begun {
+            self.restrict_disputed_order(id, status, now)?;
+        }
+        if (known.refunded, known.voids_tickets) != (loss.refunded, loss.voids_tickets) {
+            let (own, amount) = (
+                self.paid_order(id)?.payment_key(),
+                loss.refunded - known.refunded,
+            );
+            self.post_foreign_refund(own, amount, loss.voids_tickets, &report.carried)?;
+            self.withdraw_unpaid_credit(id);
+        }
+        let order = self.orders.get_mut(&id).ok_or(Rejection::OrderUnknown)?;
+        order.change_losses(|link| link.places == 0, |recorded| *recorded = loss);
+        self.payment_receipt(id)
+    }
+}
