@@ -419,6 +419,11 @@ impl Ledger {
             let Some(invoice) = order.invoice() else {
                 continue;
             };
+            require(
+                !order.has_unsettled_correction(),
+                "a correction with an amount has a number",
+                || format!("{}: {invoice:?}", order.id),
+            )?;
             let [invoices, corrections] = numbers.entry(order.event).or_default();
             let mut are_new = true;
             for issued in invoice.invoice_numbers() {

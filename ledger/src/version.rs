@@ -109,5 +109,7 @@ pub const ARCHIVE: u16 = 5;
 /// Commands can have steps in other shards. Homes can be claimed, and limits count all shards.
 pub const TRANSACTIONS: u16 = 5;
 
+/// A correction that takes back nothing gets no number, and so is no document.
+pub const EMPTY_CORRECTIONS_UNNUMBERED: u16 = 6;
 /// A shard can be repaired from a copy that lags.
 pub const REPAIRS: u16 = 6;

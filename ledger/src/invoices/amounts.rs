@@ -2,7 +2,7 @@
 
 use probes::planted;
 
-use super::invoice::{Correction, ExactAmount, Invoice, Issued};
+use super::invoice::{Correction, ExactAmount, FurtherInvoice, Invoice, Issued};
 use crate::after_sale::kept_part;
 use crate::ids::*;
 use crate::ledger::Ledger;
@@ -39,7 +39,8 @@ impl Invoice {
 
 impl Ledger {
     /// Makes an order's documents add up to `invoiced`. The corrections from index `first` on, which the present command has issued,
-    /// take back no more than was refunded. Money that was refunded without tickets gets further corrections.
+    /// take back no more than was refunded, and get their numbers unless that is nothing. Money that was refunded without tickets gets
+    /// further corrections.
     pub(crate) fn settle_corrections(&mut self, id: OrderId, first: usize, invoiced: u64) {
         let now = self.clock.now;
         let order = self.orders.get_mut(&id);
@@ -49,6 +50,7 @@ impl Ledger {
         let mut left = invoice.remainders(order, first);
         let mut excess = left.iter().sum::<u64>().saturating_sub(invoiced);
         let mut corrections = order.corrections().to_vec();
+        let series = self.invoices.entry(order.event).or_default();
         let issued = corrections.iter_mut().zip(&invoice.corrections).skip(first);
         for (stored, correction) in issued {
             let listed = invoice.corrected(order, correction);
@@ -61,8 +63,17 @@ impl Ledger {
                 stored.seats = correction.seats;
                 stored.exact = Some(ExactAmount { amount, ..listed });
             }
+            if amount > 0 && !stored.issued.exists() {
+                stored.issued = Issued::next(&mut series.corrections, now);
+            }
         }
-        let series = self.invoices.entry(order.event).or_default();
+        let mut further = invoice.further;
+        for further in &mut further {
+            if further.next_correction == FurtherInvoice::UNSETTLED {
+                further.next_correction = series.corrections.saturating_add(1);
+            }
+        }
+        order.set_further_invoices(further);
         for (invoice, left) in (0..=u8::MAX).zip(left) {
             let amount = left.min(excess);
             excess -= amount;

@@ -17,6 +17,7 @@ pub struct Issued {
 /// A credit note for a part of an invoice, or for the rest of it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Correction {
+    /// From cluster version 6 on it has no number if it takes back nothing. It then only records when its seats were returned.
     pub issued: Issued,
     /// The returned seats by their places in the order, bit 0 for the first seat of the first leg. Without `exact`, 0 stands for the
     /// rest of the order; with it, for money that was refunded without tickets.
@@ -49,6 +50,9 @@ impl Hash for Correction {
         if let Some(exact) = exact {
             exact.hash(state);
         }
+        if !issued.exists() {
+            issued.at_s.hash(state);
+        }
     }
 }
 
@@ -77,6 +81,11 @@ pub struct FurtherInvoice {
     /// The next number in the series of corrections at that time, which orders the documents of one second. 0 if it was issued below
     /// cluster version 5.
     pub next_correction: u32,
+}
+
+impl FurtherInvoice {
+    /// [`Self::next_correction`] until the end of the command, when the corrections that precede the invoice have their numbers.
+    pub(super) const UNSETTLED: u32 = u32::MAX;
 }
 
 impl Hash for FurtherInvoice {
@@ -127,7 +136,8 @@ impl Invoice {
     /// All documents in the series of corrections, in no particular order.
     pub fn correction_numbers(&self) -> impl Iterator<Item = Issued> + '_ {
         let corrections = self.corrections.iter().map(|correction| correction.issued);
-        corrections.chain(self.reissues.iter().map(|reissue| reissue.cancellation))
+        let cancellations = self.reissues.iter().map(|reissue| reissue.cancellation);
+        corrections.filter(|it| it.exists()).chain(cancellations)
     }
 
     /// The seats of the first invoice, and of each further one.
@@ -167,6 +177,13 @@ impl Issued {
         *last += 1;
         Self {
             number: *last,
+            ..Self::unnumbered(now)
+        }
+    }
+
+    pub(super) fn unnumbered(now: Timestamp) -> Self {
+        Self {
+            number: 0,
             at_s: u32::try_from(now.0 / 1_000).unwrap_or(u32::MAX),
         }
     }

@@ -2,7 +2,10 @@
 //!
 //! An order gets its number in the log entry in which it is paid, when it can no longer end unpaid, and a correction in the entry in
 //! which tickets are returned. Each event has a series for each of the two in each home shard. The last numbers follow from the
-//! orders, of which paid ones leave and return only with their whole event, so no snapshot contains them. An order that costs nothing has no invoice.
+//! orders, of which paid ones leave and return only with their whole event, so no snapshot contains them.
+//!
+//! No document is issued for an amount of 0. The amount of a correction is known only at the end of its command, so from cluster
+//! version 6 on [`Ledger::settle_corrections`] gives it its number.
 
 use probes::planted;
 
@@ -28,6 +31,14 @@ impl Order {
             }
         }
         Some(invoice).filter(|invoice| invoice.issued.exists())
+    }
+
+    /// Whether a correction has an amount and no number yet. That is so only within a command.
+    pub(crate) fn has_unsettled_correction(&self) -> bool {
+        self.invoice().is_some_and(|invoice| {
+            let mut corrections = invoice.corrections.iter();
+            corrections.any(|it| !it.issued.exists() && invoice.corrected(self, it).amount > 0)
+        })
     }
 }
 
@@ -75,7 +86,10 @@ impl Ledger {
                 continue;
             }
             corrections.push(Correction {
-                issued: Issued::next(&mut series.corrections, now),
+                issued: match self.version >= version::EMPTY_CORRECTIONS_UNNUMBERED {
+                    true => Issued::unnumbered(now),
+                    false => Issued::next(&mut series.corrections, now),
+                },
                 // Without further invoices, the rest follows from the earlier corrections.
                 seats: match places {
                     None if invoices.len() == 1 => 0,
@@ -105,14 +119,16 @@ impl Ledger {
         }
         let event = self.events.get(&order.event);
         let series = self.invoices.entry(order.event).or_default();
+        let follows_unsettled = order.has_unsettled_correction();
         let mut further = order.further_invoices().to_vec();
         further.push(FurtherInvoice {
             issued: Issued::next(&mut series.invoices, now),
             facts: event.map_or(0, |event| event.plan.rules.invoice_facts),
             seats: added,
-            next_correction: match self.version >= version::JOURNAL {
-                true => series.corrections.saturating_add(1),
-                false => 0,
+            next_correction: match self.version {
+                ..version::JOURNAL => 0,
+                _ if follows_unsettled => FurtherInvoice::UNSETTLED,
+                _ => series.corrections.saturating_add(1),
             },
         });
         order.set_further_invoices(further);
