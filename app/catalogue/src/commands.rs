@@ -281,6 +281,16 @@ impl CatalogueCommand {
             Self::AddNode { record, .. } if record.role == NodeRole::Shard => version::ROLES,
             Self::RecordScannerContact { .. } => version::SCANNERS,
             Self::CreateKey { record, .. } if record.set_up_by.is_some() => version::SCANNERS,
+            Self::SaveHouse { content, .. } if !content.earlier_logos.is_empty() => {
+                version::DOCUMENTS_FIXED
+            }
+            Self::CreateEvent(record) if has_shop_name(&record.details) => version::DOCUMENTS_FIXED,
+            Self::ChangeDetails(change) if has_shop_name(&change.details) => {
+                version::DOCUMENTS_FIXED
+            }
+            Self::CorrectEvent(correction) if has_shop_name(&correction.change.details) => {
+                version::DOCUMENTS_FIXED
+            }
             Self::SaveHouse { content, .. } if content.tax.is_some() => version::HOUSE_TAX,
             Self::SaveHouse { content, .. } if !content.bank_details.is_empty() => {
                 ledger::version::RESERVATIONS
@@ -387,6 +397,10 @@ fn has_door_rules(details: &EventDetails) -> bool {
 
 fn has_tax(details: &EventDetails) -> bool {
     details.tax.is_some() || !details.invoiced_before.is_empty()
+}
+
+fn has_shop_name(details: &EventDetails) -> bool {
+    !details.shop_name.is_empty()
 }
 
 fn has_returns_end(details: &EventDetails) -> bool {

@@ -284,12 +284,12 @@ impl Catalogue {
         outcome
     }
 
-    /// The houses that use a document for an event, archived ones included, or as their logo.
+    /// The houses that use a document for an event, archived ones included, or as their present or an earlier logo.
     fn users_of(&self, document: DocumentId) -> BTreeSet<u128> {
         let events = self.events();
         let events = events.filter(|event| event.details.documents().any(|used| used == document));
         let houses = self.houses.iter();
-        let houses = houses.filter(|(_, house)| house.logo == Some(document));
+        let houses = houses.filter(|(_, house)| house.logos().any(|logo| logo == document));
         let organizers = events.map(|event| event.organizer);
         let organizers = organizers.chain(self.archive.users_of(document));
         organizers.chain(houses.map(|(house, _)| house.0)).collect()

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use ledger::Timestamp;
 use people::HouseId;
 
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
@@ -14,6 +15,8 @@ use super::{Catalogue, DocumentId, ReviewRules, Tax};
 pub const HOUSE_BYTES_MAX: usize = 768 << 10;
 /// Bytes of all houses. Every node keeps them in memory.
 pub const HOUSES_BYTES_MAX: usize = 64 << 20;
+/// What an earlier logo counts towards both: at least its size in memory and in a log entry.
+const EARLIER_LOGO_BYTES: usize = 48;
 
 /// Empty texts are not set: the shop's own stand in their place.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,11 +45,34 @@ pub struct House {
     pub refuses_old_codes: bool,
     /// The seller and the tax with which new events start. Since cluster version 5.
     pub tax: Option<Tax>,
+    /// The logos on documents that were issued before a change, the oldest first. Since cluster version 6.
+    pub earlier_logos: Vec<EarlierLogo>,
+}
+
+/// A logo that was replaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EarlierLogo {
+    /// The last time at which it applied.
+    pub until: Timestamp,
+    /// `None`: the house had no logo.
+    pub logo: Option<DocumentId>,
 }
 
 pub type Houses = BTreeMap<HouseId, Arc<House>>;
 
 impl House {
+    /// The logo that applied at a time.
+    pub fn logo_at(&self, at: Timestamp) -> Option<DocumentId> {
+        let earlier = self.earlier_logos.iter().find(|it| at <= it.until);
+        earlier.map_or(self.logo, |earlier| earlier.logo)
+    }
+
+    /// The pictures that must not be deleted: the present logo, and those of issued documents.
+    pub(super) fn logos(&self) -> impl Iterator<Item = DocumentId> {
+        let earlier = self.earlier_logos.iter().filter_map(|it| it.logo);
+        self.logo.into_iter().chain(earlier)
+    }
+
     pub(super) fn bytes(&self) -> usize {
         let texts = [
             &self.name,
@@ -60,7 +86,8 @@ impl House {
             &self.bank_details,
         ];
         let tax = self.tax.as_ref().map_or(0, Tax::bytes);
-        tax + texts.iter().map(|text| text.len()).sum::<usize>()
+        let logos = self.earlier_logos.len() * EARLIER_LOGO_BYTES;
+        tax + logos + texts.iter().map(|text| text.len()).sum::<usize>()
     }
 }
 
@@ -84,10 +111,7 @@ impl Catalogue {
         if house.bytes() > HOUSE_BYTES_MAX {
             return Err(CatalogueRejection::HouseTooLarge);
         }
-        if house
-            .logo
-            .is_some_and(|logo| !self.documents.contains(logo))
-        {
+        if house.logos().any(|logo| !self.documents.contains(logo)) {
             return Err(CatalogueRejection::DocumentUnknown);
         }
         let replaced = known.map_or(0, |known| known.bytes());

@@ -77,7 +77,7 @@ impl Catalogue {
         unarchived.sort_unstable();
         let draft_bytes: usize = self.drafts.values().map(|draft| draft.body.len()).sum();
         let house_bytes: usize = self.houses.values().map(|house| house.bytes()).sum();
-        let mut logos = self.houses.values().filter_map(|house| house.logo);
+        let mut logos = self.houses.values().flat_map(|house| house.logos());
         let records = || self.audit_log.records();
         let keys = &self.idempotency_keys;
         [

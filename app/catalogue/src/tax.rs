@@ -77,7 +77,7 @@ pub struct InvoiceFacts {
     pub place: String,
     pub starts_at: Option<Timestamp>,
     pub time_zone: String,
-    /// Who sells the tickets, if no tax is stated.
+    /// Who sells the tickets, if no tax is stated. Empty: the shop as it is configured now.
     pub seller: String,
     pub tax: Option<Tax>,
 }

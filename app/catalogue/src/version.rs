@@ -12,7 +12,7 @@
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
 //! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
-//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards |
+//! | 6 | 0.5 | comparisons of replicas; earlier logos of houses, and the shop's name on receipts; repairs of lost shards |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -54,6 +54,8 @@ pub const VOUCHERS: u16 = ledger::version::VOUCHERS;
 pub const STANDBY: u16 = people::STANDBY_VERSION;
 /// The version that keeps what stands on invoices.
 pub const INVOICES: u16 = 4;
+/// The version that keeps the logo, the shop's name and the email addresses that issued documents state (ADR 0123).
+pub const DOCUMENTS_FIXED: u16 = people::PROFILE_HISTORY_VERSION;
 /// The version that introduced drafts of events.
 pub const DRAFTS: u16 = 4;
 /// The version that introduced houses with several members, and what they say about themselves.

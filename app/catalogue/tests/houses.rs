@@ -64,7 +64,28 @@ fn a_logo_is_a_stored_picture_and_stays() {
         catalogue.apply(&delete),
         Err(CatalogueRejection::DocumentInUse)
     );
-    save(&mut catalogue, 1, named(2, "Old Theatre")).expect("a valid change");
+    // Issued receipts still show it.
+    let until = ledger::Timestamp(5);
+    let replaced = House {
+        earlier_logos: vec![catalogue::EarlierLogo {
+            until,
+            logo: Some(logo),
+        }],
+        ..named(2, "Old Theatre")
+    };
+    let shown = [until, until.plus_ms(1)].map(|at| replaced.logo_at(at));
+    assert_eq!(shown, [Some(logo), None]);
+    let mut earlier_version = Catalogue::default().at_version(5);
+    assert_eq!(
+        save(&mut earlier_version, 1, replaced.clone()),
+        Err(CatalogueRejection::VersionTooLow { required: 6 })
+    );
+    save(&mut catalogue, 1, replaced).expect("a valid change");
+    assert_eq!(
+        catalogue.apply(&delete),
+        Err(CatalogueRejection::DocumentInUse)
+    );
+    save(&mut catalogue, 1, named(3, "Old Theatre")).expect("a valid change");
     assert!(catalogue.apply(&delete).is_ok());
 }
 

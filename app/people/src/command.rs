@@ -47,6 +47,8 @@ const MEMBER_EVENTS_VERSION: u16 = 5;
 pub(crate) const MISSED_COUNTED_VERSION: u16 = 5;
 /// The cluster version from which on the last activity of people is recorded, and accounts can expire.
 pub const RETENTION_VERSION: u16 = 5;
+/// The cluster version from which on a changed profile has more room for the names and languages that issued documents state.
+pub const PROFILE_HISTORY_VERSION: u16 = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {

@@ -38,6 +38,8 @@ pub const REMOVED_PASSKEYS_MAX: usize = 4 * PASSKEYS_PER_PERSON_MAX;
 pub const PASSKEY_PART_BYTES_MAX: usize = 1_023;
 /// An encrypted profile.
 pub const PROFILE_BYTES_MAX: usize = 4_096;
+/// The same after changes, from cluster version 6 on: about 500 earlier names and languages.
+pub const CHANGED_PROFILE_BYTES_MAX: usize = 32 << 10;
 /// The encrypted answers of one order: 64 tickets with ten answers of a line each.
 pub const ANSWERS_BYTES_MAX: usize = 512 << 10;
 /// Orders with answers.
@@ -112,6 +114,14 @@ pub const EXPIRED_PER_COMMAND_MAX: usize = 64;
 pub const ERASED_PER_COMMAND_MAX: usize = 200;
 /// How long the store lists an erased person. Backups that are older must not be restored.
 pub const ERASURE_LISTED_MS: u64 = 3 * 366 * 24 * 3_600_000;
+
+/// Bytes of the profile in [`crate::PeopleCommand::SetProfile`] at a cluster version.
+pub fn changed_profile_bytes_max(version: u16) -> usize {
+    match version >= crate::PROFILE_HISTORY_VERSION {
+        true => CHANGED_PROFILE_BYTES_MAX,
+        false => PROFILE_BYTES_MAX,
+    }
+}
 
 /// Limits on numbers of records, named after the constants above. Every replica uses the defaults; tests lower them to reach them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

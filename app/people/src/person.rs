@@ -7,7 +7,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
 use crate::command::ERASURE_FINAL_VERSION;
-use crate::limits::PROFILE_BYTES_MAX;
+use crate::limits::{PROFILE_BYTES_MAX, changed_profile_bytes_max};
 use crate::{AccountKind, Passkey, People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// What a member of an event's staff may do.
@@ -122,8 +122,13 @@ impl People {
         Ok(PeopleReceipt::PersonSaved)
     }
 
-    pub(crate) fn set_profile(&mut self, person: BuyerId, profile: &Bytes) -> PeopleOutcome {
-        if profile.len() > PROFILE_BYTES_MAX {
+    pub(crate) fn set_profile(
+        &mut self,
+        version: u16,
+        person: BuyerId,
+        profile: &Bytes,
+    ) -> PeopleOutcome {
+        if profile.len() > changed_profile_bytes_max(version) {
             return Err(PeopleRejection::TooLarge);
         }
         let record = self.persons.get_mut(&person);

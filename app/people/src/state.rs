@@ -118,7 +118,9 @@ impl People {
                 self.end_sessions_of(*person, |_| true);
                 Ok(PeopleReceipt::SessionsEnded)
             }
-            PeopleCommand::SetProfile { person, profile } => self.set_profile(*person, profile),
+            PeopleCommand::SetProfile { person, profile } => {
+                self.set_profile(version, *person, profile)
+            }
             PeopleCommand::AddPerson { person, profile } => {
                 self.add_person(version, *person, profile)
             }

@@ -3,9 +3,9 @@ use proto::{messages, newtypes, numbers};
 
 use crate::{
     ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentFile, DocumentFormat, DocumentId,
-    DoorRules, Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding,
-    Piece, ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign,
-    ReviewWeight, Seller, Tax, TaxRate, TicketType,
+    DoorRules, Draft, DraftId, EarlierLogo, EventDetails, EventRecord, Fee, House, InvoiceFacts,
+    KeyBinding, Piece, ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules,
+    ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
 
 newtypes!(DocumentId(u128), DraftId(u128), ProductionId(u128));
@@ -30,7 +30,7 @@ messages! {
         doors_at: doors_at_ms, time_zone, town, address, description, seller, age_min, refund_rules,
         ticket_types, changed, re_entry, doors, no_single_seats,
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
-        tax, invoiced_before, after_sale as unless_default, changing_codes,
+        tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production,
     }
     ReturnDeadline = ReturnDeadline { until: until_ms, allows_returns, end: end_ms }
@@ -50,8 +50,9 @@ messages! {
     // The message also has the id of the house.
     House = House {
         revision, name, logo, colour, imprint, privacy, terms, contact, sender, reply_to, bank_details, review,
-        refuses_old_codes, tax,
+        refuses_old_codes, tax, earlier_logos,
     }
+    EarlierLogo = EarlierLogo { until: until_ms, logo }
     ReviewRules = ReviewRules { threshold, weights }
     ReviewWeight = ReviewWeight { sign, points }
     // The message also has the house and the number.

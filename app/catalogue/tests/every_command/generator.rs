@@ -378,7 +378,10 @@ impl Generator {
         match self.below(8) {
             0 => details.chart = self.document(catalogue),
             1 | 2 => details.picture = self.document(catalogue),
-            3 => details.starts_at = Some(self.time()),
+            3 => {
+                details.starts_at = Some(self.time());
+                details.shop_name = " ".repeat(usize::from(self.rarely()));
+            }
             4 => details.invoiced_before = vec![Default::default(); self.mostly(1, &[256])],
             5 => {
                 let before = details.return_deadline(self.time());
@@ -497,6 +500,10 @@ impl Generator {
             refuses_old_codes: self.rarely(),
             bank_details: " ".repeat(usize::from(self.rarely())),
             tax: self.rarely().then(catalogue::Tax::default),
+            earlier_logos: Vec::from_iter(self.rarely().then(|| catalogue::EarlierLogo {
+                until: self.time(),
+                logo: self.document(catalogue),
+            })),
             ..House::default()
         });
         Command::SaveHouse { house, content }

@@ -81,6 +81,7 @@ fn details() -> EventDetails {
         questions: Vec::new(),
         tax: None,
         invoiced_before: Vec::new(),
+        shop_name: String::new(),
         after_sale: AfterSale::default(),
         returns_end_at: None,
         returns_end_with_doors: false,
@@ -479,6 +480,7 @@ fn save_house() -> CatalogueCommand {
             review: None,
             refuses_old_codes: false,
             tax: None,
+            earlier_logos: Vec::new(),
         }),
     }
 }
@@ -518,6 +520,27 @@ fn of_scanners() -> [CatalogueCommand; 2] {
         }),
     };
     [scanner, house]
+}
+
+/// An event with the shop's name, and a house with earlier logos.
+fn for_issued_documents() -> [CatalogueCommand; 2] {
+    let event = change(EventDetails {
+        shop_name: "Tickets".to_owned(),
+        ..details()
+    });
+    let earlier = |(until, logo)| catalogue::EarlierLogo {
+        until: Timestamp(until),
+        logo,
+    };
+    let house = CatalogueCommand::SaveHouse {
+        house: HouseId(0xaf << 10),
+        content: Box::new(House {
+            revision: 3,
+            earlier_logos: [(5, None), (6, Some(DocumentId(7)))].map(earlier).into(),
+            ..House::default()
+        }),
+    };
+    [event, house]
 }
 
 /// A house with a seller and a tax rate.
@@ -676,6 +699,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, CatalogueCommand::RecordScannerContact { key, at }));
     commands.push((None, in_production()));
     commands.extend(crate::repairs::commands().map(|command| (None, command)));
+    commands.extend(for_issued_documents().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
