@@ -38,6 +38,7 @@ mod history_index;
 mod houses;
 mod idempotency;
 mod imported_tickets;
+mod issued_documents;
 mod laws;
 mod letters;
 mod limited_members;

@@ -394,7 +394,7 @@ async fn tax_that_no_receipt_could_state_is_refused_at_its_field() {
         assert_eq!(refused["field"], format!("about.tax.{field}"));
     }
     let known = server.get(&format!("{path}/tax"), &olga).await.expect(200);
-    assert_eq!(known["seller"]["vat_id"], "DE123456789");
+    assert_eq!(known["seller"]["vat_id"], "DE 123 456 789");
     let shown = server.get(&path, "").await.expect(200);
     assert_eq!(shown["about"]["tax"], Value::Null, "it is not public");
     let none = json!({"about": {"tax": {"rates": []}}});
@@ -672,7 +672,7 @@ async fn new_events_and_drafts_start_with_the_tax_of_their_house() {
     assert_eq!(refused["field"], "tax.rates");
     let own = json!({"seller": tax()["seller"], "rates": [{"rate": 700}]});
     let saved = save(own).await.expect(200)["tax"].clone();
-    assert_eq!(saved["seller"]["vat_id"], "DE123456789");
+    assert_eq!(saved["seller"]["vat_id"], "DE 123 456 789");
 
     let none = json!({"rates": []});
     let later = server.event(|_| ()).await;

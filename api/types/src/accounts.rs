@@ -100,6 +100,19 @@ pub struct PersonData {
     pub wallet_tickets: Vec<WalletTicket>,
     /// What box offices have entered about the person.
     pub customer_records: Vec<CustomerRecord>,
+    /// Earlier names and languages, which the documents of that time keep. The oldest comes first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub earlier_profiles: Vec<EarlierProfile>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct EarlierProfile {
+    pub name: Option<String>,
+    /// BCP 47.
+    pub locale: String,
+    /// When it was changed.
+    pub until: String,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

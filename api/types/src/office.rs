@@ -410,7 +410,10 @@ pub struct ClosingView {
     #[schema(minimum = 1, maximum = 4294967295i64)]
     pub number: u32,
     pub at: String,
-    /// Name or e-mail address; null for programs, and for people who have deleted their account.
+    /// The house's time zone at that time, as in `Europe/Berlin`; empty if it had none. Absent in closings of earlier releases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<String>,
+    /// Name or e-mail address at that time; null for programs, and for people who have deleted their account.
     pub clerk: Option<String>,
     /// Tells people apart who have the same name.
     pub clerk_id: String,

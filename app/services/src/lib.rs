@@ -23,6 +23,7 @@
 //! | `review` | fraud review |
 //! | `live`, `lists`, `statement`, `history` | live figures, exports, monthly statements, and the port to the read model |
 //! | `mails`, `letters`, `receipts` | emails about orders, announcements, receipts and invoices |
+//! | `superseded` | earlier values that issued documents still state |
 //! | `accounts`, `houses`, `auth`, `legal` | sign-in and profiles, organizers and their members, tokens and rights, legal pages |
 //! | `subscriptions` | outgoing webhooks |
 //! | `batch` | time budget and item results of requests with many items |
@@ -82,6 +83,7 @@ pub mod short_cache;
 pub mod standby;
 pub mod statement;
 pub mod subscriptions;
+mod superseded;
 mod tasks;
 pub mod texts;
 pub mod tickets;

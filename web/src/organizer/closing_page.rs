@@ -68,8 +68,9 @@ pub fn signed(language: Language, amount: i64, currency: &str) -> String {
     format!("{sign}{}", price(language, amount.unsigned_abs(), currency))
 }
 
-/// Time, clerk and till of a closing.
+/// Time, clerk and till of a closing. `zone` is for one that has no time zone of its own.
 pub fn summary(language: Language, closing: &ClosingView, zone: &str) -> String {
+    let zone = closing.time_zone.as_deref().unwrap_or(zone);
     let at = text::parse_time(&closing.at).map(|at| LocalTime::new(at, zone));
     let at = at.map_or(String::new(), |at| at.date_and_clock(language));
     let clerk = closing

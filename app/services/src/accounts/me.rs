@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use api_types::accounts::{
-    CustomerRecord, GivenAddress, GivenAnswers, MeView, Membership, PersonData, ProfileChange,
-    SessionView, WalletTicket,
+    CustomerRecord, EarlierProfile, GivenAddress, GivenAnswers, MeView, Membership, PersonData,
+    ProfileChange, SessionView, WalletTicket,
 };
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
@@ -33,9 +33,14 @@ pub async fn change(
     caller: Caller,
     change: ProfileChange,
 ) -> Result<MeView, Problem> {
-    let person = context.current_person(caller.person).await?;
-    let mut profile = context.open_profile(&person.profile)?;
-    if let Some(name) = change.name {
+    let now = context.backend.now();
+    let changed = context.change_profile(caller.person, |profile| apply(&change, now, profile));
+    let changed = changed.await?;
+    context.me_view(caller.person, &changed)
+}
+
+fn apply(change: &ProfileChange, now: Timestamp, profile: &mut Profile) -> Result<(), Problem> {
+    if let Some(name) = &change.name {
         let name = name.trim();
         let is_seen = name.trim().is_empty() || charts::is_visible(name);
         if name.chars().count() > NAME_CHARS_MAX || name.chars().any(char::is_control) || !is_seen {
@@ -49,21 +54,10 @@ pub async fn change(
         None => {}
         Some(false) => profile.news_consent_ms = None,
         Some(true) => {
-            let now = context.backend.now().0;
-            profile.news_consent_ms.get_or_insert(now);
+            profile.news_consent_ms.get_or_insert(now.0);
         }
     }
-    let sealed = context.seal_profile(&profile);
-    let command = PeopleCommand::SetProfile {
-        person: caller.person,
-        profile: sealed.clone(),
-    };
-    context.propose_people(command).await?;
-    let changed = Person {
-        profile: sealed,
-        ..(*person).clone()
-    };
-    context.me_view(caller.person, &changed)
+    Ok(())
 }
 
 /// Everything that is stored about the caller, except what box offices have written about their orders.
@@ -143,7 +137,14 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
             email: profile.email,
         })
     });
+    let earlier = context.open_profile(&person.profile)?.earlier;
+    let earlier = earlier.iter().map(|(until, stated)| EarlierProfile {
+        name: stated.name.clone(),
+        locale: stated.language.code().to_owned(),
+        until: text::time(until),
+    });
     Ok(PersonData {
+        earlier_profiles: earlier.collect(),
         customer_records: records.collect::<Result<_, Problem>>()?,
         profile: context.me_view(caller.person, &person)?,
         sessions,

@@ -11,6 +11,7 @@ pub mod dev_mails;
 pub mod me;
 pub mod passkeys;
 mod profile;
+mod profile_change;
 mod provider_session;
 pub mod sessions;
 

@@ -3,12 +3,13 @@
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
 use catalogue::backend::read_people;
-use ledger::{BuyerId, OrderId};
+use ledger::{BuyerId, OrderId, Timestamp};
 use locale::Language;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
 use crate::Context;
+use crate::superseded::{PRESENT, Superseded};
 
 /// Without `Debug`, so that it does not get into logs.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +23,21 @@ pub struct Profile {
     /// When the person agreed to get news by e-mail, in ms since the Unix epoch. `None`: no consent.
     #[serde(default)]
     pub news_consent_ms: Option<u64>,
+    /// What issued documents state. [`Context::change_profile`] keeps it.
+    #[serde(default, skip_serializing_if = "Superseded::is_empty")]
+    pub(crate) earlier: Superseded<OnDocuments>,
+    /// Whether documents from before its creation ignore it. Those of earlier releases apply to all, as they did there.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_dated: bool,
+}
+
+/// The fields of a profile that can change and that documents state.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct OnDocuments {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    #[serde(flatten, with = "locale::stored")]
+    pub language: Language,
 }
 
 impl Profile {
@@ -31,7 +47,24 @@ impl Profile {
             name: None,
             language,
             news_consent_ms: None,
+            earlier: Superseded::default(),
+            is_dated: true,
         }
+    }
+
+    pub(super) fn on_documents(&self) -> OnDocuments {
+        OnDocuments {
+            name: self.name.clone(),
+            language: self.language,
+        }
+    }
+
+    /// With the name and the language of that time.
+    fn at(mut self, at: Timestamp) -> Self {
+        if let Some(earlier) = self.earlier.at(at).cloned() {
+            (self.name, self.language) = (earlier.name, earlier.language);
+        }
+        self
     }
 }
 
@@ -64,11 +97,23 @@ impl Context {
         person: BuyerId,
         order: OrderId,
     ) -> Result<Option<Profile>, Problem> {
+        self.order_profile_at(person, order, PRESENT)
+    }
+
+    /// [`Self::order_profile`] as it was at a time, unless the person was erased since.
+    pub(crate) fn order_profile_at(
+        &self,
+        person: BuyerId,
+        order: OrderId,
+        at: Timestamp,
+    ) -> Result<Option<Profile>, Problem> {
         let (own, entered) = read_people(&*self.backend, |people, _| {
-            let own = people.person(person).map(|person| person.profile.clone());
+            let own = people.person(person).cloned();
             (own, people.customer(person, order).cloned())
         });
-        let own = own.map(|sealed| self.open_profile(&sealed)).transpose()?;
+        let is_later = own.as_ref().is_some_and(|own| at < own.created_at);
+        let own = own.map(|own| self.open_profile(&own.profile)).transpose()?;
+        let own = own.map(|own| own.at(at));
         Ok(match entered {
             None => own,
             // The person was erased. If they have signed in again, mails reach them.
@@ -77,6 +122,7 @@ impl Context {
             }
             Some(entered) => {
                 let entered = self.open_profile(&entered)?;
+                let own = own.filter(|own| !(is_later && own.is_dated));
                 let language = own.map_or(entered.language, |own| own.language);
                 Some(Profile {
                     language,
@@ -86,10 +132,15 @@ impl Context {
         })
     }
 
+    /// A person's own profile as it was at a time. `None` also if it cannot be decrypted, which was logged.
+    pub(crate) fn profile_at(&self, person: BuyerId, at: Timestamp) -> Option<Profile> {
+        let known = read_people(&*self.backend, |people, _| people.person(person).cloned())?;
+        Some(self.open_profile(&known.profile).ok()?.at(at))
+    }
+
     /// The language in which a person reads mails.
     pub(crate) fn language_of(&self, person: BuyerId) -> Language {
-        let known = read_people(&*self.backend, |people, _| people.person(person).cloned());
-        let profile = known.and_then(|person| self.open_profile(&person.profile).ok());
+        let profile = self.profile_at(person, PRESENT);
         profile.map_or(Language::default(), |profile| profile.language)
     }
 

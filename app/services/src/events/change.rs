@@ -211,7 +211,7 @@ fn changed_texts(
         if place_line([&venue, &details.address, &details.town].map(Some)) != place {
             details.previous_place = place;
         }
-        facts::keep(record, now, &name, &venue, &mut details)?;
+        facts::keep(context, record, &name, &venue, &mut details)?;
     }
     let (before, after) = (&record.details, &details);
     let changed = [

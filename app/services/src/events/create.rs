@@ -23,6 +23,7 @@ use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::events::about::apply_about;
 use crate::halls::{LoadedHall, load_hall};
 use crate::input::id_of_key;
+use crate::receipts::facts;
 use crate::receipts::tax::check_rates;
 use crate::{Context, rejections};
 
@@ -159,6 +160,7 @@ async fn described(
 ) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
     let mut details = EventDetails {
         returns_end_with_doors: context.backend.version() >= RETURNS_END,
+        shop_name: facts::shop_name(context).unwrap_or_default(),
         ..EventDetails::default()
     };
     if let Some(about) = &request.about {

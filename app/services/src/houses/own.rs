@@ -4,7 +4,8 @@ use api_types::houses::{Face, HouseChange, HouseSummary, HouseView, ShowQuery};
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Tax;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House, text};
+use catalogue::version::DOCUMENTS_FIXED;
+use catalogue::{CatalogueCommand, EarlierLogo, HOUSE_BYTES_MAX, House, text};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 
@@ -67,6 +68,10 @@ pub async fn change(
     if content == known && request.revision == known.revision {
         return Ok(context.house_view(&rights, house));
     }
+    if content.logo != known.logo && context.keeps_logos_of(house) {
+        let (until, logo) = (context.finish_second().await, known.logo);
+        content.earlier_logos.push(EarlierLogo { until, logo });
+    }
     content.revision = request.revision.saturating_add(1);
     let about = format!("{} {:?}", text::id(house.0), content.name);
     let entry = audit.entry(context, "house.change", about);
@@ -80,6 +85,12 @@ pub async fn change(
 }
 
 impl Context {
+    /// Whether a replaced logo is kept for issued documents. A house without events has none.
+    fn keeps_logos_of(&self, house: HouseId) -> bool {
+        let is_own = |_, organizer| organizer == house.0;
+        self.backend.version() >= DOCUMENTS_FIXED && !self.any_events(is_own).is_empty()
+    }
+
     /// Limits the houses that an organizer gets by leaving them. A house without a name cannot invite, so its founder cannot leave it.
     /// Operators can name any house.
     fn check_houses_founded(&self, caller: &Caller, house: HouseId) -> Result<(), Problem> {

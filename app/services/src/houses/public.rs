@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use api_types::houses::{HouseTexts, PublicHouse};
 use api_types::problem::{Code, Problem};
-use catalogue::{EventRecord, House, text};
-use ledger::EventId;
+use bytes::Bytes;
+use catalogue::{DocumentId, EventRecord, House, text};
+use ledger::{EventId, Timestamp};
 use locale::Language;
 use locale::format::known;
 use people::HouseId;
@@ -29,10 +30,23 @@ impl Context {
         (sender, known(&house.reply_to))
     }
 
-    /// The logo on printed tickets and receipts of an event.
+    /// The logo on printed tickets of an event.
     pub(crate) fn paper_logo(&self, event: &EventRecord) -> Option<Arc<Logo>> {
         let id = self.house_of(event)?.logo?;
         self.paper_logos.get(id, |id| self.loaded_document(id))
+    }
+
+    /// The logo on a receipt of that time. If no node has its file, the receipt is written without it.
+    pub(crate) async fn logo_file_at(
+        &self,
+        event: &EventRecord,
+        at: Timestamp,
+    ) -> Option<(DocumentId, Bytes)> {
+        let id = self.house_of(event)?.logo_at(at)?;
+        let loaded = self.load_document(id).await;
+        let loaded =
+            loaded.inspect_err(|problem| tracing::warn!(?problem, "a receipt has no logo"));
+        Some((id, loaded.ok()??.bytes()))
     }
 
     /// Who sells the tickets of an event.

@@ -69,13 +69,15 @@ fn of_event(
 
 /// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered one.
 fn has_address(context: &Context, person: BuyerId, order: OrderId) -> bool {
-    read_people(&*context.backend, |people, _| {
+    let (is_known, was_corrected) = read_people(&*context.backend, |people, _| {
         let (entered, file) = (
             people.customer(person, order),
             people.order_file(person, order),
         );
-        people.person(person).is_some()
-            || entered.is_some_and(|profile| !profile.is_empty())
-            || file.is_some_and(|file| !file.mail_to.is_empty())
-    })
+        (
+            people.person(person).is_some() || entered.is_some_and(|profile| !profile.is_empty()),
+            file.is_some_and(|file| !file.mail_to.is_empty()),
+        )
+    });
+    is_known || (was_corrected && !context.lacks_address(person, order))
 }

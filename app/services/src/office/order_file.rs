@@ -6,9 +6,9 @@ use api_types::office::{MailToRequest, MailToView, NoteRequest, NoteView};
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{AuditEntry, text};
+use catalogue::{AuditEntry, text, version};
 use ledger::orders::Order;
-use ledger::{BuyerId, OrderId};
+use ledger::{BuyerId, OrderId, Timestamp};
 use locale::Language;
 use people::address::Address;
 use people::secrets::Purpose;
@@ -21,17 +21,22 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::events::lines;
 use crate::idempotency::RequestKey;
 use crate::input::id_of_key;
-use crate::orders::{answers_kept_until, find_visible};
+use crate::orders::{FoundOrder, answers_kept_until, find_visible};
+use crate::superseded::{PRESENT, Superseded};
 use crate::{Context, rejections};
 
 const NOTE_CHARS_MAX: usize = 2_000;
 
 /// As it is stored. Without `Debug`, so that it does not get into logs.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct MailTo {
+    /// Empty, from cluster version 6 on: the buyer's own address.
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     language: Language,
+    /// What the order's issued documents state.
+    #[serde(default, skip_serializing_if = "Superseded::is_empty")]
+    earlier: Superseded<MailTo>,
 }
 
 /// Writes a note about an order, which everybody of the house sees who may find people.
@@ -69,7 +74,7 @@ pub async fn add_note(
             id: key.map_or_else(|| context.random_id(), id_of),
             author: caller.person,
             content: secrets.seal(Purpose::Note, context.random_bytes(), note.as_bytes()),
-            at: ledger::Timestamp::default(),
+            at: Timestamp::default(),
         },
         until: answers_kept_until(&record, context.backend.now()),
     };
@@ -107,7 +112,7 @@ pub async fn set_mail_to(
     id: &str,
     request: MailToRequest,
 ) -> Result<MailToView, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::People, false).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::People, true).await?;
     let (buyer, order) = (found.buyer(), found.id());
     let email = request.email.as_deref().map(str::trim).unwrap_or_default();
     let own = order_contact(context, buyer, order).map(|own| own.email);
@@ -119,15 +124,9 @@ pub async fn set_mail_to(
             Some(address.to_string()).filter(|email| own.as_ref() != Some(email))
         }
     };
-    let address = email.as_ref().map_or(Bytes::new(), |email| {
-        let mail_to = MailTo {
-            email: email.clone(),
-            language: request.language,
-        };
-        let plain = serde_json::to_vec(&mail_to).expect("an address can be written as JSON");
-        let secrets = &context.config.people;
-        secrets.seal(Purpose::MailTo, context.random_bytes(), &plain)
-    });
+    let address = context
+        .seal_mail_to(&found, email.as_deref(), request.language)
+        .await?;
     let command = PeopleCommand::SetMailTo {
         person: buyer,
         order,
@@ -140,6 +139,41 @@ pub async fn set_mail_to(
 }
 
 impl Context {
+    /// The next value of [`OrderFile::mail_to`]. It keeps the present one if the order has documents.
+    async fn seal_mail_to(
+        &self,
+        found: &FoundOrder,
+        email: Option<&str>,
+        language: Language,
+    ) -> Result<Bytes, Problem> {
+        let until = match found {
+            FoundOrder::Open(order) if order.invoice().is_some() => {
+                Some(self.finish_second().await)
+            }
+            _ => None,
+        };
+        let file = self.order_file(found.buyer(), found.id()).await?;
+        let mut present = self.stored_mail_to(&file.mail_to)?;
+        let mut next = MailTo {
+            email: email.unwrap_or_default().to_owned(),
+            language: email.map_or(Language::default(), |_| language),
+            earlier: std::mem::take(&mut present.earlier),
+        };
+        let differs = (&next.email, next.language) != (&present.email, present.language);
+        if let Some(until) = until.filter(|_| differs) {
+            next.earlier.push(until, present);
+        }
+        // Earlier releases would send mails to the empty address.
+        let keeps_earlier =
+            !next.earlier.is_empty() && self.backend.version() >= version::DOCUMENTS_FIXED;
+        if email.is_none() && !keeps_earlier {
+            return Ok(Bytes::new());
+        }
+        let plain = serde_json::to_vec(&next).expect("an address can be written as JSON");
+        let secrets = &self.config.people;
+        Ok(secrets.seal(Purpose::MailTo, self.random_bytes(), &plain))
+    }
+
     async fn change_order_file(
         &self,
         entry: AuditEntry,
@@ -179,12 +213,22 @@ impl Context {
     /// # Errors
     /// As [`Self::open_note`].
     pub(super) fn open_mail_to(&self, sealed: &[u8]) -> Result<Option<MailTo>, Problem> {
+        self.mail_to_at(sealed, PRESENT)
+    }
+
+    fn mail_to_at(&self, sealed: &[u8], at: Timestamp) -> Result<Option<MailTo>, Problem> {
+        let stored = self.stored_mail_to(sealed)?;
+        let applied = stored.earlier.at(at).cloned().unwrap_or(stored);
+        Ok(Some(applied).filter(|to| !to.email.is_empty()))
+    }
+
+    fn stored_mail_to(&self, sealed: &[u8]) -> Result<MailTo, Problem> {
         if sealed.is_empty() {
-            return Ok(None);
+            return Ok(MailTo::default());
         }
         let plain = self.config.people.open(Purpose::MailTo, sealed);
         let address = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
-        address.map(Some).ok_or_else(unreadable)
+        address.ok_or_else(unreadable)
     }
 
     /// The address in [`OrderFile::mail_to`].
@@ -212,12 +256,22 @@ impl Context {
         buyer: BuyerId,
         order: OrderId,
     ) -> Result<Option<Profile>, Problem> {
+        self.recipient_at(buyer, order, PRESENT)
+    }
+
+    /// [`Self::recipient`] as it was at a time.
+    pub(crate) fn recipient_at(
+        &self,
+        buyer: BuyerId,
+        order: OrderId,
+        at: Timestamp,
+    ) -> Result<Option<Profile>, Problem> {
         let file = read_people(&*self.backend, |people, _| {
             let file = people.order_file(buyer, order);
             file.map(|file| file.mail_to.clone()).unwrap_or_default()
         });
-        let corrected = self.open_mail_to(&file)?;
-        let profile = self.order_profile(buyer, order)?;
+        let corrected = self.mail_to_at(&file, at)?;
+        let profile = self.order_profile_at(buyer, order, at)?;
         Ok(match (profile, corrected) {
             (Some(profile), Some(to)) => Some(Profile {
                 email: to.email,

@@ -15,16 +15,18 @@ use api_types::receipts::Address;
 use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::version::DOCUMENTS_FIXED;
 use ledger::command::Command;
 use ledger::limits::INVOICE_RECIPIENTS_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId, Timestamp, version};
+use people::limits::INVOICE_ADDRESS_BYTES_MAX;
 use people::{InvoiceAddress, PeopleCommand};
 
-use super::facts;
-use super::recipients::{self, Recipient, Recipients};
-use super::tax::{LINE_CHARS_MAX, country, line, postcode, vat_id};
+use super::recipients::{self, Contact, Recipient, Recipients};
+use super::tax::{LINE_CHARS_MAX, country, line, postcode};
+use super::{addressee, facts, vat_id};
 use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::orders::{FoundOrder, find_own_held, find_visible};
 use crate::{Context, rejections};
@@ -46,7 +48,7 @@ const REFERENCE_CHARS_MAX: usize = 100;
 const ATTEMPTS_MAX: usize = 8;
 
 pub(crate) fn read_address(address: Address) -> Result<Address, Problem> {
-    let id = vat_id("vat_id", address.vat_id.as_deref())?;
+    let id = vat_id::read("vat_id", address.vat_id.as_deref())?;
     let country = country("country", &address.country)?;
     Ok(Address {
         company: line("company", &address.company, LINE_CHARS_MAX)?,
@@ -316,35 +318,61 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
     .await
 }
 
-/// Notes that a document is being downloaded with the stored address. From now on the address is kept as long as the law of the
-/// seller's country requires. Returns the addresses that the document has to state.
+/// Notes that a document is being downloaded with the stored address. From now on the address, and what the document states of the
+/// buyer, are kept as long as the law of the seller's country requires. Returns the addresses that the document has to state.
 pub(super) async fn keep_for_invoice(
     context: &Context,
     record: &EventRecord,
     order: &Order,
     stored: Stored,
 ) -> Result<Stored, Problem> {
-    let is_due = |stored: &Stored| {
-        !stored.saved.is_invoiced && stored.recipients.get(recipients::current(order)).is_some()
-    };
-    let Some(invoice) = order.invoice().filter(|_| is_due(&stored)) else {
+    if as_invoiced(context, record, order, &stored)?.is_none() {
         return Ok(stored);
-    };
-    let until = books_until(&seller_country(record, order), invoice.issued.at());
+    }
     retry_on_conflict(|| async {
-        let mut stored = context.current_addresses(order).await?;
-        if is_due(&stored) {
-            let expected = stored.saved.clone();
-            stored.saved.until = until;
-            stored.saved.is_invoiced = true;
-            let kept = stored.saved.clone();
-            context
-                .set_address((order.buyer, order.id), expected, kept)
-                .await?;
-        }
-        Ok(stored)
+        let stored = context.current_addresses(order).await?;
+        let Some(kept) = as_invoiced(context, record, order, &stored)? else {
+            return Ok(stored);
+        };
+        context
+            .set_address((order.buyer, order.id), stored.saved, kept.saved.clone())
+            .await?;
+        Ok(kept)
     })
     .await
+}
+
+/// What has to be stored before a document is downloaded; `None` if that is `stored`.
+fn as_invoiced(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    stored: &Stored,
+) -> Result<Option<Stored>, Problem> {
+    let current = recipients::current(order);
+    let (Some(invoice), Some(_)) = (order.invoice(), stored.recipients.get(current)) else {
+        return Ok(None);
+    };
+    let mut kept = stored.clone();
+    if !kept.saved.is_invoiced {
+        kept.saved.until = books_until(&seller_country(record, order), invoice.issued.at());
+        kept.saved.is_invoiced = true;
+    }
+    let (mut completed, mut has_new_contact) = (stored.recipients.clone(), false);
+    for (number, recipient) in completed.without_contact(current) {
+        let buyer = addressee::of(context, order, &invoice, &stored.recipients, number)?;
+        let (email, language) = (buyer.email, buyer.language);
+        recipient.contact = Some(Contact { email, language });
+        has_new_contact = true;
+    }
+    if has_new_contact && context.backend.version() >= DOCUMENTS_FIXED {
+        let content = context.seal_recipients(&completed);
+        // Very long addresses can leave no room, and their documents still have to be available.
+        if content.len() <= INVOICE_ADDRESS_BYTES_MAX {
+            (kept.recipients, kept.saved.content) = (completed, content);
+        }
+    }
+    Ok((kept.saved != stored.saved).then_some(kept))
 }
 
 /// Empty without an invoice that states tax.
@@ -370,7 +398,7 @@ fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
 }
 
 /// An order's [`InvoiceAddress`]. Empty if it has none.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Stored {
     /// The decrypted content of `saved`.
     pub recipients: Recipients,
@@ -383,6 +411,7 @@ impl Context {
         let recipient = Recipient {
             address: address.clone(),
             has_net_prices: self.backend.version() >= version::JOURNAL,
+            contact: None,
         };
         recipients.set_last(number, recipient);
         self.seal_recipients(&recipients)

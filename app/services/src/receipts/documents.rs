@@ -12,11 +12,12 @@ use ticket_files::Receipt;
 
 use super::address::Stored;
 use super::content::Content;
-use super::{address, content, facts, print, recipients, xml};
+use super::{address, addressee, content, facts, print, recipients, xml};
 use crate::accounts::Profile;
 use crate::auth::{Caller, Role, Task};
 use crate::halls::Places;
 use crate::orders::{FoundOrder, find_visible};
+use crate::superseded::stated_time;
 use crate::{Context, blocking};
 
 /// An order with everything that its documents state.
@@ -136,16 +137,20 @@ pub async fn pdf(
     id: &str,
     query: FileQuery,
 ) -> Result<Vec<u8>, Problem> {
-    let write = |context: &Context, record: &EventRecord, content: &Content, profile: &Profile| {
-        let seller = &context.config.shop.name;
-        let buyer = profile.name.as_ref().unwrap_or(&profile.email);
-        let receipt = Receipt {
-            logo: context.paper_logo(record),
-            ..print::receipt(content, profile.language, seller, buyer)
-        };
-        ticket_files::receipt_pdf(&receipt)
-    };
-    let written = file(context, caller, id, query, write).await?;
+    let (record, content, buyer) = document(context, caller, id, query).await?;
+    let at = stated_time(content.issued_at);
+    let logo = context.logo_file_at(&record, at).await;
+    let context = context.clone();
+    let written = blocking::run(move || {
+        let shop = &context.config.shop.name;
+        let name = buyer.name.as_ref().unwrap_or(&buyer.email);
+        ticket_files::receipt_pdf(&Receipt {
+            logo: logo.and_then(|(id, file)| context.paper_logos.get(id, |_| Some(file))),
+            ..print::receipt(&content, buyer.language, shop, name)
+        })
+    });
+    let written = written.await;
+    let written = written.unwrap_or_else(|| Err("the file could not be written".to_owned()));
     written.map_err(|why| Problem::new(Code::INTERNAL, why))
 }
 
@@ -156,24 +161,21 @@ pub async fn xml(
     id: &str,
     query: FileQuery,
 ) -> Result<String, Problem> {
-    let write = |_: &Context, _: &EventRecord, content: &Content, profile: &Profile| {
-        xml::xml(content, &profile.email)
-    };
-    let written = file(context, caller, id, query, write).await?;
-    written.ok_or_else(|| {
+    let (_, content, buyer) = document(context, caller, id, query).await?;
+    xml::xml(&content, &buyer.email).ok_or_else(|| {
         let detail = "a structured invoice needs the address of a company and the tax";
         Problem::new(Code::NOT_FOUND, detail)
     })
 }
 
-/// Writes the document that `query` names. By default that is the invoice of the current recipient.
-async fn file<T: Send + 'static>(
+/// The document that `query` names, with its event and the buyer as it states them. By default that is the invoice of the current
+/// recipient.
+async fn document(
     context: &Context,
     caller: &Caller,
     id: &str,
     query: FileQuery,
-    write: impl FnOnce(&Context, &EventRecord, &Content, &Profile) -> T + Send + 'static,
-) -> Result<T, Problem> {
+) -> Result<(Arc<EventRecord>, Content, Profile), Problem> {
     let none = || Problem::new(Code::NOT_FOUND, "the order has no such receipt");
     let mut found = Found::read(context, caller, id).await?.ok_or_else(none)?;
     let (order, record) = (&found.order, &found.record);
@@ -182,34 +184,22 @@ async fn file<T: Send + 'static>(
         let detail = "the receipt names its buyer, and your role does not include finding people";
         return Err(Problem::new(Code::ROLE_MISSING, detail));
     }
+    let all = found.documents(context, Language::EN)?;
+    let is_current = |it: &Content| it.corrects.is_none() && it.recipient == invoice.recipient();
     let position = match (query.document, query.correction) {
+        (Some(document), _) => usize::from(document),
         (None, Some(0)) => return Err(none()),
-        (Some(document), _) => Some(usize::from(document)),
-        (None, correction) => correction.map(usize::from),
+        (None, Some(correction)) => usize::from(correction),
+        (None, None) => all.iter().position(is_current).ok_or_else(none)?,
     };
-    let count = invoice.invoice_numbers().count() + invoice.correction_numbers().count();
-    if position.is_some_and(|position| position >= count) {
-        return Err(none());
-    }
+    let recipient = all.get(position).ok_or_else(none)?.recipient;
+    // All of them, because `keep_for_invoice` fixes what the documents of every recipient state.
+    let newest = all.iter().map(|it| it.issued_at).max();
+    context.wait_until_fixed(newest.unwrap_or_default()).await?;
     found.addresses = address::keep_for_invoice(context, record, order, found.addresses).await?;
-    let profile = context.recipient(order.buyer, order.id)?;
-    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
-    let context = context.clone();
-    let written = blocking::run(move || {
-        let all = found.documents(&context, profile.language)?;
-        let is_current =
-            |it: &&Content| it.corrects.is_none() && it.recipient == invoice.recipient();
-        let document = match position {
-            Some(position) => all.get(position),
-            None => all.iter().find(is_current),
-        };
-        Ok(write(
-            &context,
-            &found.record,
-            document.ok_or_else(none)?,
-            &profile,
-        ))
-    });
-    let failed = || Problem::new(Code::INTERNAL, "the file could not be written");
-    written.await.ok_or_else(failed)?
+    let recipients = &found.addresses.recipients;
+    let buyer = addressee::of(context, order, &invoice, recipients, recipient)?;
+    let mut translated = found.documents(context, buyer.language)?.into_iter();
+    let content = translated.nth(position).ok_or_else(none)?;
+    Ok((found.record, content, buyer))
 }

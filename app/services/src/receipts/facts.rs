@@ -1,15 +1,20 @@
 //! Event name, venue, time, seller and tax as they were when an order was paid.
 
 use api_types::problem::{Code, Problem};
+use catalogue::version::DOCUMENTS_FIXED;
 use catalogue::{EventDetails, EventRecord, InvoiceFacts};
-use ledger::Timestamp;
 use ledger::event::Sale;
 use ledger::invoices::Invoice;
 
+use crate::Context;
 use crate::events::about::place_line;
+use crate::replicas::CURRENT_MS_MAX;
 
-/// Before the sale has opened for this long, no order can have been paid.
+/// So long before its opening, a sale counts as open.
 const MARGIN_MS: u64 = 60_000;
+
+/// So many changes are kept without a look at the orders. Further ones count towards the limit only if there can be an invoice.
+const ALWAYS_KEPT: usize = 32;
 
 pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> InvoiceFacts {
     InvoiceFacts {
@@ -17,7 +22,10 @@ pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> Invoi
         place: place_line([venue, &details.address, &details.town].map(Some)),
         starts_at: details.starts_at,
         time_zone: details.time_zone.clone(),
-        seller: details.seller.clone(),
+        seller: match details.seller.is_empty() {
+            true => details.shop_name.clone(),
+            false => details.seller.clone(),
+        },
         tax: details.tax.clone(),
     }
 }
@@ -52,28 +60,57 @@ fn not_received() -> Problem {
     Problem::new(Code::NOT_READY, detail).retry_after_s(1)
 }
 
+/// The value for [`EventDetails::shop_name`]; `None` below the cluster version that stores it.
+pub fn shop_name(context: &Context) -> Option<String> {
+    (context.backend.version() >= DOCUMENTS_FIXED).then(|| context.config.shop.name.clone())
+}
+
 /// Keeps what stands on present invoices if `after` says something else.
 ///
 /// # Errors
 /// It was changed too often.
 pub fn keep(
+    context: &Context,
     record: &EventRecord,
-    now: Timestamp,
     name: &str,
     venue: &String,
     after: &mut EventDetails,
 ) -> Result<(), Problem> {
-    let rules = &record.plan.rules;
-    let was_on_sale = rules.sale != Sale::Scheduled || now.plus_ms(MARGIN_MS) >= rules.opens_at;
-    let before = facts(&record.name, &record.venue, &record.details);
-    if !was_on_sale || facts(name, venue, after) == before {
+    if (name, venue, &*after) == (record.name.as_str(), &record.venue, &record.details) {
         return Ok(());
     }
-    if after.invoiced_before.len() >= usize::from(u8::MAX) {
+    let mut before = facts(&record.name, &record.venue, &record.details);
+    if let Some(shop_name) = shop_name(context) {
+        let earlier = after.invoiced_before.iter_mut().chain([&mut before]);
+        for unnamed in earlier.filter(|it| it.seller.is_empty()) {
+            unnamed.seller.clone_from(&shop_name);
+        }
+        after.shop_name = shop_name;
+    }
+    let kept = after.invoiced_before.len();
+    if facts(name, venue, after) == before || (kept >= ALWAYS_KEPT && is_unsold(context, record)) {
+        return Ok(());
+    }
+    if kept >= usize::from(u8::MAX) {
         let detail =
             "name, place, time, seller and tax were changed 255 times, and invoices keep each";
         return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
     }
     after.invoiced_before.push(before);
     Ok(())
+}
+
+/// Whether the sale has not opened, and current replicas of all shards show that the box office has no order either.
+fn is_unsold(context: &Context, record: &EventRecord) -> bool {
+    let (event, rules) = (record.plan.event, &record.plan.rules);
+    let is_unused = |shard| {
+        let is_unused = context.read(shard, |ledger, freshness| {
+            freshness.age_ms <= CURRENT_MS_MAX && !ledger.has_orders_of(event)
+        });
+        matches!(is_unused, Ok(true))
+    };
+    let router = context.backend.router();
+    rules.sale == Sale::Scheduled
+        && context.backend.now().plus_ms(MARGIN_MS) < rules.opens_at
+        && router.is_some_and(|router| router.shards().all(is_unused))
 }

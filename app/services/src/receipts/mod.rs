@@ -1,7 +1,7 @@
 //! Receipts and invoices of paid orders, and the documents that correct them.
 //!
-//! The log gives each its number (`ledger/src/invoices`), and the catalogue keeps what applied when the order was paid, so a
-//! document is the same whenever it is written.
+//! A document is written on request, and is the same every time. The log gives it its number and its amounts (`ledger/src/invoices`).
+//! Whatever else it states is read as it was when the document was issued, never as it is now (ADR 0123).
 //!
 //! | module | contents |
 //! |---|---|
@@ -15,11 +15,14 @@
 //! | `print`, `xml` | the document for people, and for programs (EN 16931) |
 //! | `unpaid` | the layout of confirmations and pro forma invoices |
 //! | `address` | the company to which an invoice is addressed |
+//! | `addressee` | the buyer's name, email address and language on a document |
 //! | `recipients` | the stored addresses of all recipients |
+//! | `vat_id` | VAT ids as they are printed, and in the XML |
 //! | `countries` | country codes, VAT id prefixes and postcodes |
 //! | `documents` | listing and downloading the documents of an order |
 
 pub mod address;
+mod addressee;
 mod amounts;
 pub(crate) mod content;
 mod countries;
@@ -32,6 +35,7 @@ mod remainder;
 mod sequence;
 pub mod tax;
 pub(crate) mod unpaid;
+mod vat_id;
 mod xml;
 
 pub use content::percent;

@@ -1,12 +1,13 @@
 //! The companies to which an order's invoices were addressed, and their encrypted form in the people's store.
 //!
-//! Earlier releases store and read a single address. That form is written until a recipient has net prices, which needs cluster
-//! version 5, as a second recipient does.
+//! Earlier releases store and read a single address. That form is written until a recipient has net prices or a contact,
+//! or there is a second one. All of that needs at least cluster version 5.
 
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
 use bytes::Bytes;
 use ledger::orders::Order;
+use locale::Language;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +18,18 @@ pub struct Recipient {
     pub address: Address,
     /// Whether the PDFs state unit prices without tax. Those that were issued below cluster version 5 stay as they are.
     pub has_net_prices: bool,
+    /// Set when a document of the order is first downloaded at cluster version 6 or later.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<Contact>,
+}
+
+/// What a company's documents state of the buyer's profile. It outlasts an erasure, as the address does.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Contact {
+    /// Empty if there was none.
+    pub email: String,
+    #[serde(flatten, with = "locale::stored")]
+    pub language: Language,
 }
 
 /// Indexed by [`Reissue::recipient`](ledger::invoices::Reissue::recipient). `None`: the address is no longer stored.
@@ -31,6 +44,13 @@ pub fn current(order: &Order) -> u8 {
 impl Recipients {
     pub fn get(&self, number: u8) -> Option<&Recipient> {
         self.0.get(usize::from(number))?.as_ref()
+    }
+
+    /// The recipients through number `last` that have no contact yet, with their numbers.
+    pub fn without_contact(&mut self, last: u8) -> impl Iterator<Item = (u8, &mut Recipient)> {
+        let all = (0..=last).zip(&mut self.0);
+        let stored = all.filter_map(|(number, it)| Some((number, it.as_mut()?)));
+        stored.filter(|(_, it)| it.contact.is_none())
     }
 
     /// Sets a recipient, and drops later ones, for which no document was issued.
@@ -48,6 +68,7 @@ impl Recipients {
             Self(vec![Some(Recipient {
                 address,
                 has_net_prices: false,
+                contact: None,
             })])
         };
         let list = serde_json::from_slice(plain);
@@ -57,7 +78,9 @@ impl Recipients {
 
     fn to_json(&self) -> Vec<u8> {
         let plain = match &self.0[..] {
-            [Some(only)] if !only.has_net_prices => serde_json::to_vec(&only.address),
+            [Some(only)] if !only.has_net_prices && only.contact.is_none() => {
+                serde_json::to_vec(&only.address)
+            }
             _ => serde_json::to_vec(self),
         };
         plain.expect("addresses can be written as JSON")

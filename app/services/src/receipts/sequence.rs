@@ -13,7 +13,8 @@ pub enum Step {
 }
 
 pub fn steps(invoice: &Invoice) -> Vec<Step> {
-    let corrections = invoice.corrections.iter();
+    // A correction without a number takes back nothing, and is no document.
+    let corrections = invoice.corrections.iter().filter(|it| it.issued.exists());
     let corrections = corrections.map(|it| (it.issued.number, Step::Correction(*it)));
     let reissues = invoice.reissues.iter();
     let reissues = reissues.map(|it| (it.cancellation.number, Step::Reissue(*it)));

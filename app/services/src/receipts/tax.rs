@@ -7,7 +7,7 @@ use catalogue::{EventDetails, version};
 use people::address::Address;
 use people::{HouseId, NotAnAddress};
 
-use super::countries;
+use super::{countries, vat_id};
 use crate::Context;
 use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
@@ -71,28 +71,6 @@ pub(super) fn postcode(field: &str, text: &str, country: &str) -> Result<String,
     }
 }
 
-/// A VAT id without its spaces; empty if there is none.
-pub(super) fn vat_id(field: &str, text: Option<&str>) -> Result<String, Problem> {
-    let letters = text.unwrap_or_default().chars();
-    let id: String = letters.filter(|letter| !letter.is_whitespace()).collect();
-    let id = id.to_ascii_uppercase();
-    if id.is_empty() {
-        return Ok(id);
-    }
-    let (prefix, rest) = id.split_at_checked(2).unwrap_or((&id, ""));
-    let is_number = (2..=ID_CHARS_MAX - 2).contains(&rest.len())
-        && rest
-            .bytes()
-            .all(|letter| letter.is_ascii_alphanumeric() || b"-.+*".contains(&letter));
-    match countries::vat_prefix(prefix) {
-        Some(prefix) if is_number => Ok(format!("{prefix}{rest}")),
-        _ => Err(Problem::field(
-            field,
-            "with the letters of its country, as in DE123456789",
-        )),
-    }
-}
-
 /// An event's tax; `None` without rates.
 ///
 /// # Errors
@@ -152,7 +130,7 @@ fn read_seller(path: &str, this: &Seller) -> Result<catalogue::Seller, Problem> 
         postcode: postcode(&field("postcode"), &this.postcode, &country)?,
         town: line(&field("town"), &this.town, LINE_CHARS_MAX)?,
         country,
-        vat_id: vat_id(&field("vat_id"), this.vat_id.as_deref())?,
+        vat_id: vat_id::read(&field("vat_id"), this.vat_id.as_deref())?,
         tax_number: number("tax_number", &this.tax_number)?,
         phone: number("phone", &this.phone)?,
         email,

@@ -36,7 +36,9 @@ impl Document {
         let (record, profile) = (words.places.record(), words.profile);
         let (language, currency) = (profile.language, currency(record));
         let t = InvoiceTexts::of(language);
-        let facts = facts::facts(&record.name, &record.venue, &record.details);
+        let mut facts = facts::facts(&record.name, &record.venue, &record.details);
+        // Unlike a receipt, it names the house before the shop.
+        facts.seller.clone_from(&record.details.seller);
         let money = |value| amount(language, value, &currency);
         let today = LocalTime::new(context.backend.now(), &facts.time_zone).date(language);
         let amounts = amounts(&tickets(words, t), &[]);

@@ -7,7 +7,7 @@ use locale::format::{LocalTime, decimal, decimals};
 
 use super::amounts::{Amounts, Line, RateSum};
 use super::content::Content;
-use super::countries;
+use super::{countries, vat_id};
 
 const INVOICE: &str = "380";
 
@@ -327,7 +327,7 @@ impl Writer {
     }
 
     fn vat_id(&mut self, id: &str) {
-        if let Some((prefix, rest)) = id.split_at_checked(2) {
+        if let Some((prefix, rest)) = vat_id::compact(id).split_at_checked(2) {
             let prefix = self.code(prefix, countries::vat_prefix);
             self.registration("VA", &format!("{prefix}{rest}"));
         }

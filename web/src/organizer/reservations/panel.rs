@@ -23,6 +23,8 @@ pub struct ReservationPanel {
     line: ReservationLine,
     can_change: bool,
     can_mail: bool,
+    /// A reservation that costs nothing gets no invoice.
+    can_invoice: bool,
     is_invoice_outdated: bool,
     lacks_answers: bool,
     /// Number and description, the latest first.
@@ -71,6 +73,7 @@ impl ReservationPanel {
             line: ReservationLine::new(language, event, &view),
             can_change: view.status == "pending" && has_right && super::are_ready(shop),
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
+            can_invoice: view.price.amount > 0,
             is_invoice_outdated: view.invoices.last().is_some_and(|it| !it.current),
             invoices: invoices.collect(),
             key: shop.new_key(),

@@ -1,4 +1,4 @@
-//! Till name and remark of a closing, stored encrypted because they can name people.
+//! Till name, remark and time zone of a closing, stored encrypted because the first two can name people.
 
 use api_types::problem::Problem;
 use bytes::Bytes;
@@ -18,6 +18,9 @@ pub struct Content {
     pub till: String,
     /// Lines end with `\n`.
     pub remark: String,
+    /// As [`ClosingView::time_zone`](api_types::office::ClosingView::time_zone).
+    #[serde(default)]
+    pub time_zone: Option<String>,
 }
 
 impl Content {
@@ -36,6 +39,7 @@ impl Content {
         Ok(Self {
             till: till.to_owned(),
             remark,
+            time_zone: None,
         })
     }
 

@@ -93,7 +93,7 @@ pub async fn close(
     let house = context
         .rights(&caller)
         .house_of_member(chosen, Task::Orders)?;
-    let content = validate(&request)?;
+    let mut content = validate(&request)?;
     context.catch_up_with_tills().await?;
     let known = context.backend.closings(house);
     let id_of = |key: &str| id_of_key("usher closing 1", caller.person.0, key);
@@ -114,6 +114,7 @@ pub async fn close(
         let detail = "something was paid, returned or closed since; compare again";
         return Err(Problem::new(Code::TAKINGS_CHANGED, detail));
     }
+    content.time_zone = Some(context.time_zone_of(house));
     let closing = Closing {
         id,
         clerk: caller.person,
@@ -153,6 +154,14 @@ impl Context {
     async fn catch_up_with_tills(&self) -> Result<(), Problem> {
         self.router()?;
         Ok(catch_up_all(&*self.backend, self.config.limits.deadline).await?)
+    }
+
+    /// That of the house's newest event that has one; empty if there is none.
+    fn time_zone_of(&self, house: HouseId) -> String {
+        let events = self.any_events(|_, organizer| organizer == house.0);
+        let events = events.iter().filter(|event| !event.time_zone().is_empty());
+        let newest = events.max_by_key(|event| (event.created_at(), event.id()));
+        newest.map_or(String::new(), |event| event.time_zone().to_owned())
     }
 
     async fn close_till(

@@ -8,17 +8,16 @@ use super::content::Content;
 use super::till::way;
 use crate::Context;
 use crate::lists::money::whole;
-use crate::office::Contact;
-use crate::office::people_search::contact;
 
 pub fn closing_view(context: &Context, number: u32, closing: &Closing) -> ClosingView {
     let content = Content::open(context, &closing.content);
-    let clerk = contact(context, closing.clerk);
+    let clerk = context.profile_at(closing.clerk, closing.at);
     let sums = closing.sums.iter();
     ClosingView {
         number,
         at: text::time(closing.at),
-        clerk: clerk.map(Contact::called),
+        time_zone: content.time_zone,
+        clerk: clerk.map(|clerk| clerk.name.unwrap_or(clerk.email)),
         clerk_id: text::id(closing.clerk.0),
         till: content.till,
         currency: closing.currency.clone(),

@@ -48,6 +48,10 @@ pub async fn issue(
     let earlier = ProForma::all(context, &order)?;
     if earlier.iter().all(|known| known.view.number != number) {
         find::require_unpaid(&order)?;
+        if order.amount() == 0 {
+            let detail = "the reservation costs nothing, so it has no invoice";
+            return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
+        }
         if earlier.len() >= PRO_FORMAS_PER_ORDER_MAX {
             let detail = format!("at most {PRO_FORMAS_PER_ORDER_MAX} pro forma invoices");
             return Err(Problem::new(Code::NOTES_MAX, detail));
