@@ -325,6 +325,18 @@ pub fn read_people<T>(backend: &dyn Backend, look: impl FnOnce(&People, Freshnes
     result.expect("every node has a replica of the system group")
 }
 
+/// The items of queues, one of each house, in turns from a random house on.
+pub fn take_turns<Queue: Iterator>(
+    backend: &dyn Backend,
+    queues: impl IntoIterator<Item = Queue>,
+) -> impl Iterator<Item = Queue::Item> {
+    let (queues, mut start) = (Vec::from_iter(queues), [0; 8]);
+    if queues.len() > 1 {
+        backend.entropy(&mut start);
+    }
+    people::shares::in_turns(queues, u64::from_le_bytes(start))
+}
+
 /// [`Backend::read_catalogue`] with a result.
 pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) -> T) -> T {
     let (mut look, mut result) = (Some(look), None);

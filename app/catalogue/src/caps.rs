@@ -7,8 +7,8 @@ use cluster::members::NODES_MAX;
 use ledger::Timestamp;
 use ledger::limits::{SEATS_PER_CLUSTER_MAX, SEATS_PER_ORGANIZER_MAX};
 use people::caps::{Cap, Reader, visit_in_pages};
+use people::shares::Usage;
 
-use crate::capacity::Usage;
 use crate::events::numbered_seats;
 use crate::subscriptions::SUBSCRIPTIONS_PER_HOUSE_MAX;
 use crate::{
@@ -36,7 +36,7 @@ impl<Owner: Ord> Uses<Owner> {
     /// The share of the largest owner in a store of `size` of which all use `total`.
     fn share(&self, name: &'static str, total: usize, size: usize) -> Cap {
         let own = self.largest();
-        Cap::new(name, own, Usage::share(size, total.saturating_sub(own)))
+        Cap::share(name, Usage { own, total }, size)
     }
 
     /// The cap of a store, and the share of its largest owner.

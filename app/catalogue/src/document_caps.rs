@@ -2,9 +2,9 @@
 //!
 //! Documents that only archived events use count towards none of them, so the work here does not grow with history.
 
+use people::shares::Usage;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::capacity::Usage;
 use crate::{Catalogue, DocumentFormat, DocumentId, version};
 
 /// Bytes of the documents that every node keeps in memory: hall plans, and all documents that are not files yet.

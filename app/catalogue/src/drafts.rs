@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use ledger::Timestamp;
+use people::shares::Usage;
 
 use super::Catalogue;
-use super::capacity::Usage;
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 
 /// Bytes of a draft's body. A log entry has at most 1 MiB.

@@ -9,9 +9,9 @@ use ledger::limits::{
     SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX,
 };
 use ledger::{EventId, ShardId};
+use people::shares::Usage;
 
 use super::Catalogue;
-use super::capacity::Usage;
 use super::commands::{
     CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent,
 };

@@ -334,7 +334,7 @@ impl Catalogue {
     }
 
     /// Whether a house may grow to this use of a store of `size`.
-    fn allows(&self, usage: capacity::Usage, size: usize) -> bool {
+    fn allows(&self, usage: people::shares::Usage, size: usize) -> bool {
         self.version() < version::HOUSE_SHARES || usage.is_within_share(size)
     }
 

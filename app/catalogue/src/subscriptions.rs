@@ -9,9 +9,9 @@ use std::sync::Arc;
 
 use ledger::{EventId, Timestamp};
 use people::HouseId;
+use people::shares::Usage;
 
 use super::Catalogue;
-use super::capacity::Usage;
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 use super::deliveries::{Attempt, FeedPosition, Message, Retry};
 

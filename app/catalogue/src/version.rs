@@ -12,7 +12,7 @@
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
 //! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
-//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards |
+//! | 6 | 0.5 | shares of houses in the people's store; comparisons of replicas; repairs of lost shards |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -74,6 +74,8 @@ pub const SCANNERS: u16 = 5;
 pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
 /// The version from which on a house can use only its share of the catalogue's stores (ADR 0086).
 pub const HOUSE_SHARES: u16 = 5;
+/// The same for the people's store, which also deletes the records of ended reservations (ADR 0126).
+pub const PEOPLE_SHARES: u16 = people::SHARES_VERSION;
 /// The version from which on every house that uploads a document owns it, and deletes only its own claim.
 pub const DOCUMENTS_SHARED: u16 = 5;
 /// The version from which on hall plans and pictures are files, not part of the state (ADR 0096).

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::backend::{Backend, BackendError, SYSTEM, read_people};
+use catalogue::backend::{Backend, BackendError, SYSTEM, read_people, take_turns};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use people::PeopleCommand;
@@ -31,10 +31,9 @@ impl MailSource for PeopleMails {
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&u64) -> bool) -> DueMails<u64> {
         read_people(&*self.backend, |people, freshness| {
-            // The newest first: whoever has just asked is waiting, and an older code may be too late anyway.
-            let numbers = people.mails().rev().map(|(number, _)| number);
+            let queues = people.mail_queues().map(|queue| queue.filter(is_wanted));
             DueMails {
-                ids: numbers.filter(is_wanted).take(max).collect(),
+                ids: take_turns(&*self.backend, queues).take(max).collect(),
                 waiting: people.mails_waiting(),
                 applied: freshness.index,
             }

@@ -23,7 +23,7 @@ pub trait MailSource: Send + Sync + 'static {
     /// The Raft group in whose state the mails are.
     fn group(&self) -> u16;
 
-    /// At most `max` of the mails that are due and wanted, the most important first.
+    /// At most `max` of the mails that are due and wanted, the most important first. Houses take turns.
     fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id>;
 
     fn is_due(&self, id: &Self::Id) -> bool;

@@ -6,6 +6,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::ANSWERS_BYTES_MAX;
+use crate::owners::{Record, Store};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// The answers of one order.
@@ -66,6 +67,8 @@ impl People {
     pub(crate) fn remove_answers(&mut self, person: BuyerId, order: OrderId) {
         if let Some(answers) = self.answers.remove(&(person, order)) {
             self.answers_by_end.remove(&(answers.until, person, order));
+            let record = Record::of_order(Store::Answers, (person, order));
+            self.owners.note_removal(record);
         }
     }
 

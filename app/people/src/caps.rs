@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::Bound::{Excluded, Unbounded};
 
+use crate::owners::Store;
+use crate::shares::Usage;
 use crate::{HouseId, People};
 
 /// Records that [`visit_in_pages`] reads under one lock.
@@ -25,7 +27,28 @@ impl Cap {
             max: max as u64,
         }
     }
+
+    /// The share of a house that uses `own` of a store of `size`, of which all use `total`.
+    pub fn share(name: &'static str, Usage { own, total }: Usage, size: usize) -> Self {
+        Self::new(name, own, Usage::share(size, total.saturating_sub(own)))
+    }
 }
+
+/// The tables in which houses have shares, with the names of the total and of the share.
+#[rustfmt::skip] // one table a line
+const SHARED: [(Store, &str, &str); 11] = [
+    (Store::Customers, "customers", "house_customers"),
+    (Store::Answers, "answers", "house_answers"),
+    (Store::InvoiceAddresses, "invoice_addresses", "house_invoice_addresses"),
+    (Store::OrderFiles, "order_files", "house_order_files"),
+    (Store::OrderReviews, "order_reviews", "house_order_reviews"),
+    (Store::StandbyEntries, "waiting_list_entries", "house_waiting_list_entries"),
+    (Store::WalletPasses, "wallet_passes", "house_wallet_passes"),
+    (Store::Mails, "emails", "house_emails"),
+    (Store::Reminders, "reminders", "house_reminders"),
+    (Store::Letters, "announcements", "house_announcements"),
+    (Store::LetterMails, "announcement_emails", "house_announcement_emails"),
+];
 
 /// Calls its argument with a state machine, under the lock of the replica.
 pub type Reader<'a, T> = &'a dyn Fn(&mut dyn FnMut(&T));
@@ -61,6 +84,14 @@ impl People {
         let members = members.into_values().max().unwrap_or(0);
         let mut caps = Vec::new();
         read(&mut |people| caps = people.counted_caps(members));
+        for (store, all, house) in SHARED {
+            read(&mut |people| {
+                let (total, size) = people.total_and_size(store);
+                let own = people.use_by_house(store).into_values().max().unwrap_or(0);
+                caps.push(Cap::new(all, total, size));
+                caps.push(Cap::share(house, Usage { own, total }, size));
+            });
+        }
         caps
     }
 
@@ -74,18 +105,7 @@ impl People {
             Cap::new("sign_in_codes", self.sign_ins.len(), limits.sign_ins),
             Cap::new("members", self.members.len(), limits.house_members),
             Cap::new("house_members", members_of_house, limits.members_per_house),
-            Cap::new("customers", self.customers.len(), limits.customers),
-            Cap::new("answers", self.answers.len(), limits.answered_orders),
-            Cap::new("invoice_addresses", self.invoice_addresses.len(), limits.invoice_addresses),
-            Cap::new("order_files", self.order_files.len(), limits.order_files),
-            Cap::new("order_reviews", self.order_reviews.len(), limits.order_reviews),
-            Cap::new("waiting_list_entries", self.standby_entries(), limits.standby),
             Cap::new("event_waiting_list", longest_list.unwrap_or(0), limits.standby_per_event),
-            Cap::new("wallet_passes", self.wallet_passes.len(), limits.wallet_passes),
-            Cap::new("emails", self.mails.len(), limits.mails),
-            Cap::new("reminders", self.reminders.len(), limits.reminders),
-            Cap::new("announcements", self.letters.len(), limits.letters),
-            Cap::new("announcement_emails", self.letter_mails_waiting(), limits.letters_waiting),
         ]
     }
 }

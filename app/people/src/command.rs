@@ -47,6 +47,8 @@ const MEMBER_EVENTS_VERSION: u16 = 5;
 pub(crate) const MISSED_COUNTED_VERSION: u16 = 5;
 /// The cluster version from which on the last activity of people is recorded, and accounts can expire.
 pub const RETENTION_VERSION: u16 = 5;
+/// The cluster version from which on records count towards the shares of houses, and those of ended reservations are deleted.
+pub const SHARES_VERSION: u16 = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -195,6 +197,18 @@ pub enum PeopleCommand {
         until: Timestamp,
         removes_source: bool,
     },
+    /// Deletes the customer, answers, billing address and reminders of orders that can never be paid.
+    ForgetOrders {
+        /// The buyer of all.
+        person: BuyerId,
+        orders: Vec<OrderId>,
+    },
+    /// Another command, whose records count towards the shares of a house. Above a share it is rejected as if the table were full.
+    ForHouse {
+        house: HouseId,
+        /// Never `ForHouse` itself.
+        command: Box<PeopleCommand>,
+    },
     /// Reminds somebody of the seats that are kept for them.
     Remind(Reminder),
     /// These reminders were sent, or are not needed.
@@ -334,6 +348,8 @@ impl PeopleCommand {
                 session: Some(_), ..
             } => PASSKEY_SESSIONS_VERSION,
             Self::SetCustomer { .. } => CUSTOMERS_VERSION,
+            Self::ForgetOrders { .. } => SHARES_VERSION,
+            Self::ForHouse { command, .. } => command.min_version().max(SHARES_VERSION),
             Self::EraseExpired { .. } => RETENTION_VERSION,
             Self::AddPasskey { .. } | Self::RemovePasskey { .. } => PASSKEYS_VERSION,
             Self::SetAnswers { .. } => ANSWERS_VERSION,
@@ -442,7 +458,7 @@ pub enum PeopleRejection {
     PersonUnknown,
     #[error("a profile, an address, a mail or an answer is too large")]
     TooLarge,
-    #[error("the store of people or the outbox of mails is full")]
+    #[error("the store of people or the outbox of mails is full, or the house has used its share")]
     Full,
     #[error("this person is a member already, with another role")]
     MemberKnown,

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, OrderId};
 
 use crate::limits::PROFILE_BYTES_MAX;
+use crate::owners::{Record, Store};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 impl People {
@@ -45,6 +46,16 @@ impl People {
         let (person, _) = key;
         self.record_activity(person, self.account_kind(person));
         Ok(PeopleReceipt::PersonSaved)
+    }
+
+    pub(crate) fn remove_customer(&mut self, key: (BuyerId, OrderId)) {
+        self.customers.remove(&key);
+        let record = Record::of_order(Store::Customers, key);
+        self.owners.note_removal(record);
+        let (person, _) = key;
+        if self.person(person).is_none() && self.first_customer_from(person) != Some(person) {
+            self.activity.remove(&person);
+        }
     }
 
     pub(crate) fn forget_customers_of(&mut self, person: BuyerId) {

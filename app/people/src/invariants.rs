@@ -113,6 +113,10 @@ impl People {
             ),
         ];
         require(!indexes.contains(&false), "every index matches its records")?;
+        require(
+            self.are_owners_consistent(),
+            "the shares of houses count existing records",
+        )?;
         let wrong = self
             .sign_ins
             .values()

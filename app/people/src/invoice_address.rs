@@ -7,6 +7,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::INVOICE_ADDRESS_BYTES_MAX;
+use crate::owners::{Record, Store};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -77,6 +78,8 @@ impl People {
         if let Some(address) = self.invoice_addresses.remove(&(person, order)) {
             self.invoice_addresses_by_end
                 .remove(&(address.until, person, order));
+            let record = Record::of_order(Store::InvoiceAddresses, (person, order));
+            self.owners.note_removal(record);
         }
     }
 

@@ -3,13 +3,14 @@
 //! A letter comes with its recipients, who can be too many for one command. It is sent when the last part of them is there, and a
 //! repeated command adds nobody to it then.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, Timestamp};
 
 use crate::command::MISSED_COUNTED_VERSION;
 use crate::limits::{EVENTS_PER_LETTER_MAX, LETTER_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
+use crate::owners::Record;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -64,7 +65,7 @@ impl People {
         self.letters.iter().map(|(id, letter)| (*id, letter))
     }
 
-    fn unsent_letters(&self) -> impl Iterator<Item = (LetterId, &Letter)> {
+    pub(crate) fn unsent_letters(&self) -> impl Iterator<Item = (LetterId, &Letter)> {
         let unsent = self.letters_unsent.iter();
         unsent.filter_map(|id| Some((*id, self.letters.get(id)?)))
     }
@@ -77,10 +78,18 @@ impl People {
 
     /// Letters and recipients whose mail is to be sent.
     pub fn letters_due(&self) -> impl Iterator<Item = (LetterId, BuyerId)> {
-        let complete = self
-            .unsent_letters()
-            .filter(|(_, letter)| letter.is_complete);
-        complete.flat_map(|(id, letter)| letter.due.iter().map(move |person| (id, *person)))
+        self.letter_queues().flatten()
+    }
+
+    /// The same for each house, and for the letters without one.
+    pub fn letter_queues(&self) -> impl Iterator<Item = impl Iterator<Item = (LetterId, BuyerId)>> {
+        let mut by_house: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (id, letter) in self.unsent_letters().filter(|(_, it)| it.is_complete) {
+            let house = self.owners.house(Record::letter(id));
+            let due = letter.due.iter().map(move |person| (id, *person));
+            by_house.entry(house).or_default().push(due);
+        }
+        by_house.into_values().map(|due| due.into_iter().flatten())
     }
 
     pub(crate) fn write_letter(&mut self, version: u16, part: &LetterPart) -> PeopleOutcome {
@@ -150,6 +159,8 @@ impl People {
         let letter = self.letters.remove(&id)?;
         self.letters_by_end.remove(&(letter.until, id));
         self.letters_unsent.remove(&id);
+        self.owners.note_removal(Record::letter(id));
+        self.owners.note_removal(Record::letter_mails(id));
         Some(letter)
     }
 

@@ -16,12 +16,14 @@ pub mod codec;
 mod command;
 mod customer;
 mod house;
+mod house_shares;
 mod invariants;
 mod invoice_address;
 mod letters;
 pub mod limits;
 mod mail;
 mod order_file;
+mod owners;
 mod passkey;
 mod person;
 mod reminders;
@@ -31,18 +33,20 @@ mod retention;
 mod review;
 pub mod secrets;
 mod session;
+pub mod shares;
 mod sign_in;
 mod standby;
 mod standby_list;
 mod state;
 mod typed_address;
+mod unpaid_orders;
 mod wallet_pass;
 
 pub use answers::Answers;
 pub use command::{
     CUSTOMERS_VERSION, LETTERS_VERSION, NewSession, PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION,
     PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection, RETENTION_VERSION,
-    STANDBY_VERSION, WALLET_PASSES_VERSION,
+    SHARES_VERSION, STANDBY_VERSION, WALLET_PASSES_VERSION,
 };
 pub use house::{HouseId, HouseRole, Invitation, Member};
 pub use invoice_address::InvoiceAddress;

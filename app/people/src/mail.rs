@@ -5,6 +5,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
 use crate::limits::MAIL_BYTES_MAX;
+use crate::owners::{Record, Store};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,6 +22,13 @@ impl People {
     /// The mails to be sent, in the order of their numbers.
     pub fn mails(&self) -> impl DoubleEndedIterator<Item = (u64, &Mail)> {
         self.mails.iter().map(|(number, mail)| (*number, mail))
+    }
+
+    /// The numbers of the mails of each house, and of those without one. The newest are first: a person who has just asked is waiting,
+    /// and an older code may be too late anyway.
+    pub fn mail_queues(&self) -> impl Iterator<Item = impl Iterator<Item = u64>> {
+        let queues = self.owners.queues(Store::Mails);
+        queues.map(|queue| queue.iter().rev().map(|record| record.number))
     }
 
     /// `None` when it was finished or has become useless.
@@ -64,12 +72,14 @@ impl People {
         self.mails_by_end.insert((mail.until, number));
         self.mails_by_person.insert((mail.person, number));
         self.mails.insert(number, mail);
+        self.owners.enqueue(Record::mail(number));
     }
 
     pub(crate) fn remove_mail(&mut self, number: u64) {
         if let Some(mail) = self.mails.remove(&number) {
             self.mails_by_end.remove(&(mail.until, number));
             self.mails_by_person.remove(&(mail.person, number));
+            self.owners.note_removal(Record::mail(number));
         }
     }
 

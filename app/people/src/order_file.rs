@@ -8,6 +8,7 @@ use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
 use crate::limits::{NOTE_BYTES_MAX, PROFILE_BYTES_MAX};
+use crate::owners::{Record, Store};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -166,6 +167,8 @@ impl People {
     pub(crate) fn remove_order_file(&mut self, key: (BuyerId, OrderId)) -> Option<OrderFile> {
         let file = self.order_files.remove(&key)?;
         self.order_files_by_end.remove(&(file.until, key.0, key.1));
+        let record = Record::of_order(Store::OrderFiles, key);
+        self.owners.note_removal(record);
         Some(file)
     }
 

@@ -7,6 +7,7 @@
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::REMINDER_KNOWN_MS;
+use crate::owners::{Record, Store};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// Ordered by time.
@@ -24,6 +25,17 @@ impl People {
     pub fn reminders_due(&self, now: Timestamp) -> impl Iterator<Item = Reminder> {
         let waiting = self.reminders_waiting.iter().copied();
         waiting.take_while(move |reminder| reminder.at <= now)
+    }
+
+    /// The same for each house, and for the reminders without one.
+    pub fn reminder_queues(
+        &self,
+        now: Timestamp,
+    ) -> impl Iterator<Item = impl Iterator<Item = Reminder>> {
+        self.owners.queues(Store::Reminders).map(move |queue| {
+            let waiting = queue.iter().map(|record| record.to_reminder());
+            waiting.take_while(move |reminder| reminder.at <= now)
+        })
     }
 
     /// Whether the reminder was neither sent nor given up.
@@ -46,6 +58,7 @@ impl People {
             if let Some(is_finished) = self.reminders.get_mut(reminder) {
                 *is_finished = true;
                 self.reminders_waiting.remove(reminder);
+                self.owners.dequeue(Record::reminder(*reminder));
             }
         }
         Ok(PeopleReceipt::RemindersSaved)
@@ -60,6 +73,7 @@ impl People {
     pub(crate) fn insert_reminder(&mut self, reminder: Reminder, is_finished: bool) {
         if !is_finished {
             self.reminders_waiting.insert(reminder);
+            self.owners.enqueue(Record::reminder(reminder));
         }
         self.reminders_by_person.insert((reminder.person, reminder));
         self.reminders.insert(reminder, is_finished);
@@ -70,15 +84,19 @@ impl People {
         self.reminders_by_person
             .remove(&(reminder.person, reminder));
         self.reminders.remove(&reminder);
+        self.owners.note_removal(Record::reminder(reminder));
     }
 
-    pub(crate) fn forget_reminders_of(&mut self, person: BuyerId) {
+    pub(crate) fn reminders_of(&self, person: BuyerId) -> Vec<Reminder> {
         let (at, order) = (Timestamp(0), OrderId(0));
         let first = (person, Reminder { at, person, order });
         let from_first = self.reminders_by_person.range(first..);
         let own = from_first.take_while(|(known, _)| *known == person);
-        let own: Vec<Reminder> = own.map(|(_, reminder)| *reminder).collect();
-        for reminder in own {
+        own.map(|(_, reminder)| *reminder).collect()
+    }
+
+    pub(crate) fn forget_reminders_of(&mut self, person: BuyerId) {
+        for reminder in self.reminders_of(person) {
             self.remove_reminder(reminder);
         }
     }

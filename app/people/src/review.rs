@@ -5,6 +5,7 @@
 
 use ledger::{BuyerId, OrderId, Timestamp};
 
+use crate::owners::Record;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection, Reminder};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,6 +52,7 @@ impl People {
     pub(crate) fn remove_order_review(&mut self, order: OrderId) {
         if let Some(review) = self.order_reviews.remove(&order) {
             self.order_reviews_by_end.remove(&(review.until, order));
+            self.owners.note_removal(Record::review(order));
         }
     }
 }

@@ -15,6 +15,9 @@ use crate::{SessionId, SignInId};
 /// First byte of encrypted data. Another format or key gets another number.
 const FORMAT: u8 = 1;
 
+/// What [`PeopleSecrets::seal`] adds to a text: format, nonce and tag.
+pub const SEALED_EXTRA_BYTES: usize = 1 + NONCE_LEN + ring::aead::MAX_TAG_LEN;
+
 pub struct PeopleSecrets {
     person: Hmac<Sha256>,
     code: Hmac<Sha256>,
@@ -153,8 +156,7 @@ impl PeopleSecrets {
 
     /// Encrypts `plain`. `random` must come from a cryptographic source.
     pub fn seal(&self, purpose: Purpose, random: [u8; NONCE_LEN], plain: &[u8]) -> Bytes {
-        let mut sealed =
-            Vec::with_capacity(1 + NONCE_LEN + plain.len() + CHACHA20_POLY1305.tag_len());
+        let mut sealed = Vec::with_capacity(plain.len() + SEALED_EXTRA_BYTES);
         sealed.push(FORMAT);
         sealed.extend(random);
         let mut text = plain.to_vec();

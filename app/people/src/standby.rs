@@ -16,6 +16,7 @@ use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
 
 use crate::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
+use crate::owners::Record;
 use crate::standby_list::{StandbyEntry, StandbyList, StandbyOffer, StandbyRules, StandbyWish};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
@@ -170,6 +171,7 @@ impl People {
             Some(rules) => self.standby.entry(event).or_default().rules = rules,
             None if self.standby.get(&event).is_some_and(StandbyList::is_empty) => {
                 self.standby.remove(&event);
+                self.owners.note_removal(Record::standby_list(event));
             }
             None => {}
         }

@@ -7,6 +7,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
 use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, Limits};
+use crate::owners::Owners;
 use crate::{
     Activity, Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile,
     OrderReview, PeopleCommand, PeopleOutcome, PeopleReceipt, Person, Reminder, Session, SessionId,
@@ -47,6 +48,7 @@ pub struct People {
     pub(crate) wallet_passes: BTreeMap<(WalletDeviceId, TicketId), WalletPass>,
     /// Numbers of mails are never used twice.
     pub(crate) next_mail: u64,
+    pub(crate) owners: Owners,
     // Indexes of the maps above.
     pub(crate) sign_ins_by_person: BTreeSet<(BuyerId, SignInId)>,
     pub(crate) sign_ins_by_time: BTreeSet<(Timestamp, SignInId)>,
@@ -88,6 +90,17 @@ impl People {
         self.now = self.now.max(at);
         self.begin_recording_activity(version);
         self.remove_expired();
+        let outcome = self.decide(at, version, command);
+        self.release_removed();
+        outcome
+    }
+
+    pub(crate) fn decide(
+        &mut self,
+        at: Timestamp,
+        version: u16,
+        command: &PeopleCommand,
+    ) -> PeopleOutcome {
         match command {
             PeopleCommand::RequestCode {
                 sign_in,
@@ -236,6 +249,10 @@ impl People {
                 until,
                 removes_source,
             } => self.copy_order_file(*person, [*from, *to], *until, *removes_source),
+            PeopleCommand::ForgetOrders { person, orders } => self.forget_orders(*person, orders),
+            PeopleCommand::ForHouse { house, command } => {
+                self.decide_for_house(at, version, *house, command)
+            }
             PeopleCommand::Remind(reminder) => self.remind(*reminder),
             PeopleCommand::FinishReminders { reminders } => self.finish_reminders(reminders),
             PeopleCommand::Erase { person } => self.erase(version, *person),

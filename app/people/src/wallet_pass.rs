@@ -7,6 +7,7 @@ use bytes::Bytes;
 use ledger::{BuyerId, TicketId, Timestamp};
 
 use crate::limits::PUSH_TOKEN_BYTES_MAX;
+use crate::owners::Record;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// A phone.
@@ -111,6 +112,8 @@ impl People {
                 .remove(&(pass.person, device, ticket));
             self.wallet_passes_by_end
                 .remove(&(pass.until, device, ticket));
+            self.owners
+                .note_removal(Record::wallet_pass(device, ticket));
         }
     }
 

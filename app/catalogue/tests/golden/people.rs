@@ -35,6 +35,21 @@ fn letter_result(person: BuyerId, is_sent: bool) -> LetterResult {
     }
 }
 
+fn of_shares() -> [PeopleCommand; 2] {
+    let (person, order) = (BuyerId(63), OrderId(64));
+    let at = Timestamp(NOW.0 + 65);
+    [
+        PeopleCommand::ForgetOrders {
+            person,
+            orders: vec![order, OrderId(66)],
+        },
+        PeopleCommand::ForHouse {
+            house: HouseId(67),
+            command: Box::new(PeopleCommand::Remind(Reminder { at, person, order })),
+        },
+    ]
+}
+
 fn commands() -> Vec<PeopleCommand> {
     let passkey = Passkey {
         id: Bytes::from_static(b"key id"),
@@ -425,6 +440,7 @@ pub fn command_lines() -> Lines {
     });
     commands.extend(limited_member());
     commands.extend(of_reservations());
+    commands.extend(of_shares());
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
@@ -548,6 +564,13 @@ pub fn snapshot_lines() -> Lines {
     }
     parts.extend(save(&limited));
     assert_eq!(restore(&save(&limited)), Ok(limited));
+    let mut shared = People::default();
+    for command in of_shares() {
+        assert_eq!(command.min_version(), 6);
+        shared.apply(NOW, 6, &command).expect("a valid command");
+    }
+    parts.extend(save(&shared));
+    assert_eq!(restore(&save(&shared)), Ok(shared));
     lines("people_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

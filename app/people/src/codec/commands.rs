@@ -31,6 +31,8 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     AddProForma { person, order, invoice, until: until_ms },
     CopyOrderFile { person, from, to, until: until_ms, removes_source },
     PrintTickets { person, order, tickets, until: until_ms },
+    ForgetOrders { person, orders },
+    ForHouse { house, command as inner_command },
     Remind(0),
     FinishReminders { reminders },
     Invite(0),
@@ -55,6 +57,28 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     RemoveWalletPass { device, ticket },
     RecordPassNotices { notices },
 }}
+
+/// The command inside `ForHouse`. A further `ForHouse` is refused, so that decoding has a bounded depth.
+mod inner_command {
+    use prost::Message;
+    use proto::v1::people_command::Kind;
+    use proto::wire::Wire;
+    use proto::{DecodeError, v1};
+
+    use crate::PeopleCommand;
+
+    pub fn encode(command: &PeopleCommand) -> Vec<u8> {
+        super::encode_command(command)
+    }
+
+    pub fn decode(wire: Vec<u8>, field: &'static str) -> Result<Box<PeopleCommand>, DecodeError> {
+        let command = v1::PeopleCommand::decode(&*wire)?;
+        match command.kind {
+            Some(Kind::ForHouse(_)) => Err(DecodeError::Range(field)),
+            _ => Wire::decode(command, field),
+        }
+    }
+}
 
 messages! {
     AccountPeriods = AccountPeriods { inactive_ms, unclaimed_ms }

@@ -5,12 +5,15 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 
 use crate::People;
+use crate::owners::Owners;
 
 /// A copy without the indexes, which no snapshot contains. It can only be encoded.
 pub struct FrozenPeople(People);
 
 impl FrozenPeople {
     pub fn of(people: &People) -> Self {
+        let mut owners = Owners::default();
+        owners.houses.clone_from(&people.owners.houses);
         Self(People {
             now: people.now,
             limits: people.limits,
@@ -32,6 +35,7 @@ impl FrozenPeople {
             reminders: people.reminders.clone(),
             wallet_passes: people.wallet_passes.clone(),
             next_mail: people.next_mail,
+            owners,
             // Indexes and counts.
             sign_ins_by_person: BTreeSet::new(),
             sign_ins_by_time: BTreeSet::new(),

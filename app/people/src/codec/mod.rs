@@ -10,6 +10,7 @@ use proto::wire::Wire;
 use proto::{DecodeError, messages, newtypes, numbers};
 pub use snapshot::{parts, restore, restore_from, save};
 
+use crate::owners::Store;
 use crate::{
     AccountKind, HouseId, HouseRole, LetterId, Note, Passkey, PrintedTicket, Reminder, Roles,
     SessionId, SignInId, StandbyOffer, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
@@ -27,6 +28,10 @@ numbers! {
     AccountKind { Unclaimed = 1, SignedIn = 2, ProviderStaff = 3 }
     HouseRole { Everything = 1, Sale = 2, BoxOffice = 3, Gate = 4, Numbers = 5 }
     StandbyResult { Held = 1, Refused = 2, Over = 3, Bought = 4 }
+    Store {
+        Customers = 1, Answers = 2, InvoiceAddresses = 3, OrderFiles = 4, OrderReviews = 5, Reminders = 6, WalletPasses = 7, Mails = 8,
+        Letters = 9, LetterMails = 10, StandbyEntries = 11,
+    }
 }
 
 messages! {

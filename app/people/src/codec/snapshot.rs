@@ -10,6 +10,7 @@ use proto::wire::{Wire, counter};
 use proto::{DecodeError, messages, v1};
 
 use super::{house_role, session_role};
+use crate::owners::Record;
 use crate::{
     Activity, Answers, InvoiceAddress, Letter, Mail, Member, OrderFile, OrderReview, People,
     Person, Reminder, Session, SignIn, StandbyEntry, StandbyList, WalletPass,
@@ -39,6 +40,7 @@ messages! {
     OrderFile = OrderFile { notes, mail_to, until: until_ms, printed, pro_formas }
     OrderReview = OrderReview { delivery: delivery_ms, until: until_ms }
     WalletPass = WalletPass { person, push_token, shown, until: until_ms }
+    Record = RecordOwner { store, number, first, second }
 }
 
 /// The people on it are in records of their own.
@@ -145,6 +147,7 @@ fn tables(people: &People) -> Tables<'_> {
         reminders,
         wallet_passes,
         next_mail,
+        owners,
         // Saved through their accessors.
         letters: _,
         standby: _,
@@ -355,6 +358,14 @@ fn tables(people: &People) -> Tables<'_> {
     parts.extend(chunked(activity, RECORDS_PER_PART, |activity| {
         v1::PeoplePart { activity, ..none() }
     }));
+    let owners = owners.houses.iter().map(|(record, house)| v1::RecordOwner {
+        house: house.encode(),
+        ..record.encode()
+    });
+    parts.extend(chunked(owners, RECORDS_PER_PART, |owners| v1::PeoplePart {
+        owners,
+        ..none()
+    }));
     parts
 }
 
@@ -486,6 +497,10 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
         let list = list.ok_or(DecodeError::Missing("standby_list"))?;
         list.insert(person, Wire::decode(wire, "standby_entry")?);
         people.index_standby(event);
+    }
+    for wire in part.owners {
+        let house = Wire::decode(wire.house, "RecordOwner.house")?;
+        people.owners.assign(Record::decode(wire, "owner")?, house);
     }
     Ok(())
 }

@@ -254,6 +254,14 @@ generators! {
         tickets: v.list(|v| PrintedTicket { ticket: v.ticket(), revision: v.random.pick(&[0, u16::MAX]) }),
         until: v.time(),
     },
+    ForgetOrders => |v| PeopleCommand::ForgetOrders { person: v.person(), orders: v.list(|v| v.order()) },
+    ForHouse => |v| {
+        // A wrong code changes the store although it is rejected, and belongs to no house.
+        let others = GENERATORS.iter().filter(|(kind, _)| !matches!(*kind, "ForHouse" | "EnterCode"));
+        let others: Vec<Generator> = others.map(|(_, generate)| *generate).collect();
+        let generate = v.random.pick(&others);
+        PeopleCommand::ForHouse { house: HouseId(v.id(2)), command: Box::new(generate(v)) }
+    },
     Remind => |v| PeopleCommand::Remind(v.reminder()),
     FinishReminders => |v| PeopleCommand::FinishReminders { reminders: v.list(|v| v.reminder()) },
     Invite => |v| {

@@ -283,7 +283,7 @@ fn check_erased(people: &People, person: BuyerId, version: u16) {
 /// A replica of the last release must have the same snapshot, so no field of version 5 is set.
 fn check_released_fields(part: &[u8]) {
     let part = proto::v1::PeoplePart::decode(part).expect("a part of a snapshot");
-    assert!(part.customers.is_empty());
+    assert!(part.customers.is_empty() && part.owners.is_empty());
     assert!(part.activity.is_empty() && part.activity_since_ms == 0);
     assert!(
         part.sessions
