@@ -102,7 +102,10 @@ impl Ledger {
     }
 
     fn an_indexed_mail_belongs_to_an_order(&self) -> Check {
-        let mut due = self.mails_due.iter().map(|slot| self.orders.try_at(*slot));
+        let mut due = self.mails_due.events().flat_map(|event| {
+            let slots = self.mails_due.of_event(event);
+            slots.map(move |slot| self.orders.try_at(slot).filter(|it| it.event == event))
+        });
         let mut refused = self.mails_refused.iter().map(|(_, id)| self.orders.get(id));
         require(
             due.all(|it| it.is_some()) && refused.all(|it| it.is_some()),

@@ -52,7 +52,7 @@ pub struct Ledger {
     /// Orders of this home shard that are not closed, paid and refunded ones included.
     pub(crate) orders: OrderTable,
     /// Those of `orders` about which a mail is due.
-    pub(crate) mails_due: BTreeSet<u32>,
+    pub(crate) mails_due: crate::mail::DueIndex,
     /// Those of `orders` whose latest mail could not be delivered.
     pub(crate) mails_refused: BTreeSet<(EventId, OrderId)>,
     /// The valid tickets of `orders`, by time and section.
@@ -120,7 +120,7 @@ impl Ledger {
             doors: DoorTable::default(),
             imported: ImportedTickets::default(),
             orders: OrderTable::default(),
-            mails_due: BTreeSet::new(),
+            mails_due: crate::mail::DueIndex::default(),
             mails_refused: BTreeSet::new(),
             takings: BTreeMap::new(),
             invoices: InvoiceCounts::new(),

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SlotSets<K>(BTreeMap<K, BTreeMap<u32, u32>>);
 
 impl<K> Default for SlotSets<K> {
@@ -33,6 +33,11 @@ impl<K: Ord> SlotSets<K> {
         if words.is_empty() {
             self.0.remove(key);
         }
+    }
+
+    /// The keys that have slots.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &K> {
+        self.0.keys()
     }
 
     /// The slots of a key from `first` on, in ascending order.

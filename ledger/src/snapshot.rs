@@ -300,9 +300,10 @@ impl Ledger {
                     self.vouchers.add(&order);
                     self.count_invoice(&order);
                     let is_mail_due = matches!(order.mail, OrderMail::Due(_));
+                    let event = order.event;
                     self.orders.put(order);
-                    if is_mail_due {
-                        self.mails_due.extend(self.orders.find(&saved.id));
+                    if is_mail_due && let Some(slot) = self.orders.find(&saved.id) {
+                        self.mails_due.insert(event, slot);
                     }
                 }
             }

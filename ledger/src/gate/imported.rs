@@ -18,10 +18,26 @@ pub struct ImportedRecord {
 #[derive(Clone, Debug, Default)]
 pub struct ImportedTickets {
     records: BTreeMap<(EventId, TicketId), ImportedRecord>,
-    counts: BTreeMap<EventId, usize>,
+    counts: BTreeMap<EventId, Count>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Count {
+    tickets: usize,
+    bytes: usize,
 }
 
 impl ImportedTickets {
+    /// Estimated memory of a ticket whose details have this length, without its scans.
+    pub fn bytes_of(details: usize) -> usize {
+        details + 200
+    }
+
+    /// The sum of [`Self::bytes_of`] for each event that has tickets.
+    pub fn bytes(&self) -> impl Iterator<Item = (EventId, usize)> + '_ {
+        self.counts.iter().map(|(event, it)| (*event, it.bytes))
+    }
+
     pub fn get(&self, event: EventId, ticket: TicketId) -> Option<&ImportedRecord> {
         self.records.get(&(event, ticket))
     }
@@ -41,7 +57,7 @@ impl ImportedTickets {
 
     /// Number of an event's tickets.
     pub(super) fn count(&self, event: EventId) -> usize {
-        self.counts.get(&event).copied().unwrap_or(0)
+        self.counts.get(&event).map_or(0, |it| it.tickets)
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &ImportedRecord> + '_ {
@@ -52,9 +68,11 @@ impl ImportedTickets {
 
     pub(crate) fn put(&mut self, record: ImportedRecord) {
         let event = record.event;
-        let known = self.records.insert((event, record.ticket.id), record);
-        if known.is_none() {
-            *self.counts.entry(event).or_default() += 1;
+        let count = self.counts.entry(event).or_default();
+        count.bytes += Self::bytes_of(record.ticket.details.len());
+        match self.records.insert((event, record.ticket.id), record) {
+            Some(known) => count.bytes -= Self::bytes_of(known.ticket.details.len()),
+            None => count.tickets += 1,
         }
     }
 

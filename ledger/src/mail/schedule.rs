@@ -35,7 +35,7 @@ impl Ledger {
             }
             order.mail = OrderMail::Due(reason);
             self.mails_refused.remove(&(order.event, id));
-            self.mails_due.insert(slot);
+            self.mails_due.insert(order.event, slot);
         }
     }
 
@@ -53,8 +53,9 @@ impl Ledger {
     /// Removes an order that is about to be deleted from the indexes of emails.
     pub(crate) fn forget_mail(&mut self, id: OrderId) {
         if let Some(slot) = self.orders.find(&id) {
-            self.mails_due.remove(&slot);
-            self.mails_refused.remove(&(self.orders.at(slot).event, id));
+            let event = self.orders.at(slot).event;
+            self.mails_due.remove(event, slot);
+            self.mails_refused.remove(&(event, id));
         }
     }
 
@@ -86,7 +87,7 @@ impl Ledger {
                 if !result.is_sent {
                     self.mails_refused.insert((order.event, order.id));
                 }
-                self.mails_due.remove(&slot);
+                self.mails_due.remove(order.event, slot);
             }
         }
         Ok(Receipt::Acknowledged)
@@ -94,11 +95,23 @@ impl Ledger {
 
     /// Orders about which a mail is due, except those of sealed events, in no particular order: not for decisions of the ledger.
     pub fn mails_due(&self) -> impl Iterator<Item = (&Order, MailReason)> {
-        let limit = self.closed_since.map_or(usize::MAX, |_| 0);
-        let slots = self.mails_due.iter().take(limit);
-        let orders = slots.filter_map(|slot| self.orders.try_at(*slot));
+        let events = self.events_with_mails_due();
+        events.flat_map(|event| self.mails_due_of(event))
+    }
+
+    /// The events for which [`Self::mails_due_of`] can have orders.
+    pub fn events_with_mails_due(&self) -> impl Iterator<Item = EventId> {
+        self.mails_due.events()
+    }
+
+    /// Those of [`Self::mails_due`] that belong to an event.
+    pub fn mails_due_of(&self, event: EventId) -> impl Iterator<Item = (&Order, MailReason)> {
+        let is_withheld = self.closed_since.is_some() || self.archive.is_sealed(event);
+        let slots = (!is_withheld).then(|| self.mails_due.of_event(event));
+        let slots = slots.into_iter().flatten();
+        let orders = slots.filter_map(|slot| self.orders.try_at(slot));
         orders.filter_map(|order| match order.mail {
-            OrderMail::Due(reason) if !self.archive.is_sealed(order.event) => Some((order, reason)),
+            OrderMail::Due(reason) => Some((order, reason)),
             _ => None,
         })
     }
@@ -109,6 +122,6 @@ impl Ledger {
     }
 
     pub fn mails_due_count(&self) -> usize {
-        self.mails_due.len()
+        self.mails_due.count()
     }
 }

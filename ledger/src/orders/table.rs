@@ -14,7 +14,7 @@ pub(crate) struct OrderTable {
     by_event: SlotSets<EventId>,
     cancelled: BTreeSet<EventId>,
     /// Slots of the orders of `cancelled` whose refund has not begun. Beginning it removes the order and inserts it again.
-    to_end: BTreeSet<u32>,
+    to_end: SlotSets<EventId>,
 }
 
 impl std::ops::Deref for OrderTable {
@@ -45,7 +45,7 @@ impl OrderTable {
         let slot = self.orders.insert(order);
         self.by_event.insert(event, slot);
         if has_to_end {
-            self.to_end.insert(slot);
+            self.to_end.insert(event, slot);
         }
     }
 
@@ -59,7 +59,7 @@ impl OrderTable {
         let slot = self.orders.find(id)?;
         let order = self.orders.take(slot);
         self.by_event.remove(&order.event, slot);
-        self.to_end.remove(&slot);
+        self.to_end.remove(&order.event, slot);
         Some(order)
     }
 
@@ -83,15 +83,20 @@ impl OrderTable {
         }
         for slot in self.by_event.starting_at(event, 0) {
             match is_cancelled && can_end(self.orders.at(slot)) {
-                true => self.to_end.insert(slot),
-                false => self.to_end.remove(&slot),
-            };
+                true => self.to_end.insert(event, slot),
+                false => self.to_end.remove(&event, slot),
+            }
         }
     }
 
-    /// Orders of cancelled events whose refund has not begun, in no particular order.
-    pub(crate) fn of_cancelled_events(&self) -> impl Iterator<Item = &Order> {
-        self.to_end.iter().map(|slot| self.orders.at(*slot))
+    /// The cancelled events with their orders whose refund has not begun, in no particular order.
+    pub(crate) fn of_cancelled_events(
+        &self,
+    ) -> impl Iterator<Item = (EventId, impl Iterator<Item = &Order>)> {
+        self.to_end.keys().map(|&event| {
+            let slots = self.to_end.starting_at(event, 0);
+            (event, slots.map(|slot| self.orders.at(slot)))
+        })
     }
 
     /// `cancelled`: the events that are cancelled.
@@ -105,7 +110,10 @@ impl OrderTable {
         let orders = orders
             .iter()
             .filter(|it| cancelled.contains(&it.event) && can_end(it));
-        let to_end: BTreeSet<u32> = orders.filter_map(|it| self.orders.find(&it.id)).collect();
+        let mut to_end = SlotSets::default();
+        for (event, slot) in orders.filter_map(|it| Some((it.event, self.orders.find(&it.id)?))) {
+            to_end.insert(event, slot);
+        }
         listed.count() == self.orders.len() && self.cancelled == *cancelled && self.to_end == to_end
     }
 }

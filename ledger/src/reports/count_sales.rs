@@ -75,9 +75,8 @@ impl Ledger {
         event: EventId,
         before: Timestamp,
     ) -> impl Iterator<Item = OrderId> + '_ {
-        let due = self.mails_due().take(MAILS_SCANNED_MAX);
-        let tickets = due
-            .filter(move |(order, reason)| order.event == event && *reason == MailReason::Tickets);
+        let due = self.mails_due_of(event).take(MAILS_SCANNED_MAX);
+        let tickets = due.filter(|(_, reason)| *reason == MailReason::Tickets);
         tickets.filter_map(move |(order, _)| {
             let minute = self.minute_of_sale(order)?;
             (minute < minute_of(before)).then_some(order.id)

@@ -34,15 +34,29 @@ impl Ledger {
 
     /// Some orders of cancelled events that can be cancelled or refunded now, with their buyers and phases.
     pub fn orders_of_cancelled_events(&self, limit: usize) -> Vec<(OrderId, BuyerId, OrderPhase)> {
-        let orders = self.orders.of_cancelled_events();
-        let orders = orders.map(|order| (order.id, order.buyer, order.phase()));
-        let can_end = orders.filter(|(_, _, phase)| {
-            matches!(
-                phase,
-                OrderPhase::Opening | OrderPhase::Held | OrderPhase::Paid
-            )
-        });
-        can_end.take(limit).collect()
+        let orders = self.orders_to_end().flat_map(|(_, orders)| orders);
+        orders.take(limit).collect()
+    }
+
+    /// All of [`Self::orders_of_cancelled_events`], by event.
+    pub fn orders_to_end(
+        &self,
+    ) -> impl Iterator<
+        Item = (
+            EventId,
+            impl Iterator<Item = (OrderId, BuyerId, OrderPhase)>,
+        ),
+    > {
+        self.orders.of_cancelled_events().map(|(event, orders)| {
+            let orders = orders.map(|order| (order.id, order.buyer, order.phase()));
+            let can_end = orders.filter(|(_, _, phase)| {
+                matches!(
+                    phase,
+                    OrderPhase::Opening | OrderPhase::Held | OrderPhase::Paid
+                )
+            });
+            (event, can_end)
+        })
     }
 
     /// Numbers of the ticket types of an event's tickets, without the first type.
