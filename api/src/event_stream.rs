@@ -15,7 +15,9 @@ use catalogue::backend::Backend;
 use futures::stream::{Stream, StreamExt, once};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, header};
+use people::HouseId;
 use services::metrics::Metrics;
+use services::shares::{Member, Permit, Tenant};
 
 use crate::AppState;
 use crate::clients::limit::Slot;
@@ -56,27 +58,32 @@ pub(crate) fn accepts_events(headers: &HeaderMap) -> bool {
     })
 }
 
-/// Counts a stream until it is dropped, in the metric of open streams and for its client.
+/// Counts a stream until it is dropped: in the metric of open streams, for its house and for its client.
 pub(crate) struct OpenStream {
     metrics: Metrics,
     _client: Option<Slot>,
+    _house: Permit,
 }
 
 impl OpenStream {
-    pub(crate) fn new(state: &AppState, request: &Parts) -> Result<Self, Problem> {
+    pub(crate) fn new(
+        state: &AppState,
+        house: Option<HouseId>,
+        request: &Parts,
+    ) -> Result<Self, Problem> {
         let client = state
             .clients
             .open_stream(&request.extensions, &request.headers)?;
-        let open_stream = Self {
+        let member = Member::All;
+        let counted = state.pools.streams.try_enter(Tenant { house, member }, 1);
+        let full = |_| Problem::new(Code::OVERLOADED, "too many streams; poll instead");
+        let counted = counted.map_err(full)?;
+        state.metrics.streams.inc();
+        Ok(Self {
             metrics: state.metrics.clone(),
             _client: client,
-        };
-        let open_before = open_stream.metrics.streams.inc();
-        if open_before >= state.config.limits.streams_max as i64 {
-            let detail = "too many streams; poll instead";
-            return Err(Problem::new(Code::OVERLOADED, detail));
-        }
-        Ok(open_stream)
+            _house: counted,
+        })
     }
 }
 

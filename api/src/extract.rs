@@ -3,6 +3,7 @@
 //! A body that cannot be parsed is parsed a second time to find the field, so valid requests pay nothing for
 //! it.
 
+use std::pin::pin;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
@@ -11,64 +12,104 @@ use axum::extract::{FromRequest, FromRequestParts, Query as AxumQuery, RawPathPa
 use bytes::Bytes;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, header};
-use http_body_util::{BodyExt, LengthLimitError, Limited};
+use http_body_util::BodyExt;
 use serde::de::DeserializeOwned;
-use services::input::{BODY_BYTES_MAX, field_in_message, parse};
+use services::input::{field_in_message, parse};
 use services::queue::{ChallengeResponse, challenge, human_check};
 
-/// How long a body may take to arrive.
-const BODY_TIME_MAX: Duration = Duration::from_secs(10);
+use crate::bodies::BodyRule;
 
+/// How long a body may take to arrive.
+pub(crate) const BODY_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// The same for a file of some megabytes, which takes longer through the connection of a theatre.
 const FILE_TIME_MAX: Duration = Duration::from_secs(120);
 
-/// A JSON body of at most `LIMIT` bytes.
-pub struct Json<T, const LIMIT: usize = BODY_BYTES_MAX>(pub T);
+/// Routes that accept more than this have [`FILE_TIME_MAX`].
+const QUICK_BYTES_MAX: usize = 1 << 20;
 
-impl<S: Sync, T: DeserializeOwned, const LIMIT: usize> FromRequest<S> for Json<T, LIMIT> {
+/// A JSON body within its route's [`BodyRule`].
+pub struct Json<T>(pub T);
+
+impl<S: Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
-        let (parts, body) = request.into_parts();
+        let (parts, content) = request.into_parts();
         require_json(&parts.headers)?;
-        let bytes = bytes(&parts.headers, body, LIMIT).await?;
-        parse(&bytes).map(Self)
+        parse(&body(&parts, content).await?).map(Self)
     }
 }
 
-/// Collects a body of at most `limit` bytes.
-pub async fn bytes(headers: &HeaderMap, body: Body, limit: usize) -> Result<Bytes, Problem> {
-    collect(headers, body, limit, BODY_TIME_MAX).await
+/// Collects a body within its route's [`BodyRule`].
+pub async fn body(request: &Parts, body: Body) -> Result<Bytes, Problem> {
+    bytes(&request.headers, body, BodyRule::of(request).bytes_max).await
 }
 
-/// The same for a file of some megabytes, which takes longer through the connection of a theatre.
-pub async fn file(headers: &HeaderMap, body: Body, limit: usize) -> Result<Bytes, Problem> {
-    collect(headers, body, limit, FILE_TIME_MAX).await
-}
-
-async fn collect(
-    headers: &HeaderMap,
-    body: Body,
-    limit: usize,
-    time: Duration,
-) -> Result<Bytes, Problem> {
+/// Collects a body of at most `limit` bytes, which [`AppState::admit_body`](crate::AppState::admit_body) has admitted.
+pub async fn bytes(headers: &HeaderMap, mut body: Body, limit: usize) -> Result<Bytes, Problem> {
     let too_large = || Problem::new(Code::BODY_TOO_LARGE, format!("at most {limit} bytes"));
-    let announced = headers
-        .get(header::CONTENT_LENGTH)
-        .and_then(|value| value.to_str().ok())
-        .and_then(|text| text.parse::<u64>().ok());
+    let announced = announced_length(headers);
     if announced.is_some_and(|length| length > limit as u64) {
         return Err(too_large());
     }
-    let collected = tokio::time::timeout(time, Limited::new(body, limit).collect()).await;
-    match collected {
-        Ok(Ok(body)) => Ok(body.to_bytes()),
-        Ok(Err(error)) if error.is::<LengthLimitError>() => Err(too_large()),
-        Ok(Err(_)) => Err(Problem::new(Code::BODY_INVALID, "the body is incomplete")),
-        Err(_) => Err(Problem::new(
-            Code::BODY_TOO_SLOW,
-            format!("the body did not arrive within {} s", time.as_secs()),
-        )),
-    }
+    // Memory was taken for the announced length.
+    let length_max = announced.map_or(limit, |length| length as usize);
+    let collect = async {
+        // A single chunk is not copied. Several are copied as they arrive, so that the body is in memory only once.
+        let (mut first, mut joined) = (Bytes::new(), Vec::new());
+        while let Some(frame) = body.frame().await {
+            let Ok(chunk) = frame.map_err(|_| incomplete())?.into_data() else {
+                continue;
+            };
+            if first.len() + joined.len() + chunk.len() > length_max {
+                return Err(too_large());
+            }
+            if joined.is_empty() && first.is_empty() {
+                first = chunk;
+                continue;
+            }
+            if joined.is_empty() {
+                joined.reserve_exact(announced.unwrap_or(0) as usize);
+                joined.extend_from_slice(&std::mem::take(&mut first));
+            }
+            joined.extend_from_slice(&chunk);
+        }
+        Ok(if joined.is_empty() {
+            first
+        } else {
+            joined.into()
+        })
+    };
+    let time = match limit <= QUICK_BYTES_MAX {
+        true => BODY_TIME_MAX,
+        false => FILE_TIME_MAX,
+    };
+    within(time, pin!(collect)).await
+}
+
+pub(crate) fn announced_length(headers: &HeaderMap) -> Option<u64> {
+    headers
+        .get(header::CONTENT_LENGTH)?
+        .to_str()
+        .ok()?
+        .parse()
+        .ok()
+}
+
+pub(crate) fn incomplete() -> Problem {
+    Problem::new(Code::BODY_INVALID, "the body is incomplete")
+}
+
+/// Limits the time for reading a body.
+pub(crate) async fn within<T>(
+    time: Duration,
+    reading: impl Future<Output = Result<T, Problem>>,
+) -> Result<T, Problem> {
+    tokio::time::timeout(time, reading).await.map_err(|_| {
+        let detail = format!("the body did not arrive within {} s", time.as_secs());
+        Problem::new(Code::BODY_TOO_SLOW, detail)
+    })?
 }
 
 fn require_json(headers: &HeaderMap) -> Result<(), Problem> {

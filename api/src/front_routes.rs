@@ -16,7 +16,6 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use services::auth::key::PREFIX;
 use services::auth::{Caller, Role};
-use services::input::BODY_BYTES_MAX;
 use tokio::time::Instant;
 use utoipa_axum::router::{UtoipaMethodRouter, UtoipaMethodRouterExt};
 
@@ -140,7 +139,7 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
         let (parts, body) = request.into_parts();
         let body = match is_read {
             true => bytes::Bytes::new(),
-            false => extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await?,
+            false => extract::body(&parts, body).await?,
         };
         let copy = Request::from_parts(parts.clone(), Body::from(body.clone()));
         let problem = match endpoint.call(copy).await {

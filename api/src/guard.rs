@@ -1,4 +1,4 @@
-//! The middleware around every route: request id, load shedding, access check, error documents, panics,
+//! The middleware around every route: request id, load shedding, access check, admission of the body, error documents, panics,
 //! metrics, tracing.
 //!
 //! Under overload, requests are refused in a fixed order (P9): browsing first, then polling, joining and
@@ -16,16 +16,18 @@ use axum::middleware::Next;
 use axum::response::Response;
 use futures::FutureExt;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
-use services::auth::{Caller, RequestId, Role};
+use services::auth::{Caller, ChosenHouse, RequestId, Role};
 use services::clients::request_rates::sender_of;
 use services::clients::{Budget, Sender};
 use services::load_class::LoadClass;
 use services::metrics::{Answer, Kind, RouteSeries};
+use services::shares::Permit;
 use tokio::time::Instant;
 use trace::{Span, SpanOutcome, TraceContext};
 
 use crate::auth::access::Access;
-use crate::auth::bearer;
+use crate::auth::{bearer, chosen_house};
+use crate::bodies::{self, BodyRule};
 use crate::clients::limit::Slot;
 use crate::endpoint::Endpoint;
 use crate::route::Route;
@@ -44,6 +46,8 @@ pub struct Guard {
     class: LoadClass,
     pub access: Access,
     scope: Option<Scope>,
+    /// `None` for [`BodyRule::SMALL`].
+    body: Option<BodyRule>,
     series: RouteSeries,
 }
 
@@ -55,7 +59,14 @@ struct Running<'a> {
     budget: Option<Budget>,
     /// Counts the request for its client.
     client: Option<Slot>,
+    staff: Option<Box<StaffRequest>>,
     _counted: RunningRequest<'a>,
+}
+
+/// A request of a member, a key or a scanner, which counts towards the shares of their house.
+struct StaffRequest {
+    state: AppState,
+    _counted: Option<Permit>,
 }
 
 /// Counts a request until it is dropped.
@@ -73,6 +84,7 @@ impl Guard {
             method: route.method.clone(),
             access: route.access,
             scope: Scope::of(route.name, &route.path),
+            body: BodyRule::of_route(route.name),
             ..Self::public(state, route.name, route.class)
         })
     }
@@ -86,6 +98,7 @@ impl Guard {
             class,
             access: Access::Public,
             scope: None,
+            body: None,
             series: RouteSeries::default(),
         }
     }
@@ -106,12 +119,17 @@ impl Guard {
         let answered = {
             // Pinned here, so that the wrappers hold a pointer and not copies of it.
             let handled = pin!(async {
+                let state = running.staff.as_ref().map_or(&self.state, |it| &it.state);
+                let _memory = match request.method().is_safe() || bodies::is_uncounted(&request) {
+                    true => None,
+                    false => Box::pin(self.admit_body(&mut request)).await?,
+                };
                 let has_archives = !self.state.is_front();
                 match self
                     .scope
                     .filter(|_| has_archives && self.has_method(request.method()))
                 {
-                    Some(scope) => scope.run(&self.state, request, endpoint).await,
+                    Some(scope) => scope.run(state, request, endpoint).await,
                     None => endpoint.call(request).await,
                 }
             });
@@ -133,6 +151,7 @@ impl Guard {
             span: self.begin_span(headers).map(Box::new),
             budget: None,
             client: None,
+            staff: None,
         };
         (running, others)
     }
@@ -170,8 +189,40 @@ impl Guard {
         if request.method() == Method::POST {
             extract::idempotency_key(request.headers())?;
         }
+        running.staff = self.begin_for_staff(request)?;
+        if let Some(rule) = self.body {
+            request.extensions_mut().insert(rule);
+        }
         (running.client, running.budget) = (client, budget);
         Ok(())
+    }
+
+    /// Gives the handler of a request of staff a state with their tenant.
+    fn begin_for_staff(&self, request: &mut Request) -> Result<Option<Box<StaffRequest>>, Problem> {
+        let sender = sender(request).filter(|(caller, _)| caller.role != Role::Buyer);
+        let Some((caller, chosen)) = sender else {
+            return Ok(None);
+        };
+        let live = &self.state;
+        let tenant = live.tenant_of(&caller, chosen);
+        let _counted = match self.class {
+            LoadClass::Pay => None,
+            _ => Some(live.pools.staff_requests.try_enter(tenant, 1)?),
+        };
+        let state = live.with_context(live.for_tenant(tenant));
+        request.extensions_mut().insert(state.clone());
+        Ok(Some(Box::new(StaffRequest { state, _counted })))
+    }
+
+    async fn admit_body(&self, request: &mut Request) -> Result<Option<Box<Permit>>, Problem> {
+        if !self.has_method(request.method()) {
+            return Ok(None);
+        }
+        let (rule, sender) = (self.body.unwrap_or(BodyRule::SMALL), sender(request));
+        let uri = request.uri().clone();
+        let event_id = self.scope.map_or("", |scope| scope.event_id(uri.path()));
+        let admitted = self.state.admit_body(request, rule, sender, event_id);
+        Ok(admitted.await?.map(Box::new))
     }
 
     /// Whether the request asks for the queue document of a live event. That of an archived one would load its file.
@@ -302,6 +353,16 @@ impl Guard {
 /// The guard as a middleware of axum's router.
 pub async fn run(State(guard): State<Arc<Guard>>, request: Request, next: Next) -> Response {
     guard.answer(request, None, next).await
+}
+
+/// The authenticated caller, with the house that they have chosen. Handlers that need the house refuse a malformed one.
+fn sender(request: &Request) -> Option<(Caller, ChosenHouse)> {
+    let caller = *request.extensions().get::<Caller>()?;
+    let chosen = match caller.role {
+        Role::Buyer => None,
+        _ => chosen_house(request.headers()).ok(),
+    };
+    Some((caller, chosen.unwrap_or(ChosenHouse(None))))
 }
 
 /// Tells queue tokens apart. Their last bytes are a signature, which has no pattern.

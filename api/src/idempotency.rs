@@ -12,10 +12,9 @@ use bytes::Bytes;
 use catalogue::{KeyBinding, text, version};
 use http::request::Parts;
 use serde_json::Value;
-use services::auth::{Caller, Role};
-use services::clients::Client;
+use services::auth::Caller;
 use services::idempotency::{RequestKey, bind, hash, release};
-use services::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
+use services::input::BODY_BYTES_MAX;
 
 use crate::{AppState, extract};
 
@@ -40,7 +39,7 @@ impl FromRequestParts<AppState> for RequestKey {
     }
 }
 
-/// The middleware. It runs inside the guard, which has authenticated the caller.
+/// The middleware. It runs inside the guard, which has authenticated the caller and admitted the body.
 pub async fn run(
     State(state): State<AppState>,
     request: Request,
@@ -55,12 +54,7 @@ pub async fn run(
         return Ok(next.run(request).await);
     };
     let (mut parts, body) = request.into_parts();
-    let body = match caller.role {
-        Role::Organizer | Role::Operator => {
-            extract::file(&parts.headers, body, FILE_BYTES_MAX).await
-        }
-        _ => extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await,
-    }?;
+    let body = extract::body(&parts, body).await?;
     let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
     let is_first = bind(&state, binding).await?;
     let ids = [binding.caller, binding.key, binding.request].map(text::id);
@@ -89,8 +83,8 @@ async fn binding(
         hash(&secret, &[query.as_bytes(), &canonical(&body)])
     } else {
         let work = move || hash(&secret, &[query.as_bytes(), &body]);
-        let client = state.clients.apparent(&parts.extensions, &parts.headers);
-        state.import(Client(client), work).await?
+        let crate::State(of_caller) = crate::State::of(parts, state);
+        of_caller.calculations.run(None, work).await?
     };
     let house = parts.headers.get("usher-house");
     let house = house.map_or(&[][..], |house| house.as_bytes());

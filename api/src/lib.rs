@@ -13,6 +13,7 @@
 //! | `front`, `front_routes` | which requests a front node answers, and which it forwards |
 //! | `scope` | the state of a request that names an archived event |
 //! | `auth` | access rules, and the caller of a request |
+//! | `bodies` | size, right and memory of a request body, before it is read |
 //! | `idempotency` | binds an `Idempotency-Key` to its first request |
 //! | `clients` | limits for a single client address |
 //! | `cors` | access for web pages of other origins |
@@ -20,6 +21,7 @@
 //! | `probes`, `openapi` | health probes, metrics and the OpenAPI document |
 
 pub mod auth;
+pub mod bodies;
 pub mod clients;
 mod cors;
 mod download;

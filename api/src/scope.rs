@@ -15,9 +15,7 @@ use http::request::Parts;
 use ledger::{EventId, OrderId, TicketId};
 use serde::Deserialize;
 use services::Context;
-use services::auth::Caller;
-use services::gate::scans::BATCH_BYTES_MAX;
-use services::input::BODY_BYTES_MAX;
+use services::auth::{Caller, ChosenHouse, Role};
 
 use crate::auth::bearer;
 use crate::endpoint::Endpoint;
@@ -50,8 +48,8 @@ pub(crate) enum Scope {
     Ticket(usize),
     /// The parameter `event_id`, or else the event of the caller's key.
     Query,
-    /// [`Names`] in a JSON body of at most this many bytes, or else the event of the caller's key.
-    Body(usize),
+    /// [`Names`] in a JSON body, or else the event of the caller's key.
+    Body,
     QueueToken,
 }
 
@@ -78,13 +76,13 @@ impl Scope {
             "gate_event" | "gate_tickets" | "gate_changes" | "gate_search" | "house_show" => {
                 Some(Self::Query)
             }
-            "gate_scans" => Some(Self::Body(BATCH_BYTES_MAX)),
-            "ticket_offer_create"
+            "gate_scans"
+            | "ticket_offer_create"
             | "ticket_offer_withdraw"
             | "ticket_offer_accept"
             | "ticket_return"
             | "ticket_resale_create"
-            | "ticket_resale_withdraw" => Some(Self::Body(BODY_BYTES_MAX)),
+            | "ticket_resale_withdraw" => Some(Self::Body),
             "queue_proof" => Some(Self::QueueToken),
             _ => {
                 let (before, _) = path.split_once("/{id}")?;
@@ -116,7 +114,13 @@ impl Scope {
             if subject.is_none() {
                 (request, subject) = Box::pin(self.outside_path(live, request)).await?;
             }
-            if let Some(context) = locate(live, subject).await? {
+            // A buyer does not wait for files behind visitors. The state of staff has its tenant already.
+            let buyer = request.extensions().get::<Caller>();
+            let asking = match buyer.filter(|caller| caller.role == Role::Buyer) {
+                Some(buyer) => live.for_tenant(live.tenant_of(buyer, ChosenHouse(None))),
+                None => live.context.clone(),
+            };
+            if let Some(context) = locate(&asking, subject).await? {
                 request.extensions_mut().insert(live.with_context(context));
                 return endpoint.call(request).await;
             }
@@ -139,6 +143,14 @@ impl Scope {
         matches!(self.in_path(path), Some(Subject::Event(event)) if live.backend.event(event).is_some())
     }
 
+    /// The id of the event in a path; empty if the route has none.
+    pub(crate) fn event_id(self, path: &str) -> &str {
+        match self {
+            Self::Event(index) => path.split('/').nth(index).unwrap_or_default(),
+            _ => "",
+        }
+    }
+
     /// `None` also for an id that is malformed, which the handler refuses.
     fn in_path(self, path: &str) -> Option<Subject> {
         let segment = |index| path.split('/').nth(index);
@@ -146,7 +158,7 @@ impl Scope {
             Self::Event(index) => text::parse_event(segment(index)?).map(Subject::Event),
             Self::Order(index) => text::parse_order(segment(index)?).map(Subject::Order),
             Self::Ticket(index) => text::parse_ticket(segment(index)?).map(Subject::Ticket),
-            Self::Query | Self::Body(_) | Self::QueueToken => None,
+            Self::Query | Self::Body | Self::QueueToken => None,
         }
     }
 
@@ -163,8 +175,8 @@ impl Scope {
                 let names = names.map(|query| query.0).unwrap_or_default();
                 names.subject(&parts)
             }
-            Self::Body(limit) => {
-                let bytes = extract::bytes(&parts.headers, body, limit).await?;
+            Self::Body => {
+                let bytes = extract::body(&parts, body).await?;
                 let names: Names = serde_json::from_slice(&bytes).unwrap_or_default();
                 body = Body::from(bytes);
                 names.subject(&parts)

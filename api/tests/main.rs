@@ -64,6 +64,7 @@ mod routes;
 mod sale_end;
 mod scanners;
 mod seating;
+mod shares;
 mod splitting;
 mod standby;
 mod statement;

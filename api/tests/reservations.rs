@@ -1,6 +1,8 @@
 //! Goal: a class is one order with its documents, and its reservation changes without losing seats, customer or notes.
 
+use catalogue::backend::Backend;
 use mail::{MailSource, NoMessage};
+use people::People;
 use serde_json::{Value, json};
 use services::office::ReminderMails;
 
@@ -292,7 +294,7 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
         context: server.state.context.clone(),
     };
     let due = reminders.due(10, &|_| true).ids;
-    assert_eq!(due.len(), 2);
+    assert_eq!(due.len(), 1, "that of the replaced order is deleted");
     for reminder in due {
         assert!(matches!(
             reminders.message(reminder).await,
@@ -322,6 +324,37 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
         office.get(&order, &file).await.bytes == pdf,
         "the invoice has changed"
     );
+}
+
+#[tokio::test]
+async fn earlier_versions_of_a_reservation_do_not_stay_in_the_caps() {
+    let office = Office::open(TestServer::start().await).await;
+    let server = &office.server;
+    let used = || {
+        let caps = People::caps(&|look| server.backend.read_people(&mut |it, _| look(it)));
+        let used = |name| caps.iter().find(|cap| cap.name == name).map(|cap| cap.used);
+        [
+            "customers",
+            "house_customers",
+            "reminders",
+            "house_reminders",
+        ]
+        .map(used)
+    };
+    let mut order = office.reserve_class().await;
+    for pupils in 20..24 {
+        order = office
+            .change(&order, json!({"tickets": class(pupils)}))
+            .await;
+    }
+    assert_eq!(used(), [Some(1); 4]);
+    // The address gets an account, which the cancelled reservation must not reveal.
+    server.sign_in(TEACHER).await;
+    let path = format!("{ORDERS}/{}", id(&order));
+    server.delete(&path, &office.olga).await.expect(200);
+    assert_eq!(used(), [Some(0); 4]);
+    let history = office.get(&order, "history").await.expect(200);
+    assert!(!history.to_string().contains(TEACHER), "{history}");
 }
 
 #[tokio::test]

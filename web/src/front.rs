@@ -5,8 +5,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use api::AppState;
-use axum::body::{Body, Bytes, to_bytes};
+use api::bodies::{BodyRule, FromPage};
+use api::{AppState, extract};
+use axum::body::{Body, Bytes};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
@@ -31,10 +32,19 @@ pub(crate) struct FrontPages {
 
 impl FrontPages {
     /// Without an answer from a core node, the browser gets the shop's error page, which can send a short form again.
-    async fn forward_page(&self, request: Request) -> Response {
+    async fn forward_page(&self, mut request: Request) -> Response {
+        // Without memory for a copy, the form is only passed on.
+        let memory = match is_short_form(request.headers()) {
+            true => self
+                .state
+                .admit_body(&mut request, BodyRule::SMALL, None, "")
+                .await
+                .ok(),
+            false => None,
+        };
         let (parts, body) = request.into_parts();
-        let (body, form) = match is_short_form(&parts.headers) {
-            true => match to_bytes(body, KEPT_FORM_BYTES_MAX).await {
+        let (body, form) = match memory.is_some() {
+            true => match extract::bytes(&parts.headers, body, KEPT_FORM_BYTES_MAX).await {
                 Ok(form) => (Body::from(form.clone()), Some(form)),
                 Err(_) => return self.fail(parts, None, Failure::BadForm).await,
             },
@@ -55,6 +65,7 @@ impl FrontPages {
             parts.method = Method::GET;
         }
         parts.extensions.insert(failure);
+        parts.extensions.insert(FromPage);
         let request = Request::from_parts(parts, Body::from(form.unwrap_or_default()));
         self.failure_page.forward(request).await
     }

@@ -32,6 +32,7 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
         config: Arc::new(config),
         api: ApiClient::new(api.clone()),
         state: state.context.clone(),
+        http: state.clone(),
         is_front: front.is_some(),
         api_segments,
         posters: Arc::default(),

@@ -70,7 +70,11 @@ impl AppState {
 
     /// Like [`Self::caller`], but what members of a house and other staff may do ends with their session, and not only with its tokens.
     pub(crate) fn present_caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
-        let caller = self.caller(headers)?;
+        self.unless_signed_out(self.caller(headers)?)
+    }
+
+    /// Refuses staff whose session has ended.
+    pub fn unless_signed_out(&self, caller: Caller) -> Result<Caller, Problem> {
         let session = caller.session.filter(|_| caller.role != Role::Buyer);
         let is_over = session.is_some_and(|session| {
             let now = self.backend.now();
@@ -172,11 +176,16 @@ impl FromRequestParts<AppState> for ChosenHouse {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
-        let Some(value) = parts.headers.get("usher-house") else {
-            return Ok(Self(None));
-        };
-        let id = value.to_str().ok().and_then(text::parse_id);
-        let invalid = || Problem::new(Code::HOUSE_UNKNOWN, "the header Usher-House is no id");
-        id.map(|id| Self(Some(HouseId(id)))).ok_or_else(invalid)
+        chosen_house(&parts.headers)
     }
+}
+
+pub(crate) fn chosen_house(headers: &HeaderMap) -> Result<ChosenHouse, Problem> {
+    let Some(value) = headers.get("usher-house") else {
+        return Ok(ChosenHouse(None));
+    };
+    let id = value.to_str().ok().and_then(text::parse_id);
+    let invalid = || Problem::new(Code::HOUSE_UNKNOWN, "the header Usher-House is no id");
+    id.map(|id| ChosenHouse(Some(HouseId(id))))
+        .ok_or_else(invalid)
 }

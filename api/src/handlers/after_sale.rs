@@ -11,7 +11,6 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
 use services::after_sale::{credit, moves, offer_link, offers, resales, reseating, returns};
 use services::auth::{AuditContext, Caller};
-use services::office::SEATS_BYTES_MAX;
 
 use crate::extract::{Json, PathText, Query};
 use crate::{AppState, State, download};
@@ -178,7 +177,7 @@ pub async fn reseating(
     State(state): State<AppState>,
     caller: Caller,
     PathText(event_id): PathText,
-    Json(request): Json<ReseatingRequest, SEATS_BYTES_MAX>,
+    Json(request): Json<ReseatingRequest>,
 ) -> Result<axum::Json<ReseatingView>, Problem> {
     reseating::propose(&state, caller, &event_id, request)
         .await

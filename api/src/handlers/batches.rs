@@ -4,7 +4,7 @@ use api_types::batches::{
     GuestListAnswer, GuestListRequest, ReseatingApplyAnswer, ReseatingApplyRequest, SeriesAnswer,
     SeriesRequest,
 };
-use api_types::imports::{GUEST_FILE_BYTES_MAX, GuestListPreview, ImportQuery};
+use api_types::imports::{GuestListPreview, ImportQuery};
 use api_types::problem::{Problem, ProblemBody};
 use axum::extract::Request;
 use services::after_sale::reseating::apply;
@@ -27,7 +27,7 @@ pub async fn reseating_apply(
     caller: Caller,
     audit: AuditContext,
     PathText(event_id): PathText,
-    Json(request): Json<ReseatingApplyRequest, { apply::REQUEST_BYTES_MAX }>,
+    Json(request): Json<ReseatingApplyRequest>,
 ) -> Result<axum::Json<ReseatingApplyAnswer>, Problem> {
     let answer = apply::apply(&state, caller, audit, &event_id, request);
     answer.await.map(axum::Json)
@@ -48,7 +48,7 @@ pub async fn guest_list_preview(
 ) -> Result<axum::Json<GuestListPreview>, Problem> {
     guest_list::authorize(&state, &caller, &event_id).await?;
     let (parts, body) = request.into_parts();
-    let file = extract::file(&parts.headers, body, GUEST_FILE_BYTES_MAX).await?;
+    let file = extract::body(&parts, body).await?;
     guest_list::preview(&state, client, &query, file)
         .await
         .map(axum::Json)
@@ -66,7 +66,7 @@ pub async fn guest_list_issue(
     audit: AuditContext,
     PathText(event_id): PathText,
     IdempotencyKey(key): IdempotencyKey,
-    Json(request): Json<GuestListRequest, { guest_list::REQUEST_BYTES_MAX }>,
+    Json(request): Json<GuestListRequest>,
 ) -> Result<axum::Json<GuestListAnswer>, Problem> {
     let answer = guest_list::issue(&state, caller, audit, &event_id, key, request);
     answer.await.map(axum::Json)

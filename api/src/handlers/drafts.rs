@@ -6,7 +6,7 @@ use api_types::problem::{Problem, ProblemBody};
 use http::StatusCode;
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::drafts;
-use services::drafts::{REQUEST_BYTES_MAX, publish};
+use services::drafts::publish;
 
 use crate::extract::{IdempotencyKey, Json, PathText, Query};
 use crate::{AppState, State};
@@ -21,7 +21,7 @@ pub async fn draft_create(
     chosen: ChosenHouse,
     audit: AuditContext,
     IdempotencyKey(key): IdempotencyKey,
-    Json(request): Json<NewDraft, REQUEST_BYTES_MAX>,
+    Json(request): Json<NewDraft>,
 ) -> Result<(StatusCode, axum::Json<DraftView>), Problem> {
     let answer = drafts::create(&state, caller, chosen, audit, key, request).await?;
     Ok((StatusCode::CREATED, axum::Json(answer)))
@@ -58,7 +58,7 @@ pub async fn draft_save(
     caller: Caller,
     audit: AuditContext,
     PathText(id): PathText,
-    Json(request): Json<SavedDraft, REQUEST_BYTES_MAX>,
+    Json(request): Json<SavedDraft>,
 ) -> Result<axum::Json<DraftView>, Problem> {
     drafts::save(&state, caller, audit, &id, request)
         .await

@@ -11,7 +11,6 @@ use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::clients::Client;
 use services::events::create::Creation;
 use services::events::{create, delete, own, refunds, sale};
-use services::input::EVENT_BYTES_MAX;
 use services::productions;
 
 use crate::extract::{IdempotencyKey, Json, PathText, Query};
@@ -28,7 +27,7 @@ pub async fn event_change(
     audit: AuditContext,
     PathText(event_id): PathText,
     Query(query): Query<ChangeQuery>,
-    Json(request): Json<ChangeRequest, EVENT_BYTES_MAX>,
+    Json(request): Json<ChangeRequest>,
 ) -> Result<axum::Json<ChangeAnswer>, Problem> {
     productions::events::change(&state, caller, audit, &event_id, query, request)
         .await
@@ -47,7 +46,7 @@ pub async fn event_create(
     audit: AuditContext,
     IdempotencyKey(key): IdempotencyKey,
     Query(CreateQuery { check }): Query<CreateQuery>,
-    Json(request): Json<CreateRequest, EVENT_BYTES_MAX>,
+    Json(request): Json<CreateRequest>,
 ) -> Result<Response, Problem> {
     let key = key.as_deref();
     Ok(

@@ -76,7 +76,10 @@ impl Waiting {
     ) -> Result<Self, Problem> {
         let follower = state.feed_followers.add(caller)?;
         Ok(Self {
-            _counted: (OpenStream::new(&state, &request)?, follower),
+            _counted: (
+                OpenStream::new(&state, state.tenant.house, &request)?,
+                follower,
+            ),
             state,
             headers: request.headers,
             reader,

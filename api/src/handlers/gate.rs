@@ -13,11 +13,9 @@ use http::{HeaderMap, HeaderValue, StatusCode, header};
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::clients::Client;
 use services::gate::attendees::{self, AttendeeList};
-use services::gate::scans::BATCH_BYTES_MAX;
 use services::gate::{
     attendance, changes, devices, event, imported, list, old_codes, scanners, scans, search, setups,
 };
-use services::input::FILE_BYTES_MAX;
 
 use crate::extract::{Json, PathText, PathTexts, Query};
 use crate::{AppState, State, download, extract, gzip};
@@ -147,7 +145,7 @@ pub async fn gate_scanner_revoke(
 pub async fn gate_scans(
     State(state): State<AppState>,
     caller: Caller,
-    Json(request): Json<ScansRequest, BATCH_BYTES_MAX>,
+    Json(request): Json<ScansRequest>,
 ) -> Result<axum::Json<ScansAnswer>, Problem> {
     scans::record(&state, &state.ticket_lists, caller, request)
         .await
@@ -228,7 +226,7 @@ pub async fn imported_tickets_create(
 ) -> Result<(StatusCode, axum::Json<ImportAnswer>), Problem> {
     let record = imported::authorize(&state, &caller, &event_id).await?;
     let (parts, body) = request.into_parts();
-    let file = extract::file(&parts.headers, body, FILE_BYTES_MAX).await?;
+    let file = extract::body(&parts, body).await?;
     let status = if query.check {
         StatusCode::OK
     } else {

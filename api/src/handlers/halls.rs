@@ -12,7 +12,6 @@ use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::clients::Client;
 use services::halls::show::{self, ExportedPlan};
 use services::halls::{import, pictures, upload};
-use services::input::FILE_BYTES_MAX;
 
 use crate::extract::{PathText, Query};
 use crate::{AppState, State, extract, gzip};
@@ -40,7 +39,7 @@ pub async fn chart_create(
 ) -> Result<Response, Problem> {
     let house = upload::authorize(&state, &caller, chosen)?;
     let (parts, body) = request.into_parts();
-    let file = extract::file(&parts.headers, body, FILE_BYTES_MAX).await?;
+    let file = extract::body(&parts, body).await?;
     let answer = import::create(&state, house, client, &audit, query, file).await?;
     let Some(id) = &answer.chart_id else {
         return Ok(axum::Json(answer).into_response());
@@ -100,7 +99,7 @@ pub async fn picture_create(
 ) -> Result<Response, Problem> {
     let house = upload::authorize_picture(&state, &caller, chosen)?;
     let (parts, body) = request.into_parts();
-    let file = extract::file(&parts.headers, body, pictures::FILE_BYTES_MAX).await?;
+    let file = extract::body(&parts, body).await?;
     let answer = pictures::create(&state, house, client, &audit, file).await?;
     Ok((StatusCode::CREATED, axum::Json(answer)).into_response())
 }

@@ -7,7 +7,6 @@ use api_types::houses::{
 use api_types::problem::{Problem, ProblemBody};
 use http::{StatusCode, header};
 use services::auth::{AuditContext, Caller, ChosenHouse};
-use services::houses::own::REQUEST_BYTES_MAX;
 use services::houses::{legal_texts, members, own};
 
 use crate::extract::{Json, PathText, Query};
@@ -97,7 +96,7 @@ pub async fn house_change(
     caller: Caller,
     chosen: ChosenHouse,
     audit: AuditContext,
-    Json(request): Json<HouseChange, REQUEST_BYTES_MAX>,
+    Json(request): Json<HouseChange>,
 ) -> Result<axum::Json<HouseView>, Problem> {
     own::change(&state, caller, chosen, audit, request)
         .await

@@ -4,7 +4,7 @@ use api_types::letters::{LetterList, LetterView, LettersQuery, NewLetter, NewLet
 use api_types::problem::{Problem, ProblemBody};
 use http::StatusCode;
 use services::auth::{AuditContext, Caller};
-use services::letters::manage::{self, REQUEST_BYTES_MAX};
+use services::letters::manage;
 
 use crate::extract::{IdempotencyKey, Json, Query};
 use crate::{AppState, State};
@@ -20,7 +20,7 @@ pub async fn letter_create(
     audit: AuditContext,
     IdempotencyKey(key): IdempotencyKey,
     Query(NewLetterQuery { check }): Query<NewLetterQuery>,
-    Json(request): Json<NewLetter, REQUEST_BYTES_MAX>,
+    Json(request): Json<NewLetter>,
 ) -> Result<(StatusCode, axum::Json<LetterView>), Problem> {
     let view = manage::create(&state, &caller, &audit, key, request, check).await?;
     let status = if check {

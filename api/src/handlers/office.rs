@@ -13,8 +13,7 @@ use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::idempotency::RequestKey;
 use services::office::closings::Closings;
 use services::office::{
-    SEATS_BYTES_MAX, blocking, closings, counter, find, history, order_file, pay, release, split,
-    takings,
+    blocking, closings, counter, find, history, order_file, pay, release, split, takings,
 };
 
 use crate::extract::{Json, PathText, PathTexts, Query};
@@ -30,7 +29,7 @@ pub async fn seats_change(
     caller: Caller,
     audit: AuditContext,
     PathText(event_id): PathText,
-    Json(request): Json<BlockingRequest, SEATS_BYTES_MAX>,
+    Json(request): Json<BlockingRequest>,
 ) -> Result<axum::Json<BlockingAnswer>, Problem> {
     blocking::change(&state, caller, audit, &event_id, request)
         .await

@@ -14,7 +14,6 @@ use http::request::Parts;
 use services::auth::{AuditContext, Caller};
 use services::clients::Sender;
 use services::idempotency::RequestKey;
-use services::input::EVENT_BYTES_MAX;
 use services::productions;
 use services::vouchers::{CodeTries, codes, manage, offer, use_code};
 
@@ -59,7 +58,7 @@ pub async fn voucher_create(
     audit: AuditContext,
     PathText(event_id): PathText,
     key: RequestKey,
-    Json(request): Json<VoucherRequest, EVENT_BYTES_MAX>,
+    Json(request): Json<VoucherRequest>,
 ) -> Result<(StatusCode, axum::Json<VoucherView>), Problem> {
     let answer =
         productions::vouchers::create(&state, caller, audit, &event_id, key, request).await?;

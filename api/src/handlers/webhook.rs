@@ -4,7 +4,6 @@ use api_types::problem::{Code, Problem, ProblemBody};
 use api_types::webhook::SandboxWebhookBody;
 use axum::extract::Request;
 use http::StatusCode;
-use services::input::BODY_BYTES_MAX;
 
 use crate::extract::PathText;
 use crate::{AppState, State, extract};
@@ -26,7 +25,7 @@ pub async fn webhook(
         return Err(Problem::new(Code::NOT_FOUND, "no such gateway"));
     }
     let (parts, body) = request.into_parts();
-    let body = extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await?;
+    let body = extract::body(&parts, body).await?;
     services::webhook::receive(&state, &parts.headers, &body).await?;
     Ok(StatusCode::OK)
 }

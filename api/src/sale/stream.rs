@@ -17,6 +17,7 @@ use futures::stream::unfold;
 use http::request::Parts;
 use ledger::seats::{Section, Shape};
 use ledger::{SeatNo, SectionNo, ShardId};
+use people::HouseId;
 use serde_json::{Value, json};
 use services::events::browse::shards;
 use services::events::seat_map::{letter, shown_counts, standing};
@@ -43,7 +44,7 @@ pub fn open(
 ) -> Result<Response, Problem> {
     // An archived event changes only after its restore, and a stream must not keep its file in memory.
     let state = &state.with_context(state.live());
-    let open_stream = OpenStream::new(state, request)?;
+    let open_stream = OpenStream::new(state, Some(HouseId(record.organizer)), request)?;
     let broadcasts = &state.sale.seat_maps.broadcasts;
     let updates = broadcasts.subscribe(record.plan.event, || {
         let comparison = Comparison::new(state.clone(), record)?;

@@ -1,98 +1,45 @@
-//! Bounded pool for long calculations that any client can request: searches, routes through halls, exports of plans.
+//! Long calculations that any client can request: searches, routes through halls, exports of plans, the reading of files.
 //!
-//! They run on threads of their own, a few at a time, so that the rest of the machine is left for reserving and paying. Each
-//! client can have a few of them waiting, so one that asks for many does not keep the others out.
-
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+//! They run on threads of their own, a few at a time, so that the rest of the machine is left for reserving and paying. Their pool
+//! lets houses and callers take turns, so one that asks for many does not keep the others out.
 
 use api_types::problem::{Code, Problem};
-use tokio::sync::Semaphore;
 
 use crate::blocking;
 use crate::clients::AddressBlock;
+use crate::shares::{Pool, Tenant};
 
-/// Calculations that wait or run.
-const PLACES: usize = 64;
-
-const PLACES_PER_CLIENT: usize = 8;
-
-/// Of the machine's cores, one in this number calculates, but at least one.
-const CORES_PER_CALCULATION: usize = 4;
-
+/// A pool of threads, as one tenant uses it.
 pub struct Calculations {
-    running: Arc<Semaphore>,
-    /// Taken places by client.
-    taken: Mutex<HashMap<Option<AddressBlock>, usize>>,
-}
-
-/// A place among those who wait or calculate, until it is dropped.
-struct Place<'a> {
-    taken: &'a Mutex<HashMap<Option<AddressBlock>, usize>>,
-    client: Option<AddressBlock>,
+    pool: Pool,
+    tenant: Tenant,
 }
 
 impl Calculations {
-    pub fn new() -> Self {
-        let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        Self::with_running_max((cores / CORES_PER_CALCULATION).max(1))
+    pub(crate) fn new(pool: &Pool, tenant: Tenant) -> Self {
+        let pool = pool.clone();
+        Self { pool, tenant }
     }
 
-    fn with_running_max(max: usize) -> Self {
-        Self {
-            running: Arc::new(Semaphore::new(max)),
-            taken: Mutex::default(),
-        }
-    }
-
-    /// Runs `work` for a client; `None` stands for those whose address is not known.
+    /// Runs `work` when it is the tenant's turn. `client` tells callers apart who have not signed in.
     ///
     /// # Errors
-    /// `OVERLOADED` if too many calculations wait, of this client or altogether.
+    /// `OVERLOADED` if too many calculations of this caller or house wait.
     pub async fn run<T: Send + 'static>(
         &self,
         client: Option<AddressBlock>,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Problem> {
-        let _place = self.take_place(client)?;
-        let slot = self.running.clone().acquire_owned().await;
-        let slot = slot.expect("the semaphore is never closed");
+        let turn = self.pool.enter(self.tenant.or_client(client), 1).await?;
         let result = blocking::run(move || {
-            // Kept to the end of the calculation, also if nobody waits for the result any more.
-            let _slot = slot;
+            // Kept to the end of the calculation, also if its request is dropped.
+            let _turn = turn;
             work()
         });
         result
             .await
             .ok_or_else(|| Problem::new(Code::INTERNAL, "the calculation failed"))
     }
-
-    fn take_place(&self, client: Option<AddressBlock>) -> Result<Place<'_>, Problem> {
-        let mut taken = lock(&self.taken);
-        let own = taken.get(&client).copied().unwrap_or(0);
-        let is_over = client.is_some() && own >= PLACES_PER_CLIENT;
-        if is_over || taken.values().sum::<usize>() >= PLACES {
-            let detail = "too many long requests are waiting; try again shortly";
-            return Err(Problem::new(Code::OVERLOADED, detail));
-        }
-        taken.insert(client, own + 1);
-        let taken = &self.taken;
-        Ok(Place { taken, client })
-    }
-}
-
-impl Drop for Place<'_> {
-    fn drop(&mut self) {
-        let mut taken = lock(self.taken);
-        let own = taken.remove(&self.client).unwrap_or(0);
-        if own > 1 {
-            taken.insert(self.client, own - 1);
-        }
-    }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]
@@ -100,6 +47,18 @@ mod tests {
     use futures::FutureExt;
 
     use super::*;
+    use crate::config::Limits;
+    use crate::metrics::Metrics;
+    use crate::shares::Pools;
+
+    const PLACES_PER_CLIENT: usize = 8;
+
+    impl Calculations {
+        pub(crate) fn on_one_thread() -> Self {
+            let pools = Pools::new(&Limits::default(), &Metrics::new());
+            Self::new(&pools.imports, Tenant::default())
+        }
+    }
 
     fn client(number: u8) -> Option<AddressBlock> {
         Some(AddressBlock::of_network([10, 0, number, 1].into()))
@@ -108,7 +67,7 @@ mod tests {
     /// One client could ask for so many ways through a hall that the node answered nobody.
     #[tokio::test]
     async fn a_client_that_asks_for_much_is_refused_and_others_wait_their_turn() {
-        let calculations = Calculations::with_running_max(1);
+        let calculations = Calculations::on_one_thread();
         let (finish, finished) = std::sync::mpsc::channel::<()>();
         let first = calculations.run(client(1), move || finished.recv().is_ok());
         let mut first = Box::pin(first);
@@ -127,11 +86,10 @@ mod tests {
 
         finish.send(()).expect("the calculation runs");
         assert!(first.await.expect("it had a place"));
+        assert_eq!(other.await.expect("it is next"), 2);
         for asked in waiting {
             assert_eq!(asked.await.expect("it had a place"), 1);
         }
-        assert_eq!(other.await.expect("it had a place"), 2);
         assert_eq!(ask(1).await.expect("its places are free again"), 1);
-        assert!(lock(&calculations.taken).is_empty());
     }
 }

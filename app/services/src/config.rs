@@ -128,7 +128,7 @@ pub struct Limits {
     pub webhooks_max: usize,
     /// Buyers that wait for the next batch of joins, per event.
     pub joins_waiting_max: usize,
-    /// Open streams of seat changes, and streams and long polls of the feed.
+    /// Open streams of seat changes, and streams and long polls of the feed, of one house. All houses can have a seventh more.
     pub streams_max: usize,
     /// Background tasks, which continue after a request is answered.
     pub tasks_max: usize,

@@ -19,6 +19,7 @@ use crate::homes::Claims;
 use crate::mails::PaperLogos;
 use crate::metrics::Metrics;
 use crate::queue::QueueTokens;
+use crate::shares::{Pools, Tenant};
 use crate::short_cache::ShortCache;
 use crate::tasks::Tasks;
 use crate::tickets::TicketKeys;
@@ -37,6 +38,11 @@ pub struct Context(Arc<Scope>);
 /// The state that a [`Context`] shows: the live one, or one archived event.
 pub struct Scope {
     pub backend: Arc<dyn Backend>,
+    /// Whose shares of the pools the work in this context uses.
+    pub tenant: Tenant,
+    pub calculations: Calculations,
+    /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.
+    pub imports: Calculations,
     /// `None` in the live context.
     live: Option<Context>,
     resources: Arc<Resources>,
@@ -64,9 +70,7 @@ pub struct Resources {
     pub(crate) claims: Claims,
     /// Scanners whose contact this node has proposed within [`CONTACT_PAUSE_MS`].
     pub(crate) proposed_contacts: ShortCache<KeyId, ()>,
-    pub calculations: Calculations,
-    /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.
-    pub imports: Calculations,
+    pub pools: Pools,
     pub tasks: Tasks,
 }
 
@@ -95,6 +99,7 @@ impl Context {
         gateway: Arc<dyn PaymentGateway>,
     ) -> Result<Self, String> {
         let session_tokens = SessionTokens::new(&config);
+        let metrics = Metrics::new();
         let resources = Arc::new(Resources {
             archives: OpenArchives::default(),
             identities: Identities::new(&config, &session_tokens)?,
@@ -107,21 +112,39 @@ impl Context {
             halls: Halls::default(),
             claims: Claims::default(),
             proposed_contacts: ShortCache::new(CONTACT_PAUSE_MS, SCANNERS_MAX),
-            calculations: Calculations::new(),
-            imports: Calculations::new(),
+            pools: Pools::new(&config.limits, &metrics),
             tasks: Tasks::new(config.limits.tasks_max),
             started: Instant::now(),
             rates: Arc::new(RequestRates::new(&config.client_limits)),
             history: HistorySlot::new(),
-            metrics: Metrics::new(),
+            metrics,
             config,
             gateway,
         });
-        Ok(Self(Arc::new(Scope {
+        Ok(Self::of(resources, backend, None, Tenant::default()))
+    }
+
+    fn of(
+        resources: Arc<Resources>,
+        backend: Arc<dyn Backend>,
+        live: Option<Self>,
+        tenant: Tenant,
+    ) -> Self {
+        Self(Arc::new(Scope {
             backend,
-            live: None,
+            tenant,
+            calculations: Calculations::new(&resources.pools.calculations, tenant),
+            imports: Calculations::new(&resources.pools.imports, tenant),
+            live,
             resources,
-        })))
+        }))
+    }
+
+    /// The context of the live state for a request of `tenant`. Contexts that are derived from it keep the tenant.
+    #[must_use]
+    pub fn for_tenant(&self, tenant: Tenant) -> Self {
+        let backend = self.live().backend.clone();
+        Self::of(self.0.resources.clone(), backend, None, tenant)
     }
 
     /// The context of the live state, for reads of other events and of what belongs to no event, such as credit.
@@ -135,10 +158,7 @@ impl Context {
     }
 
     pub(crate) fn with_backend(&self, backend: Arc<dyn Backend>) -> Self {
-        Self(Arc::new(Scope {
-            backend,
-            live: Some(self.live()),
-            resources: self.0.resources.clone(),
-        }))
+        let resources = self.0.resources.clone();
+        Self::of(resources, backend, Some(self.live()), self.tenant)
     }
 }

@@ -27,7 +27,8 @@
 //! | `subscriptions` | outgoing webhooks |
 //! | `batch` | time budget and item results of requests with many items |
 //! | `clients`, `load_class` | request budgets, and the order of load shedding |
-//! | `calculations`, `blocking`, `tasks` | bounded pools for long work and background tasks |
+//! | `shares`, `body_rights` | the shares of houses in pools, stores and queues; rights that are checked before a body is read |
+//! | `calculations`, `blocking`, `tasks` | long work on threads of its own, and background tasks |
 //! | `shared_results`, `short_cache` | caches of results that many clients request at once |
 //! | `input`, `idempotency`, `rejections`, `gzip` | parsing, idempotency keys, rejections as problems, compression |
 //! | `collation` | alphabetical order by language |
@@ -39,6 +40,7 @@ pub mod archive;
 pub mod auth;
 mod batch;
 pub mod blocking;
+pub mod body_rights;
 mod calculations;
 pub mod clients;
 mod collation;
@@ -78,6 +80,7 @@ pub mod restore;
 pub mod retention;
 pub mod review;
 pub mod shared_results;
+pub mod shares;
 pub mod short_cache;
 pub mod standby;
 pub mod statement;

@@ -61,6 +61,10 @@ pub struct Metrics {
     pub retention_erased: Family<Kind, Counter>,
     pub retention_failures: Counter,
     pub panics: Counter,
+    pool_used: Family<Kind, Gauge>,
+    pool_max: Family<Kind, Gauge>,
+    pool_waiting: Family<Kind, Gauge>,
+    pool_refusals: Family<Kind, Counter>,
     /// Metrics of other parts of the process.
     others: Arc<Mutex<Vec<Register>>>,
 }
@@ -71,6 +75,13 @@ pub struct RouteSeries {
     duration: OnceLock<Histogram>,
     /// The counters of the first statuses with which the route has answered.
     answers: [OnceLock<(u16, Counter)>; 6],
+}
+
+/// The series of one [`Pool`](crate::shares::Pool).
+pub(crate) struct PoolSeries {
+    pub used: Gauge,
+    pub waiting: Gauge,
+    pub refusals: Counter,
 }
 
 type Register = Box<dyn Fn(&mut Registry) + Send>;
@@ -98,7 +109,22 @@ impl Metrics {
             retention_erased: Family::default(),
             retention_failures: Counter::default(),
             panics: Counter::default(),
+            pool_used: Family::default(),
+            pool_max: Family::default(),
+            pool_waiting: Family::default(),
+            pool_refusals: Family::default(),
             others: Arc::default(),
+        }
+    }
+
+    /// Adds the series of a pool with `units` in all.
+    pub(crate) fn pool(&self, kind: &'static str, units: usize) -> PoolSeries {
+        let label = Kind { kind };
+        self.pool_max.get_or_create(&label).set(units as i64);
+        PoolSeries {
+            used: self.pool_used.get_or_create(&label).clone(),
+            waiting: self.pool_waiting.get_or_create(&label).clone(),
+            refusals: self.pool_refusals.get_or_create(&label).clone(),
         }
     }
 
@@ -171,6 +197,22 @@ impl Metrics {
             "client_limit_exceeded",
             "Connections, requests and streams above the limit of a client address; refused if trusted_proxies is set",
             self.client_limit_exceeded.clone(),
+        );
+        api.register(
+            "pool_used",
+            "Threads, bytes or places of a pool that are in use",
+            self.pool_used.clone(),
+        );
+        api.register("pool_max", "Size of a pool", self.pool_max.clone());
+        api.register(
+            "pool_waiting",
+            "Requests that wait for their turn in a pool",
+            self.pool_waiting.clone(),
+        );
+        api.register(
+            "pool_refusals",
+            "Requests refused because their house or caller had used its share of a pool",
+            self.pool_refusals.clone(),
         );
         self.payments.register(api);
         self.mails.register(api);

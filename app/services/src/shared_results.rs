@@ -110,7 +110,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_result_is_calculated_again_after_its_lifetime_and_after_an_error() {
-        let (results, calculations) = (SharedResults::new(100, 8), Calculations::new());
+        let (results, calculations) = (SharedResults::new(100, 8), Calculations::on_one_thread());
         let get = async |now, value: Result<i32, Code>| {
             let calculate = move || value.map_err(|code| Problem::new(code, ""));
             let shared = results.get("a", Timestamp(now), (&calculations, None), calculate);
@@ -129,7 +129,7 @@ mod tests {
 
     #[tokio::test]
     async fn many_who_ask_for_the_same_cause_one_calculation() {
-        let (results, calculations) = (SharedResults::new(100, 8), Calculations::new());
+        let (results, calculations) = (SharedResults::new(100, 8), Calculations::on_one_thread());
         let calculated = Arc::new(AtomicU32::new(0));
         let ask = |_| {
             let calculated = calculated.clone();
@@ -142,7 +142,7 @@ mod tests {
 
     #[tokio::test]
     async fn rare_questions_do_not_push_out_what_everybody_asks_for() {
-        let (results, calculations) = (SharedResults::new(100, 8), Calculations::new());
+        let (results, calculations) = (SharedResults::new(100, 8), Calculations::on_one_thread());
         let ask = async |key, value| {
             let calculate = move || Ok(value);
             let shared = results.get(key, Timestamp(0), (&calculations, None), calculate);

@@ -3,7 +3,7 @@
 //!
 //! What is left to do follows from the orders' states, so a new leader continues where this one stopped. Refunds begin only
 //! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
-//! has accepted or refused are no such calls, and do not stop others.
+//! has accepted or refused are no such calls, and do not stop others. Houses take turns.
 
 use std::time::Duration;
 
@@ -39,7 +39,10 @@ impl LeaderTask for CancelledEvents {
             loop {
                 let Ok(due) = read(&*context.backend, shard, |ledger, _| {
                     match ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
-                        true => ledger.orders_of_cancelled_events(BATCH_MAX),
+                        true => {
+                            let orders = context.in_turns_by_house(ledger.orders_to_end());
+                            orders.take(BATCH_MAX).collect()
+                        }
                         false => Vec::new(),
                     }
                 }) else {

@@ -13,6 +13,7 @@ use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
+use services::gate::imported::ImportedBytes;
 use tokio::time::Instant;
 
 use super::gauge;
@@ -53,9 +54,13 @@ impl CapMetrics {
         let outboxes = replicas.ledgers.values().filter_map(|ledger| {
             ledger.read(|ledger, _, _| ledger.outboxes().map(|(_, outbox)| outbox.len()).max())
         });
+        let imported = ImportedBytes::read(&*self.backend);
+        let imported = imported
+            .inspect_err(|error| tracing::debug!(%error, "imported tickets are not counted"));
         all_caps(
             &|look| replicas.catalogue.read(|catalogue, _, _| look(catalogue)),
             &|look| replicas.people.read(|people, _, _| look(people)),
+            imported.ok(),
             outboxes.max().unwrap_or(0),
             self.backend.now(),
         )
@@ -65,6 +70,7 @@ impl CapMetrics {
 fn all_caps(
     catalogue: Reader<'_, Catalogue>,
     people: Reader<'_, People>,
+    imported: Option<ImportedBytes>,
     longest_outbox: usize,
     now: Timestamp,
 ) -> Vec<Cap> {
@@ -72,6 +78,7 @@ fn all_caps(
     [
         Catalogue::caps(catalogue, now),
         People::caps(people),
+        imported.iter().flat_map(ImportedBytes::caps).collect(),
         vec![messages],
     ]
     .concat()
@@ -125,6 +132,7 @@ mod tests {
         let caps = all_caps(
             &|look| look(&catalogue),
             &|look| look(&people),
+            Some(ImportedBytes::default()),
             0,
             Timestamp(1),
         );

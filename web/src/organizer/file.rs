@@ -1,6 +1,17 @@
-//! Parser of forms with a file (`multipart/form-data`, RFC 7578), as browsers send them.
+//! Reading and parsing of forms with a file (`multipart/form-data`, RFC 7578), as browsers send them.
 
+use api::bodies::BodyRule;
+use api::extract;
+use api_types::problem::Code;
+use axum::extract::Request;
 use bytes::Bytes;
+use http::header;
+
+use crate::shop::Shop;
+use crate::shop::visitor::{Failure, Visitor};
+
+/// What a form may have beside its file.
+const FIELDS_BYTES_MAX: usize = 64 << 10;
 
 /// The preview of a list has one for each of 500 columns and 200 statuses.
 const FIELDS_MAX: usize = 1_000;
@@ -14,8 +25,31 @@ pub struct FileForm {
 }
 
 impl FileForm {
+    /// Reads the form of a request, after the checks of [`Visitor::admit_file`]. `None` if it has more than a file of the rule's size.
+    pub async fn receive(
+        shop: &Shop,
+        visitor: &Visitor,
+        mut request: Request,
+        mut rule: BodyRule,
+        event_id: &str,
+    ) -> Result<Option<Self>, Failure> {
+        rule.bytes_max += FIELDS_BYTES_MAX;
+        let admitted = visitor.admit_file(shop, &mut request, rule, event_id);
+        admitted.await?;
+        let (parts, body) = request.into_parts();
+        let body = match extract::bytes(&parts.headers, body, rule.bytes_max).await {
+            Ok(body) => body,
+            Err(problem) if problem.code() == Code::BODY_TOO_LARGE => return Ok(None),
+            Err(_) => return Err(Failure::BadForm),
+        };
+        let content_type = parts.headers.get(header::CONTENT_TYPE);
+        let content_type = content_type.and_then(|value| value.to_str().ok());
+        let form = Self::read(content_type.unwrap_or_default(), &body);
+        form.map(Some).ok_or(Failure::BadForm)
+    }
+
     /// `None` if the body is incomplete, has too many fields, or is no such form.
-    pub fn read(content_type: &str, body: &Bytes) -> Option<Self> {
+    fn read(content_type: &str, body: &Bytes) -> Option<Self> {
         let boundary = content_type.split(';').find_map(|part| {
             let (name, value) = part.trim().split_once('=')?;
             let is_boundary = name.eq_ignore_ascii_case("boundary");

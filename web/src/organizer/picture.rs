@@ -1,14 +1,14 @@
 //! `/organizer/drafts/{id}/picture` and `/organizer/events/{id}/picture`: the picture that buyers see beside the event. And
 //! `/organizer/house/logo`, beside the name of the house.
 
-use api::extract;
+use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
-use http::{StatusCode, header};
+use http::StatusCode;
 
 use super::all_dates::DateChoice;
 use super::draft::text_in;
@@ -20,9 +20,6 @@ use crate::shop::pages::Id;
 use crate::shop::render::private_html;
 use crate::shop::visitor::{Failure, Visitor};
 use crate::texts::{HouseTexts, OrganizerTexts};
-
-/// The API accepts files of 16 MiB. The form around them is small.
-const FORM_BYTES_MAX: usize = (16 << 20) + (64 << 10);
 
 #[derive(Template)]
 #[template(path = "organizer/picture.html")]
@@ -149,13 +146,9 @@ async fn change(
         let page = PicturePage { wrong, ..page };
         Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
     };
-    let (parts, body) = request.into_parts();
-    let content_type = parts.headers.get(header::CONTENT_TYPE);
-    let content_type = content_type.and_then(|value| value.to_str().ok());
-    let Ok(body) = extract::file(&parts.headers, body, FORM_BYTES_MAX).await else {
+    let Some(form) = FileForm::receive(shop, visitor, request, BodyRule::PICTURE, "").await? else {
         return refused(o.too_large);
     };
-    let form = FileForm::read(content_type.unwrap_or_default(), &body).ok_or(Failure::BadForm)?;
     let dates = form.get("dates").to_owned();
     let picture = if form.get("action") == "remove" {
         String::new()

@@ -3,6 +3,7 @@
 //! Every change, and everything that depends on the visitor, goes through it. Access rules, load shedding, idempotency and refusals
 //! are therefore the same for a page and for a program that uses the API.
 
+use api::bodies::FromPage;
 use api::clients::Peer;
 use api_types::client::Call;
 pub use api_types::client::Refusal;
@@ -128,6 +129,7 @@ fn on_behalf_of(caller: &Caller, request: Request<Bytes>) -> Request {
     }
     headers.extend(parts.headers);
     parts.headers = headers;
+    parts.extensions.insert(FromPage);
     if let Some(peer) = caller.peer {
         parts.extensions.insert(peer);
     }

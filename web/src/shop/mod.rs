@@ -12,6 +12,7 @@
 //! - parsed hall plans, the sizes of pictures, and the event that a ticket code names;
 //! - the payment provider's form and methods, and whether wallets are configured;
 //! - a member's house, event and rights, for the navigation of the back office (ADR 0115);
+//! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);
 //! - the sealed email address in a sign-in link;
 //! - the start of a session after a sign-in at an identity provider, which is the only change that bypasses the API.
 //!
@@ -85,6 +86,8 @@ pub(crate) struct Shop {
     pub(crate) api: ApiClient,
     /// For the reads that the module's documentation lists.
     pub(crate) state: Context,
+    /// For the admission of forms.
+    pub(crate) http: api::AppState,
     pub(crate) is_front: bool,
     /// First segments of all paths that belong to the API.
     pub(crate) api_segments: Arc<BTreeSet<String>>,

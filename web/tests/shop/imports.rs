@@ -1,5 +1,12 @@
 //! An organizer corrects the preview of another system's ticket list, and imports it.
 
+use std::convert::Infallible;
+use std::task::Poll;
+
+use axum::body::Body;
+use futures::stream;
+use http::Request;
+
 use crate::browser::Browser;
 use crate::shop;
 use crate::support::TestServer;
@@ -50,4 +57,32 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
         .has("were deleted");
     server.backend.advance(10_000);
     assert_eq!(valid().await, 0);
+}
+
+#[tokio::test]
+async fn a_form_with_a_file_is_not_read_without_the_right() {
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    let mut browser = Browser::new(shop(&server, None));
+    let of_event = format!("/organizer/events/{event}/guests");
+    let stranger = server.token("oskar", "organizer").await;
+    let buyer = server.token("ann", "buyer").await;
+    for (path, token, status) in [
+        ("/organizer/halls/plan", "forged", 303),
+        ("/organizer/halls/plan", &*buyer, 403),
+        ("/organizer/halls/check", &*buyer, 403),
+        (&*of_event, &*stranger, 404),
+    ] {
+        let unread = stream::poll_fn(|_| -> Poll<Option<Result<Vec<u8>, Infallible>>> {
+            panic!("the body is read")
+        });
+        let request = Request::post(path)
+            .header("sec-fetch-site", "same-origin")
+            .header("cookie", format!("usher_organizer={token}"))
+            .header("content-type", "multipart/form-data; boundary=limit")
+            .header("content-length", 1 << 20)
+            .body(Body::from_stream(unread));
+        let page = browser.send(path, request.expect("a request")).await;
+        assert_eq!(page.status, status, "{path}");
+    }
 }

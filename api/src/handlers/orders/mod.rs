@@ -13,8 +13,8 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use services::auth::{AuditContext, Caller, Role};
 use services::idempotency::RequestKey;
-use services::input::{self, BODY_BYTES_MAX};
-use services::orders::answers::{REQUEST_BYTES_MAX, names};
+use services::input;
+use services::orders::answers::names;
 use services::orders::{answers, refund, show, ticket_types};
 use services::reserve::change_buyer;
 
@@ -24,7 +24,7 @@ use crate::{AppState, State, extract};
 /// Without a body the whole order is refunded.
 async fn read_refund(request: Request) -> Result<RefundRequest, Problem> {
     let (parts, body) = request.into_parts();
-    let body = extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await?;
+    let body = extract::body(&parts, body).await?;
     match body.is_empty() || &*body == b"null" {
         true => Ok(RefundRequest::default()),
         false => input::parse(&body),
@@ -108,7 +108,7 @@ pub async fn order_answers_change(
     caller: Caller,
     audit: AuditContext,
     PathText(id): PathText,
-    Json(request): Json<AnswersRequest, REQUEST_BYTES_MAX>,
+    Json(request): Json<AnswersRequest>,
 ) -> Result<axum::Json<AnswersView>, Problem> {
     let changed = match caller.role {
         Role::Buyer => answers::by_holder::change(&state, caller, &id, request).await,
@@ -127,7 +127,7 @@ pub async fn order_names(
     caller: Caller,
     audit: AuditContext,
     PathText(id): PathText,
-    Json(request): Json<NamesRequest, { names::REQUEST_BYTES_MAX }>,
+    Json(request): Json<NamesRequest>,
 ) -> Result<StatusCode, Problem> {
     names::change(&state, caller, audit, &id, request).await?;
     Ok(StatusCode::NO_CONTENT)

@@ -243,25 +243,24 @@ impl<'a> Exchange<'a> {
                 file.map(|file| file.mail_to.clone()),
             )
         });
+        let event = self.target.plan.event;
         if let Some(profile) = profile {
-            context
-                .propose_people(PeopleCommand::SetCustomer {
-                    person,
-                    order,
-                    profile,
-                })
-                .await?;
+            let command = PeopleCommand::SetCustomer {
+                person,
+                order,
+                profile,
+            };
+            context.store_for(event, None, command).await?;
         }
         if let Some(address) = address.filter(|address| !address.is_empty()) {
             let until = answers_kept_until(&self.target, context.backend.now());
-            context
-                .propose_people(PeopleCommand::SetMailTo {
-                    person,
-                    order,
-                    address,
-                    until,
-                })
-                .await?;
+            let command = PeopleCommand::SetMailTo {
+                person,
+                order,
+                address,
+                until,
+            };
+            context.store_for(event, None, command).await?;
         }
         receipts::address::copy_recipient(context, self.order, &self.target, order).await?;
         answers::exchanged::copy(context, (self.record, self.order), &self.target, exchange).await

@@ -164,7 +164,13 @@ pub async fn create(
         page.as_deref(),
     );
     context
-        .send_mail(recipient, address.to_string(), message, until)
+        .send_mail(
+            record.plan.event,
+            recipient,
+            address.to_string(),
+            message,
+            until,
+        )
         .await?;
     Ok(())
 }
@@ -242,7 +248,9 @@ async fn send_end(
         false => offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts),
     };
     let until = context.backend.now().plus_ms(OFFER_MS);
-    context.send_mail(reader, to.email, message, until).await
+    context
+        .send_mail(event, reader, to.email, message, until)
+        .await
 }
 
 /// Accepts tickets, all or none.
@@ -303,9 +311,9 @@ pub async fn accept(
 
 /// Sends the tickets to their new holder, and tells each earlier one about their own.
 async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Result<(), Problem> {
-    let orders: BTreeSet<OrderId> = received.iter().map(|ticket| ticket.order).collect();
-    for order in orders {
-        context.queue_tickets(buyer, order).await?;
+    let orders = received.iter().map(|it| (it.order, it.section.event));
+    for (order, event) in orders.collect::<BTreeSet<(OrderId, EventId)>>() {
+        context.queue_tickets(event, buyer, order).await?;
     }
     let offer_of = |ticket: &Ticket| (ticket.buyer, ticket.section.event);
     for (giver, event) in received.iter().map(offer_of).collect::<BTreeSet<_>>() {
@@ -320,7 +328,9 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
         let facts = facts(&Places::of(context, &record)?, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = context.backend.now().plus_ms(OFFER_MS);
-        context.send_mail(giver, to.email, message, until).await?;
+        context
+            .send_mail(event, giver, to.email, message, until)
+            .await?;
     }
     Ok(())
 }
@@ -437,6 +447,7 @@ impl Context {
     /// Puts a mail into the outbox of the people's store.
     async fn send_mail(
         &self,
+        event: EventId,
         person: BuyerId,
         to: String,
         message: Message,
@@ -444,6 +455,6 @@ impl Context {
     ) -> Result<(), Problem> {
         let message = Message { to, ..message };
         let mail = message.seal(&self.config.people, self.random_bytes());
-        self.queue_mail(person, mail, until).await
+        self.queue_mail(event, person, mail, until).await
     }
 }

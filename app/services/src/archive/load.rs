@@ -1,20 +1,25 @@
 //! Loading of archived events into the cache. One file is loaded at a time, so the archive takes at most one core from a sale.
 
+use std::pin::pin;
 use std::sync::Arc;
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use catalogue::EventRecord;
 use catalogue::archive::ArchivedEvent;
 use catalogue::archive::file::{EventFile, read_record};
 use catalogue::blobs::BlobKey;
+use people::HouseId;
 
 use super::open::OpenArchive;
 use super::{calculate, in_file, in_path, unreadable};
 use crate::Context;
+use crate::shares::Tenant;
 
 impl Context {
+    /// The load counts for the event's house, in which visitors who have not signed in are one caller.
+    ///
     /// # Errors
-    /// `OVERLOADED` if too many requests wait for files; `NOT_READY` if no reachable node has this one.
+    /// `OVERLOADED` if too many requests of this caller or house wait for files; `NOT_READY` if no reachable node has this one.
     pub(super) async fn open_archive(
         &self,
         archived: &ArchivedEvent,
@@ -23,9 +28,22 @@ impl Context {
         if let Some(open) = archives.get(id) {
             return Ok(open);
         }
-        let busy = |_| Problem::new(Code::OVERLOADED, "many requests wait for the archive");
-        let _place = archives.waiting.try_acquire().map_err(busy)?;
-        let turn = archives.loading.clone().lock_owned().await;
+        let tenant = Tenant {
+            house: Some(HouseId(archived.organizer)),
+            ..self.tenant
+        };
+        let mut entering = pin!(self.pools.archives.enter(tenant, 1));
+        // One load answers all that wait for the same file, which may be evicted again before their turn.
+        let turn = loop {
+            tokio::select! {
+                biased;
+                turn = &mut entering => break turn?,
+                () = archives.loaded.notified() => {}
+            }
+            if let Some(open) = archives.get(id) {
+                return Ok(open);
+            }
+        };
         if let Some(open) = archives.get(id) {
             return Ok(open);
         }
@@ -48,7 +66,9 @@ impl Context {
             id,
             estimated_bytes,
         });
-        drop(archives.insert(open.clone()));
+        let evicted = archives.insert(open.clone());
+        archives.loaded.notify_waiters();
+        drop(evicted);
         Ok(open)
     }
 

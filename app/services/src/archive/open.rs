@@ -1,13 +1,14 @@
 //! Cache of archived events that were read recently.
 
-use std::collections::VecDeque;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use catalogue::EventRecord;
 use catalogue::archive::file::EventFile;
 use catalogue::blobs::BlobId;
-use tokio::sync::Semaphore;
+use tokio::sync::Notify;
 use tokio::time::{Instant, sleep};
 
 use crate::halls::DocumentPins;
@@ -19,8 +20,6 @@ const CACHED_EVENTS_MIN: usize = 2;
 /// An event leaves the cache when it was not read for this long.
 const UNUSED_MAX: Duration = Duration::from_secs(60);
 const EXPIRY_INTERVAL: Duration = Duration::from_secs(5);
-/// Requests that wait for files.
-const WAITING_MAX: usize = 256;
 
 pub(super) struct OpenArchive {
     pub(super) record: Arc<EventRecord>,
@@ -33,20 +32,21 @@ pub(super) struct OpenArchive {
 /// With the time of their last use, least recent first.
 type Cached = VecDeque<(Instant, Arc<OpenArchive>)>;
 
+#[derive(Default)]
 pub struct OpenArchives {
     cached: Mutex<Cached>,
-    pub(super) waiting: Semaphore,
-    pub(super) loading: Arc<tokio::sync::Mutex<()>>,
+    /// Wakes the requests that wait for files when one was loaded.
+    pub(super) loaded: Notify,
 }
 
-impl Default for OpenArchives {
-    fn default() -> Self {
-        Self {
-            cached: Mutex::default(),
-            waiting: Semaphore::new(WAITING_MAX),
-            loading: Arc::default(),
-        }
+/// The position of the least recent event of the house that has the most in the cache. The newest event stays.
+fn next_to_evict(cached: &Cached) -> Option<usize> {
+    let mut by_house: BTreeMap<u128, u64> = BTreeMap::new();
+    for (_, open) in cached {
+        *by_house.entry(open.record.organizer).or_default() += open.estimated_bytes;
     }
+    let earlier = 0..cached.len().saturating_sub(1);
+    earlier.min_by_key(|at| Reverse(by_house.get(&cached[*at].1.record.organizer)))
 }
 
 impl OpenArchives {
@@ -70,7 +70,7 @@ impl OpenArchives {
         let mut evicted = Vec::new();
         while bytes > CACHED_BYTES_MAX
             && cached.len() > CACHED_EVENTS_MIN
-            && let Some((_, oldest)) = cached.pop_front()
+            && let Some((_, oldest)) = next_to_evict(&cached).and_then(|at| cached.remove(at))
         {
             bytes -= oldest.estimated_bytes;
             evicted.push(oldest);

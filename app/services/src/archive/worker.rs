@@ -118,7 +118,10 @@ impl Worker<'_> {
             let seals = self.sealed_in_shards().into_iter();
             open.extend(seals.map(|(event, seal)| (event, Job::Settle { seal })));
         }
-        for (event, job) in open {
+        let context = self.context;
+        open.retain(|(event, _)| !self.running.contains_key(event));
+        let queues = open.into_iter().map(|it| (it.0, std::iter::once(it)));
+        for (event, job) in context.in_turns_by_house(queues) {
             self.start(event, job);
         }
         self.search_due();

@@ -125,6 +125,13 @@ impl Rights {
         }
     }
 
+    /// Whether the caller's role has this task in any house, at whichever events it applies.
+    pub fn has_anywhere(&self, task: Task) -> bool {
+        let houses = self.houses.iter().map(|(house, _)| *house);
+        let mut houses = houses.chain([HouseId(self.caller.person.0)]);
+        houses.any(|house| self.role_includes(task, house))
+    }
+
     /// Whether the caller does this for any house at all.
     pub fn may_somewhere(&self, task: Task) -> bool {
         match self.caller.role {

@@ -47,6 +47,7 @@ pub async fn create(
             None => refusal(&faults),
         })
     };
+    let _upload = context.pools.uploads.enter(context.tenant, 1).await?;
     let mut imported = context.imports.run(client, read).await??;
     let notes = std::mem::take(&mut imported.notes);
     let hall = &imported.hall;

@@ -70,7 +70,7 @@ pub async fn invite(
     let entry = audit.entry(context, "house.invite", about);
     context.revoke_orphaned_scanners(&audit, house).await?;
     context
-        .change_members(entry, PeopleCommand::Invite(Box::new(invitation)))
+        .change_members(house, entry, PeopleCommand::Invite(Box::new(invitation)))
         .await?;
     let member = context.member(&caller, house, person)?;
     Ok(member)
@@ -101,7 +101,7 @@ pub async fn change(
     };
     let entry = audit.entry(context, "house.member", about);
     context.revoke_orphaned_scanners(&audit, house).await?;
-    context.change_members(entry, command).await?;
+    context.change_members(house, entry, command).await?;
     context.member(&caller, house, person)
 }
 
@@ -127,7 +127,7 @@ pub async fn remove(
         person,
         revision: context.current_revision(house, person).await?,
     };
-    context.change_members(entry, command).await?;
+    context.change_members(house, entry, command).await?;
     Ok(())
 }
 
@@ -176,16 +176,13 @@ impl Context {
     /// Proposes a change of a house's members, and waits until this node has applied it.
     async fn change_members(
         &self,
+        house: HouseId,
         entry: AuditEntry,
         command: PeopleCommand,
     ) -> Result<(), Problem> {
-        let deadline = self.config.limits.deadline;
-        let committed = self
-            .backend
-            .propose_people(Some(entry), command, deadline)
-            .await?;
+        let outcome = self.propose_for(Some(house), Some(entry), command).await?;
         let refused = |rejection| rejections::people(rejection, self.backend.now());
-        committed.outcome.map_err(refused)?;
+        outcome.map_err(refused)?;
         self.catch_up_with_members().await
     }
 }

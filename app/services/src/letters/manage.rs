@@ -9,16 +9,16 @@ use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
 use ledger::{BuyerId, EventId};
 use people::limits::PERSONS_PER_COMMAND_MAX;
-use people::{LetterId, LetterPart, PeopleCommand};
+use people::{HouseId, LetterId, LetterPart, PeopleCommand};
 
 use super::content::Content;
 use super::recipients::recipients;
 use super::view::{StoredLetter, letter_view};
-use crate::Context;
 use crate::auth::{AuditContext, Caller};
 use crate::input::id_of_key;
 use crate::lists::access::{events_to_read, record_access};
 use crate::lists::query::parse_events;
+use crate::{Context, rejections};
 
 /// A text of 10,000 characters, each of which takes up to 12 bytes.
 pub const REQUEST_BYTES_MAX: usize = 160 << 10;
@@ -161,6 +161,7 @@ async fn store(
     let people: Vec<BuyerId> = people.iter().copied().collect();
     let content = content.seal(context);
     let until = context.backend.now().plus_ms(KEPT_MS);
+    let house = records.first().map(|record| HouseId(record.organizer));
     let mut parts = people.chunks(PERSONS_PER_COMMAND_MAX).peekable();
     while let Some(persons) = parts.next() {
         let part = LetterPart {
@@ -171,9 +172,9 @@ async fn store(
             is_last: parts.peek().is_none(),
             until,
         };
-        context
-            .propose_people(PeopleCommand::WriteLetter(part))
-            .await?;
+        let written = context.propose_for(house, None, PeopleCommand::WriteLetter(part));
+        let refused = |why| rejections::people(why, context.backend.now());
+        written.await?.map_err(refused)?;
     }
     Ok(())
 }

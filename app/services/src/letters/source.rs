@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use api_types::problem::Problem;
-use catalogue::backend::{BackendError, SYSTEM, read_people};
+use catalogue::backend::{BackendError, SYSTEM, read_people, take_turns};
 use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -125,10 +125,14 @@ impl MailSource for LetterMails {
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id> {
-        read_people(&*self.context.backend, |people, freshness| DueMails {
-            ids: people.letters_due().filter(is_wanted).take(max).collect(),
-            waiting: 0,
-            applied: freshness.index,
+        let backend = &*self.context.backend;
+        read_people(backend, |people, freshness| {
+            let queues = people.letter_queues().map(|it| it.filter(is_wanted));
+            DueMails {
+                ids: take_turns(backend, queues).take(max).collect(),
+                waiting: 0,
+                applied: freshness.index,
+            }
         })
     }
 

@@ -18,15 +18,12 @@ const EVENTS_MAX: usize = 256;
 
 pub struct LiveSales {
     answers: SharedResults<EventId, Bytes>,
-    /// Searches of buyers do not hold up the figures.
-    calculations: Calculations,
 }
 
 impl Default for LiveSales {
     fn default() -> Self {
         Self {
             answers: SharedResults::new(LIFETIME_MS, EVENTS_MAX),
-            calculations: Calculations::new(),
         }
     }
 }
@@ -42,13 +39,14 @@ impl LiveSales {
         let event = parse_event_id(event_id)?;
         let record = context.event_to_change(event).await?;
         context.require(caller, Task::Figures, &record)?;
+        let calculations = Calculations::new(&context.pools.figures, context.tenant);
         let (context, now) = (context.clone(), context.backend.now());
         let calculate = move || {
             let sale = figures::read(&context, &record)?;
             let bytes = serde_json::to_vec(&sale).map(Bytes::from);
             bytes.map_err(|_| Problem::new(Code::INTERNAL, "the answer could not be rendered"))
         };
-        let calculations = (&self.calculations, None);
+        let calculations = (&calculations, None);
         self.answers.get(event, now, calculations, calculate).await
     }
 }

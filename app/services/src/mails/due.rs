@@ -6,14 +6,14 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use api_types::problem::Problem;
-use catalogue::backend::{BackendError, SYSTEM};
+use catalogue::backend::{BackendError, SYSTEM, take_turns};
 use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::command::Command;
 use ledger::mail::{MailNumber, MailReason, MailResult, OrderMail};
 use ledger::orders::Order;
-use ledger::{BuyerId, Ledger, OrderId, ShardId};
+use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{PeopleCommand, PeopleRejection};
 
@@ -153,6 +153,50 @@ impl OrderMails {
         self.context.read(self.shard, due)
     }
 
+    fn due_in_turns(
+        &self,
+        max: usize,
+        is_wanted: &dyn Fn(&MailId) -> bool,
+    ) -> Result<DueMails<MailId>, Problem> {
+        let context = &self.context;
+        let (events, waiting, applied) = context.read(self.shard, |ledger, freshness| {
+            // The worker also asks while it is busy, after every entry.
+            let events = ledger.events_with_mails_due().take_while(|_| max > 0);
+            (
+                Vec::from_iter(events),
+                ledger.mails_due_count(),
+                freshness.index,
+            )
+        })?;
+        let known_notice = |event| Some(context.backend.event(event)?.plan.rules.notice);
+        let houses = context.by_house(events.into_iter().map(|it| (it, (it, known_notice(it)))));
+        let ids = context.read(self.shard, |ledger, _| {
+            // The shard can learn of a change before this node's catalogue has the new date.
+            let is_known = |(event, known): &&(EventId, Option<u32>)| {
+                let notice = ledger.event(*event).map(|event| event.plan.rules.notice);
+                notice
+                    .zip(*known)
+                    .is_none_or(|(notice, known)| known >= notice)
+            };
+            let queues = houses.iter().map(|events| {
+                // Nobody can delay the first mails of others by asking for their own again and again.
+                let due = [false, true].into_iter().flat_map(move |is_repeated| {
+                    let events = events.iter().filter(is_known);
+                    let orders = events.flat_map(|(event, _)| ledger.mails_due_of(*event));
+                    let ids = orders.filter_map(|(order, _)| MailId::due(ledger, order));
+                    ids.filter(move |id| (id.reason == MailReason::Again) == is_repeated)
+                });
+                due.filter(is_wanted)
+            });
+            take_turns(&*context.backend, queues).take(max).collect()
+        })?;
+        Ok(DueMails {
+            ids,
+            waiting,
+            applied,
+        })
+    }
+
     fn order(&self, id: OrderId) -> Result<Option<Order>, Problem> {
         self.context
             .read(self.shard, |ledger, _| ledger.order(id).cloned())
@@ -190,8 +234,8 @@ impl OrderMails {
                 mail,
                 until: self.context.backend.now().plus_ms(TICKETS_MS),
             };
-            let deadline = self.context.config.limits.deadline;
-            let queued = self.context.backend.propose_people(None, command, deadline);
+            let house = self.context.house_id_of(order.event);
+            let queued = self.context.propose_for(house, None, command);
             let queued = match queued.await {
                 // The buyer's mail must not wait for it.
                 Err(BackendError::TooLarge) => {
@@ -200,7 +244,7 @@ impl OrderMails {
                 }
                 queued => queued?,
             };
-            match queued.outcome {
+            match queued {
                 Ok(_) => {}
                 // There is room again when others were sent.
                 Err(PeopleRejection::Full) => {
@@ -245,35 +289,8 @@ impl MailSource for OrderMails {
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
-        let Ok(due) = self.context.read(self.shard, |ledger, freshness| {
-            // The shard can learn of a change before this node's catalogue has the new date.
-            let is_known = |order: &Order| {
-                let known = self.context.backend.event(order.event);
-                let event = ledger.event(order.event);
-                event.is_none_or(|event| {
-                    let notice = event.plan.rules.notice;
-                    known.is_none_or(|known| known.plan.rules.notice >= notice)
-                })
-            };
-            // Nobody can delay the first mails of others by asking for their own again and again.
-            let due = |is_repeated: bool| {
-                let orders = ledger.mails_due().map(|(order, _)| order);
-                let ids = orders
-                    .filter(move |order| is_known(order))
-                    .filter_map(|order| MailId::due(ledger, order));
-                ids.filter(move |id| (id.reason == MailReason::Again) == is_repeated)
-            };
-            let ids = due(false).chain(due(true));
-            DueMails {
-                ids: ids.filter(is_wanted).take(max).collect(),
-                waiting: ledger.mails_due_count(),
-                applied: freshness.index,
-            }
-        }) else {
-            // The worker looks again.
-            return DueMails::default();
-        };
-        due
+        // After an error the worker looks again.
+        self.due_in_turns(max, is_wanted).unwrap_or_default()
     }
 
     fn is_due(&self, id: &MailId) -> bool {
@@ -339,8 +356,17 @@ impl MailSource for OrderMails {
             return std::future::ready(Ok(())).boxed();
         }
         async move {
-            for (id, _) in &finished {
-                self.tell_holders(*id).await?;
+            let (mut complete, mut postponed) = (Vec::new(), Ok(()));
+            for (id, is_sent) in finished {
+                match self.tell_holders(id).await {
+                    Ok(()) => complete.push((id, is_sent)),
+                    // A house without room in the outbox does not hold up the others.
+                    Err(full @ BackendError::Overloaded { .. }) => postponed = Err(full),
+                    Err(error) => return Err(error),
+                }
+            }
+            if complete.is_empty() {
+                return postponed;
             }
             let result = |(id, is_sent): (MailId, bool)| MailResult {
                 order: id.order,
@@ -348,13 +374,17 @@ impl MailSource for OrderMails {
                 number: id.number,
                 is_sent,
             };
-            let results = finished.into_iter().map(result).collect();
+            let results = complete.iter().copied().map(result).collect();
             let deadline = self.context.config.limits.deadline;
             let command = Command::RecordMails { results };
             let recorded = self.context.backend.propose(self.shard, command, deadline);
             recorded.await?;
-            self.with_told(BTreeSet::clear);
-            Ok(())
+            let is_recorded = |id: &MailId| complete.iter().any(|(known, _)| known == id);
+            self.with_told(|told| match postponed {
+                Ok(()) => told.clear(),
+                Err(_) => told.retain(|(id, _)| !is_recorded(id)),
+            });
+            postponed
         }
         .boxed()
     }

@@ -2,7 +2,7 @@
 
 use api_types::problem::Problem;
 use bytes::Bytes;
-use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use mail::Queued;
 use people::PeopleCommand;
 
@@ -12,9 +12,10 @@ use crate::Context;
 pub(super) const TICKETS_MS: u64 = 14 * 86_400_000;
 
 impl Context {
-    /// `mail` is encrypted, see [`people::Mail`].
+    /// `mail` is encrypted, see [`people::Mail`]. It counts for the house of `event`.
     pub(crate) async fn queue_mail(
         &self,
+        event: EventId,
         person: BuyerId,
         mail: Bytes,
         until: Timestamp,
@@ -27,17 +28,18 @@ impl Context {
             mail,
             until,
         };
-        self.propose_people(command).await.map(drop)
+        self.store_for(event, None, command).await.map(drop)
     }
 
     /// Sends somebody the tickets of an order that they got from others.
     pub(crate) async fn queue_tickets(
         &self,
+        event: EventId,
         holder: BuyerId,
         order: OrderId,
     ) -> Result<(), Problem> {
         let mail = Queued::seal_tickets(order, &self.config.people, self.random_bytes());
         let until = self.backend.now().plus_ms(TICKETS_MS);
-        self.queue_mail(holder, mail, until).await
+        self.queue_mail(event, holder, mail, until).await
     }
 }

@@ -30,7 +30,7 @@ pub async fn resend_tickets(
         return Err(Problem::new(Code::EVENT_ARCHIVED, detail));
     }
     if holder != found.buyer() {
-        context.queue_tickets(holder, order).await?;
+        context.queue_tickets(found.event(), holder, order).await?;
         return Ok(answer);
     }
     context.require_version(order.home(), version::ORDERS_MAILED)?;

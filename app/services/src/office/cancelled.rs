@@ -71,8 +71,8 @@ impl Context {
             },
             until: answers_kept_until(&record, self.backend.now()),
         };
-        let added = self.backend.propose_people(None, command, deadline).await?;
-        if let Err(why) = added.outcome {
+        let house = self.house_id_of(order.event);
+        if let Err(why) = self.propose_for(house, None, command).await? {
             // Waiting would not make room, and would delay the refunds.
             let order = text::id(id.0);
             tracing::warn!(order, ?why, "a cancelled reservation is not listed");
@@ -108,9 +108,8 @@ impl Context {
             mail: message.seal(&self.config.people, self.random_bytes()),
             until: now.plus_ms(MAIL_MS),
         };
-        let deadline = self.config.limits.deadline;
-        let queued = self.backend.propose_people(None, command, deadline).await?;
-        match queued.outcome {
+        let house = self.house_id_of(order.event);
+        match self.propose_for(house, None, command).await? {
             Ok(_) => {}
             // There is room again when other emails were sent.
             Err(why @ PeopleRejection::Full) => return Err(rejections::people(why, now)),

@@ -6,7 +6,8 @@ use api_types::office::{MailToRequest, MailToView, NoteRequest, NoteView};
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{AuditEntry, text};
+use catalogue::text;
+use ledger::command::CloseReason;
 use ledger::orders::Order;
 use ledger::{BuyerId, OrderId};
 use locale::Language;
@@ -16,13 +17,13 @@ use people::{Note, OrderFile, PeopleCommand};
 use serde::{Deserialize, Serialize};
 
 use super::people_search::order_contact;
+use crate::Context;
 use crate::accounts::Profile;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::lines;
 use crate::idempotency::RequestKey;
 use crate::input::id_of_key;
-use crate::orders::{answers_kept_until, find_visible};
-use crate::{Context, rejections};
+use crate::orders::{FoundOrder, answers_kept_until, find_visible};
 
 const NOTE_CHARS_MAX: usize = 2_000;
 
@@ -74,7 +75,9 @@ pub async fn add_note(
         until: answers_kept_until(&record, context.backend.now()),
     };
     let entry = audit.entry(context, "order.note", text::id(order.0));
-    context.change_order_file(entry, command).await?;
+    context
+        .store_for(found.event(), Some(entry), command)
+        .await?;
     Ok(NoteView { text: note })
 }
 
@@ -95,7 +98,9 @@ pub async fn remove_note(
         note: text::parse_id(note).ok_or_else(unknown)?,
     };
     let entry = audit.entry(context, "order.note_delete", text::id(order.0));
-    context.change_order_file(entry, command).await?;
+    context
+        .store_for(found.event(), Some(entry), command)
+        .await?;
     Ok(())
 }
 
@@ -110,7 +115,7 @@ pub async fn set_mail_to(
     let (found, record) = find_visible(context, id, &caller, Task::People, false).await?;
     let (buyer, order) = (found.buyer(), found.id());
     let email = request.email.as_deref().map(str::trim).unwrap_or_default();
-    let own = order_contact(context, buyer, order).map(|own| own.email);
+    let own = context.own_address(&found);
     let email = match email {
         "" => None,
         typed => {
@@ -135,23 +140,13 @@ pub async fn set_mail_to(
         until: answers_kept_until(&record, context.backend.now()),
     };
     let entry = audit.entry(context, "order.mail_address", text::id(order.0));
-    context.change_order_file(entry, command).await?;
+    context
+        .store_for(found.event(), Some(entry), command)
+        .await?;
     Ok(MailToView::new(own, email))
 }
 
 impl Context {
-    async fn change_order_file(
-        &self,
-        entry: AuditEntry,
-        command: PeopleCommand,
-    ) -> Result<(), Problem> {
-        let deadline = self.config.limits.deadline;
-        let changed = self.backend.propose_people(Some(entry), command, deadline);
-        let outcome = changed.await?.outcome;
-        let saved = outcome.map_err(|why| rejections::people(why, self.backend.now()));
-        saved.map(drop)
-    }
-
     /// What the box office keeps about an order, also if it was changed through another node a moment ago.
     pub(super) async fn order_file(
         &self,
@@ -192,14 +187,25 @@ impl Context {
         Ok(self.open_mail_to(sealed)?.map(|to| to.email))
     }
 
+    /// The buyer's address as the house sees it. A cancelled or replaced reservation has lost its customer, and must not reveal
+    /// instead whether the entered address has an account.
+    fn own_address(&self, found: &FoundOrder) -> Option<String> {
+        let (buyer, order) = (found.buyer(), found.id());
+        if let FoundOrder::Closed(closed) = found
+            && matches!(closed.why, CloseReason::Cancelled | CloseReason::Refused)
+        {
+            read_people(&*self.backend, |it, _| it.customer(buyer, order).map(drop))?;
+        }
+        order_contact(self, buyer, order).map(|own| own.email)
+    }
+
     pub(super) fn mail_to_view(
         &self,
-        buyer: BuyerId,
-        order: OrderId,
+        found: &FoundOrder,
         file: &OrderFile,
     ) -> Result<MailToView, Problem> {
         let corrected = self.open_mail_to(&file.mail_to)?;
-        let own = order_contact(self, buyer, order).map(|own| own.email);
+        let own = self.own_address(found);
         Ok(MailToView::new(own, corrected.map(|to| to.email)))
     }
 

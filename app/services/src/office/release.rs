@@ -45,5 +45,6 @@ pub async fn release(
     let deadline = context.config.limits.deadline;
     let closed = context.backend.propose(order.home(), command, deadline);
     closed.await?.outcome.map_err(rejections::problem)?;
+    context.forget_orders(found.buyer(), vec![order]).await;
     Ok(released)
 }

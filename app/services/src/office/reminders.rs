@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use api_types::problem::Problem;
-use catalogue::backend::{BackendError, SYSTEM, read_people};
+use catalogue::backend::{BackendError, SYSTEM, read_people, take_turns};
 use catalogue::{EventRecord, text};
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -74,7 +74,7 @@ impl Context {
             person: order.buyer,
             order: order.id,
         });
-        self.propose_people(command).await.map(drop)
+        self.store_for(order.event, None, command).await.map(drop)
     }
 }
 
@@ -168,15 +168,15 @@ impl MailSource for ReminderMails {
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&Reminder) -> bool) -> DueMails<Reminder> {
-        let now = self.context.backend.now();
-        read_people(&*self.context.backend, |people, freshness| DueMails {
-            ids: people
-                .reminders_due(now)
-                .filter(is_wanted)
-                .take(max)
-                .collect(),
-            waiting: 0,
-            applied: freshness.index,
+        let backend = &*self.context.backend;
+        let now = backend.now();
+        read_people(backend, |people, freshness| {
+            let queues = people.reminder_queues(now).map(|it| it.filter(is_wanted));
+            DueMails {
+                ids: take_turns(backend, queues).take(max).collect(),
+                waiting: 0,
+                applied: freshness.index,
+            }
         })
     }
 

@@ -177,7 +177,7 @@ impl Split<'_> {
             write_names(state, self.record, order, vec![(seat, name)]).await?;
         }
         if to != order.buyer {
-            state.queue_tickets(to, order.id).await?;
+            state.queue_tickets(order.event, to, order.id).await?;
         }
         // The buyer reads which tickets are still theirs.
         let again = Command::SendTickets { order: order.id };
@@ -258,7 +258,9 @@ impl Split<'_> {
                 order: target,
                 profile,
             };
-            self.context.propose_people(command).await?;
+            self.context
+                .store_for(self.order.event, None, command)
+                .await?;
             let deadline = self.context.config.limits.deadline;
             self.context.backend.catch_up(SYSTEM, deadline).await?;
         }

@@ -19,7 +19,7 @@ use ledger::command::Command;
 use ledger::limits::INVOICE_RECIPIENTS_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, OrderId, Timestamp, version};
+use ledger::{BuyerId, EventId, OrderId, Timestamp, version};
 use people::{InvoiceAddress, PeopleCommand};
 
 use super::facts;
@@ -177,7 +177,7 @@ pub(crate) async fn save(
             is_invoiced: false,
         };
         context
-            .set_address((order.buyer, order.id), stored.saved, changed)
+            .set_address(order.event, (order.buyer, order.id), stored.saved, changed)
             .await
     })
     .await?;
@@ -235,7 +235,7 @@ async fn reissue(
         is_invoiced: true,
     };
     context
-        .set_address((order.buyer, order.id), stored.saved, changed)
+        .set_address(order.event, (order.buyer, order.id), stored.saved, changed)
         .await?;
     context.reissue_invoices(order.id, number + 1).await
 }
@@ -250,7 +250,10 @@ pub(crate) async fn copy(
         return Ok(());
     };
     let none = InvoiceAddress::default();
-    match context.set_address((person, order), none, address).await {
+    match context
+        .set_address(held.event, (person, order), none, address)
+        .await
+    {
         // The request is a repetition, and the new order has got another address since.
         Err(problem) if problem.code() == Code::VERSION_CONFLICT => Ok(()),
         result => result,
@@ -278,7 +281,12 @@ pub(crate) async fn copy_recipient(
         is_invoiced: false,
     };
     match context
-        .set_address((old.buyer, new), InvoiceAddress::default(), address)
+        .set_address(
+            target.plan.event,
+            (old.buyer, new),
+            InvoiceAddress::default(),
+            address,
+        )
         .await
     {
         // The request is a repetition.
@@ -310,7 +318,7 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
             ..known.clone()
         };
         context
-            .set_address((order.buyer, order.id), known, kept)
+            .set_address(order.event, (order.buyer, order.id), known, kept)
             .await
     })
     .await
@@ -339,7 +347,7 @@ pub(super) async fn keep_for_invoice(
             stored.saved.is_invoiced = true;
             let kept = stored.saved.clone();
             context
-                .set_address((order.buyer, order.id), expected, kept)
+                .set_address(order.event, (order.buyer, order.id), expected, kept)
                 .await?;
         }
         Ok(stored)
@@ -392,6 +400,7 @@ impl Context {
     /// `VERSION_CONFLICT` if `expected` is no longer stored. Below cluster version 5 that is not detected.
     async fn set_address(
         &self,
+        event: EventId,
         (person, order): (BuyerId, OrderId),
         expected: InvoiceAddress,
         address: InvoiceAddress,
@@ -402,7 +411,7 @@ impl Context {
             address,
             expected: (self.backend.version() >= version::JOURNAL).then_some(expected),
         };
-        self.propose_people(command).await.map(drop)
+        self.store_for(event, None, command).await.map(drop)
     }
 
     async fn reissue_invoices(&self, order: OrderId, recipient: u8) -> Result<(), Problem> {

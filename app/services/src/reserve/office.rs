@@ -76,6 +76,7 @@ pub(crate) async fn reserve_at_office(
     {
         plan = plan_for(&seed)?;
     }
+    let mut unused = Vec::new();
     if let Some(profile) = wish.customer {
         // Stored first, because an order without it would show the buyer's own profile to the house.
         for number in 0..plan.attempts.len() {
@@ -84,7 +85,8 @@ pub(crate) async fn reserve_at_office(
                 order: seed.order_id(number),
                 profile: profile.clone(),
             };
-            context.propose_people(command).await?;
+            context.store_for(event, None, command).await?;
+            unused.push(seed.order_id(number));
         }
         context
             .backend
@@ -110,9 +112,13 @@ pub(crate) async fn reserve_at_office(
         }
     }
     let opened = attempts.run().await;
-    opened
-        .map(|opened| opened.id)
-        .map_err(|refused| refused.problem)
+    let order = opened.map_err(|refused| refused.problem)?.id;
+    unused.retain(|id| *id != order);
+    context.forget_orders(wish.buyer, unused).await;
+    if let Some(earlier) = earlier.filter(|earlier| earlier.id != order) {
+        context.forget_orders(earlier.buyer, vec![earlier.id]).await;
+    }
+    Ok(order)
 }
 
 /// The held order of the box office with this id. Only its seats are taken over, so the right to cancel it is enough.

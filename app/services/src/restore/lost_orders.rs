@@ -66,6 +66,8 @@ impl LostOrder<'_> {
         };
         let mail = message.seal(&context.config.people, context.random_bytes());
         let until = context.backend.now().plus_ms(MAIL_MS);
-        context.queue_mail(self.buyer, mail, until).await
+        context
+            .queue_mail(self.event, self.buyer, mail, until)
+            .await
     }
 }

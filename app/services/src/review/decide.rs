@@ -95,18 +95,14 @@ async fn record_decision(
         until: answers_kept_until(record, context.backend.now()),
     };
     let entry = audit.entry(context, action, text::id(id.0));
-    let deadline = context.config.limits.deadline;
-    let changed = context
-        .backend
-        .propose_people(Some(entry), command, deadline);
-    let refused = |why| rejections::people(why, context.backend.now());
-    changed.await?.outcome.map_err(refused)?;
+    context.store_for(order.event, Some(entry), command).await?;
     if delivery.is_some() || !is_held_back {
         return Ok(());
     }
     // The tickets go out now.
     context.require_version(id.home(), version::ORDERS_MAILED)?;
     let command = Command::SendTickets { order: id };
+    let deadline = context.config.limits.deadline;
     let committed = context
         .backend
         .propose(id.home(), command, deadline)

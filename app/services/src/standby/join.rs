@@ -68,7 +68,7 @@ pub async fn join(
         person,
         wish,
     };
-    context.propose_people(command).await?;
+    context.store_for(event, None, command).await?;
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     // The leader does the same a second later.

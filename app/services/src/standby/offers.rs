@@ -189,7 +189,7 @@ async fn end_wait(context: &Context, record: &EventRecord) -> Result<(), Problem
             ended: ended.collect(),
             until: context.backend.now().plus_ms(END_MAIL_MS),
         };
-        context.propose_people(command).await?;
+        context.store_for(event, None, command).await?;
     }
     Ok(())
 }
@@ -302,7 +302,9 @@ impl List<'_> {
             result,
             mail,
         };
-        self.context.propose_people(command).await?;
+        self.context
+            .store_for(self.record.plan.event, None, command)
+            .await?;
         Ok(Some(result))
     }
 

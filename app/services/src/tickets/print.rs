@@ -70,7 +70,7 @@ pub async fn create(
             tickets: printed,
             until: answers_kept_until(&record, context.backend.now()),
         };
-        context.propose_people(command).await?;
+        context.store_for(order.event, None, command).await?;
         context.backend.catch_up(SYSTEM, deadline).await?;
     }
     Ok(())

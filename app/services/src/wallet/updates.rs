@@ -88,7 +88,9 @@ pub async fn register(
         ticket,
         pass,
     };
-    context.propose_people(command).await?;
+    context
+        .store_for(found.record.plan.event, None, command)
+        .await?;
     Ok(match known {
         true => Registration::Renewed,
         false => Registration::Created,

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api::QueuePoll;
+use api::bodies::FromFront;
 use api::clients::Peer;
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
@@ -115,6 +116,7 @@ fn request(head: Bytes, body: Body) -> Result<Request, String> {
     let request = Request::builder().method(&*head.method).uri(head.uri);
     let mut request = request.body(body).map_err(|error| error.to_string())?;
     *request.headers_mut() = wire::decode_headers(head.headers)?;
+    request.extensions_mut().insert(FromFront);
     if let Ok(peer) = head.peer.parse() {
         request.extensions_mut().insert(Peer(peer));
     }

@@ -1,14 +1,14 @@
 //! `/organizer/halls/plan` and `/organizer/drafts/{id}/hall`: a hall plan from a file. Its faults are shown at their places in the
 //! hall.
 
-use api::extract;
+use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::halls::{ChartAnswer, ChartCategory, UploadQuery};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
-use http::{StatusCode, header};
+use http::StatusCode;
 use locale::format::fill;
 
 use super::draft_hall::use_hall;
@@ -25,9 +25,6 @@ use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
 use crate::texts::{HallTexts, OrganizerTexts};
-
-/// The API accepts files of 32 MiB. The form around them is small.
-pub const FORM_BYTES_MAX: usize = (32 << 20) + (64 << 10);
 
 #[derive(Template)]
 #[template(path = "organizer/hall.html")]
@@ -131,18 +128,12 @@ impl HallPage {
 
     /// Stores the plan in the request, or says what is wrong with it.
     async fn read(self, shop: &Shop, visitor: &Visitor, request: Request) -> Result<Self, Failure> {
-        // The API has to know the sender before megabytes are read.
-        let caller = visitor.person()?;
-        let o = self.o;
-        let (parts, body) = request.into_parts();
-        let content_type = parts.headers.get(header::CONTENT_TYPE);
-        let content_type = content_type.and_then(|value| value.to_str().ok());
-        let Ok(body) = extract::file(&parts.headers, body, FORM_BYTES_MAX).await else {
+        let (caller, o) = (visitor.person()?, self.o);
+        let form = FileForm::receive(shop, visitor, request, BodyRule::HALL_PLAN, "");
+        let Some(form) = form.await? else {
             let wrong = o.too_large;
             return Ok(Self { wrong, ..self });
         };
-        let form =
-            FileForm::read(content_type.unwrap_or_default(), &body).ok_or(Failure::BadForm)?;
         let hall_name = form.get("name").trim().to_owned();
         let Some((file_name, file)) = form.file.clone() else {
             return Ok(Self {

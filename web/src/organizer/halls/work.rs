@@ -1,7 +1,7 @@
 //! `/organizer/halls/check` and `/organizer/halls/save`: the editor sends the hall that is being drawn as a file in a form, and gets
 //! an answer in JSON. The API alone validates a plan.
 
-use api::extract;
+use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::halls::{ChartAnswer, UploadQuery};
 use axum::Extension;
@@ -12,7 +12,6 @@ use serde::Serialize;
 
 use super::draft_hall::ForDraft;
 use super::faults::{FaultView, Faults};
-use super::upload::FORM_BYTES_MAX;
 use crate::organizer::file::FileForm;
 use crate::shop::Shop;
 use crate::shop::pages::Params;
@@ -50,12 +49,7 @@ async fn submit(
     stored: Option<ForDraft>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let (parts, body) = request.into_parts();
-    let content_type = parts.headers.get(header::CONTENT_TYPE);
-    let content_type = content_type.and_then(|value| value.to_str().ok());
-    let body = extract::file(&parts.headers, body, FORM_BYTES_MAX).await;
-    let body = body.map_err(|_| Failure::BadForm)?;
-    let form = FileForm::read(content_type.unwrap_or_default(), &body);
+    let form = FileForm::receive(shop, visitor, request, BodyRule::HALL_PLAN, "").await?;
     let (_, plan) = form.and_then(|form| form.file).ok_or(Failure::BadForm)?;
     let query = UploadQuery {
         check: stored.is_none(),

@@ -1,5 +1,6 @@
 //! `/organizer/events/{id}/import`: preview, import and deletion of tickets that another system has sold.
 
+use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::gate::{DoorQuery, ImportAnswer, PreviewTicket};
 use api_types::imports::{ColumnMeaning, ImportQuery, ListPreview};
@@ -26,7 +27,10 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 use crate::texts::{ImportTexts, OrganizerTexts};
 
 /// Half of the API's limit, so that the file fits through the proxies in Base64.
-const LIST_BYTES_MAX: usize = 16 << 20;
+const LIST: BodyRule = BodyRule {
+    bytes_max: 16 << 20,
+    ..BodyRule::TICKET_LIST
+};
 
 #[derive(Template)]
 #[template(path = "organizer/import.html")]
@@ -149,7 +153,7 @@ pub async fn act(
     request: Request,
 ) -> Result<Response, Failure> {
     let mut page = ImportPage::load(&shop, &visitor, id).await?;
-    let upload = Upload::read(visitor.language, &form, request, LIST_BYTES_MAX).await?;
+    let upload = Upload::read((&shop, &visitor), &form, request, LIST, &page.id).await?;
     page.typed = upload.typed;
     if page.typed.is("action", "delete") {
         shop.api

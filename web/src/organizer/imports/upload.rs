@@ -1,21 +1,19 @@
 //! A form with a list. The file travels in a hidden field, so no node stores it and any node can answer the next request.
 
-use api::extract;
+use api::bodies::BodyRule;
 use api_types::imports::ImportQuery;
-use api_types::problem::Code;
 use axum::extract::Request;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
-use http::header;
 use locale::format::fill;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
 use crate::organizer::file::FileForm;
 use crate::organizer::form_state::FormState;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form};
+use crate::shop::Shop;
+use crate::shop::visitor::{Failure, Form, Visitor};
 use crate::texts::ImportTexts;
 
 pub struct Upload {
@@ -25,27 +23,27 @@ pub struct Upload {
 }
 
 impl Upload {
-    /// A file above `bytes_max` is refused at the field `file`.
+    /// A file above the rule's size is refused at the field `file`.
     pub async fn read(
-        language: Language,
+        (shop, visitor): (&Shop, &Visitor),
         form: &Form,
         request: Request,
-        bytes_max: usize,
+        rule: BodyRule,
+        event_id: &str,
     ) -> Result<Self, Failure> {
         let (mut typed, mut chosen, mut is_too_large) = (FormState::of(form), None, false);
+        let (language, bytes_max) = (visitor.language, rule.bytes_max);
         if form.0.is_empty() {
-            let (parts, body) = request.into_parts();
-            let content_type = parts.headers.get(header::CONTENT_TYPE);
-            let content_type = content_type.and_then(|value| value.to_str().ok());
-            // Room for a new file beside the previous one in Base64.
-            match extract::file(&parts.headers, body, bytes_max * 5 / 2).await {
-                Ok(body) => {
-                    let form = FileForm::read(content_type.unwrap_or_default(), &body);
-                    let form = form.ok_or(Failure::BadForm)?;
-                    (typed, chosen) = (FormState::of(&Form(form.fields)), form.file);
-                }
-                Err(problem) if problem.code() == Code::BODY_TOO_LARGE => is_too_large = true,
-                Err(_) => return Err(Failure::BadForm),
+            let rule = BodyRule {
+                // Room for a new file beside the previous one in Base64.
+                bytes_max: bytes_max * 5 / 2,
+                // The file, its hidden field, and the page with that field.
+                weight: 4,
+                ..rule
+            };
+            match FileForm::receive(shop, visitor, request, rule, event_id).await? {
+                Some(form) => (typed, chosen) = (FormState::of(&Form(form.fields)), form.file),
+                None => is_too_large = true,
             }
         }
         if is_too_large || chosen.take_if(|(_, file)| file.len() > bytes_max).is_some() {

@@ -3,10 +3,10 @@
 //!
 //! The first step shows who gets which seat, and the second gives the tickets away. Pressing its button twice gives nothing twice.
 
+use api::bodies::BodyRule;
 use api_types::batches::{GuestListRequest, GuestOrderResult, GuestRequest, ItemStatus};
 use api_types::client::calls;
 use api_types::events::{EventView, SectionView};
-use api_types::imports::GUEST_FILE_BYTES_MAX;
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
@@ -145,7 +145,7 @@ pub async fn act(
     let (event, seats) = load(&shop, caller, &id).await?;
     let language = visitor.language;
     let Upload { mut typed, file } =
-        Upload::read(language, &form, request, GUEST_FILE_BYTES_MAX).await?;
+        Upload::read((&shop, &visitor), &form, request, BodyRule::GUEST_LIST, &id).await?;
     let list = GuestList::read(&shop, &visitor, &id, &mut typed, file).await?;
     let (guests, count) = (&list.guests, tickets(&list.guests));
     let Some(places) = places(language, &event, &seats, count, &mut typed) else {

@@ -143,8 +143,13 @@ pub async fn finish(
 
 /// Apple answers with a form of its own page (OAuth 2.0 Form Post Response Mode), with which browsers send no cookies. They do
 /// with the request that follows this redirect.
-pub async fn finish_by_form(mut request: Request) -> Response {
-    let form = Form::take(&mut request, false).await.unwrap_or_default();
+pub async fn finish_by_form(State(shop): State<Shop>, mut request: Request) -> Response {
+    let rule = api::bodies::BodyRule::SMALL;
+    let _memory = match shop.http.admit_body(&mut request, rule, None, "").await {
+        Ok(permit) => permit,
+        Err(problem) => return problem.code().status.into_response(),
+    };
+    let form = Form::take(&mut request, rule).await.unwrap_or_default();
     let mut query = form_urlencoded::Serializer::new(String::new());
     for name in ["state", "code", "error"] {
         query.append_pair(name, form.get(name));

@@ -1,33 +1,39 @@
 //! The fields of a submitted form.
 
-use std::time::Duration;
-
+use api::bodies::BodyRule;
+use api::extract;
 use axum::extract::Request;
 use http::{HeaderMap, HeaderValue, header};
 
 /// An organizer's form has two texts of 10,000 letters, of which each takes up to 12 bytes.
-const BYTES_MAX: usize = 256 * 1024;
-/// The legal texts of a house. Only organizers who are signed in may send as much.
-const LONG_BYTES_MAX: usize = 2 * 1024 * 1024;
+pub(super) const USUAL: BodyRule = BodyRule {
+    bytes_max: 256 << 10,
+    // The fields are copied for the page and for its state.
+    weight: 8,
+    right: None,
+};
+/// The legal texts of a house. Only members who may change something can send as much.
+pub(super) const LONG: BodyRule = BodyRule {
+    bytes_max: 2 << 20,
+    ..USUAL
+};
 /// Pages search the fields one by one. The largest forms have one for each of 5,000 seats.
 const FIELDS_MAX: usize = 20_000;
-const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Names and values in the order of the page. A name can occur several times.
 #[derive(Clone, Debug, Default)]
 pub struct Form(pub Vec<(String, String)>);
 
 impl Form {
-    /// Takes the form out of a request. `None` if it is too large, too slow, or no form.
-    pub async fn take(request: &mut Request, is_long: bool) -> Option<Self> {
+    /// Takes the form out of a request that was admitted with `rule`. `None` if it is too large, too slow, or no form.
+    pub async fn take(request: &mut Request, rule: BodyRule) -> Option<Self> {
         let content_type = request.headers().get(header::CONTENT_TYPE);
         if !content_type.is_some_and(is_urlencoded) {
             return None;
         }
-        let bytes_max = if is_long { LONG_BYTES_MAX } else { BYTES_MAX };
         let body = std::mem::take(request.body_mut());
-        let bytes = tokio::time::timeout(TIMEOUT, axum::body::to_bytes(body, bytes_max)).await;
-        let bytes = bytes.ok()?.ok()?;
+        let headers = request.headers();
+        let bytes = extract::bytes(headers, body, rule.bytes_max).await.ok()?;
         let fields = form_urlencoded::parse(&bytes);
         (fields.count() <= FIELDS_MAX).then(|| Self(fields.into_owned().collect()))
     }

@@ -7,6 +7,7 @@
 
 mod failure;
 mod form;
+mod form_memory;
 mod header_limit;
 pub mod language;
 mod pending_form;
@@ -15,6 +16,8 @@ pub mod session;
 
 use std::panic::AssertUnwindSafe;
 
+use api::bodies::BodyRule;
+use api_types::problem::Problem;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -23,15 +26,16 @@ use futures::FutureExt;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
 use services::accounts::codes::stays_at_shop;
-use services::auth::ChosenHouse;
+use services::auth::{self, ChosenHouse, Task};
 use services::houses::Workspace;
 
 pub use self::failure::Failure;
 pub use self::form::Form;
+use self::form_memory::FormMemory;
 pub use self::pending_form::PendingForm;
 use self::session::{Area, Session};
 use super::Shop;
-use super::api_client::Caller;
+use super::api_client::{Caller, Refusal};
 use super::frame::Frame;
 use super::navigation::event_in;
 use super::texts::{Language, PageProblem};
@@ -77,6 +81,7 @@ pub struct Visitor {
     house: ChosenHouse,
     caller: Caller,
     session: Result<bool, Failure>,
+    memory: FormMemory,
 }
 
 impl Visitor {
@@ -114,6 +119,30 @@ impl Visitor {
 
     pub fn is_signed_in(&self) -> bool {
         matches!(self.session, Ok(true))
+    }
+
+    /// Returns when the visitor may send this form with a file, and the node has memory for it. `event_id` is the event of the page, if
+    /// the rule's right needs one.
+    pub async fn admit_file(
+        &self,
+        shop: &Shop,
+        request: &mut Request,
+        rule: BodyRule,
+        event_id: &str,
+    ) -> Result<(), Failure> {
+        let token = self.person()?.token.as_deref().unwrap_or_default();
+        let sender = (verified(shop, token).map_err(failure)?, self.house);
+        let admitted = shop.http.admit_body(request, rule, Some(sender), event_id);
+        self.memory.keep(admitted.await.map_err(failure)?);
+        Ok(())
+    }
+
+    /// The sender of a form of the back office, if their token is valid. A front cannot tell, and takes only short forms of it.
+    fn staff(&self, shop: &Shop) -> Option<auth::Caller> {
+        if self.area != Area::Organizer || shop.is_front {
+            return None;
+        }
+        verified(shop, self.caller.token.as_deref()?).ok()
     }
 
     /// What the layout of a page with this title needs.
@@ -162,6 +191,15 @@ impl Visitor {
     }
 }
 
+fn verified(shop: &Shop, token: &str) -> Result<auth::Caller, Problem> {
+    let caller = shop.state.identities.verify(token, shop.now())?;
+    shop.http.unless_signed_out(caller)
+}
+
+fn failure(problem: Problem) -> Failure {
+    Refusal::from(problem.code()).into()
+}
+
 /// The middleware. Handlers find a [`Visitor`], and after a POST a [`Form`], in the request's extensions.
 pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> Response {
     let mut caller = Caller::of(&request);
@@ -197,12 +235,10 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         house: ChosenHouse(house.and_then(text::parse_id).map(HouseId)),
         caller,
         session,
+        memory: FormMemory::default(),
     };
     let form = match *request.method() {
-        Method::POST => {
-            let is_long = area == Area::Organizer && visitor.is_signed_in();
-            read_form(&shop, &mut request, is_long).await
-        }
+        Method::POST => Box::pin(read_form(&shop, &visitor, &mut request)).await,
         _ => Ok(Form::default()),
     };
     let (mut response, form) = match form {
@@ -230,10 +266,11 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         policy.expect("origins are ASCII"),
     );
     complete(headers, &shop, set_cookies);
-    header_limit::enforce(&shop, &visitor, response)
+    let response = header_limit::enforce(&shop, &visitor, response);
+    visitor.memory.until_sent(response).await
 }
 
-async fn read_form(shop: &Shop, request: &mut Request, is_long: bool) -> Result<Form, Failure> {
+async fn read_form(shop: &Shop, visitor: &Visitor, request: &mut Request) -> Result<Form, Failure> {
     let public_url = shop.config.public_url.as_deref();
     if !same_origin::is_same_origin(request.headers(), public_url) {
         return Err(Failure::Page(
@@ -241,11 +278,21 @@ async fn read_form(shop: &Shop, request: &mut Request, is_long: bool) -> Result<
             PageProblem::ForeignForm,
         ));
     }
-    // The page reads a file by itself, after it has checked who sends it.
-    match form::has_file(request.headers()) {
-        true => Ok(Form::default()),
-        false => Form::take(request, is_long).await.ok_or(Failure::BadForm),
+    // The page reads a file by itself, after `Visitor::admit_file`.
+    if form::has_file(request.headers()) {
+        return Ok(Form::default());
     }
+    let staff = visitor.staff(shop);
+    let may_change = staff.is_some_and(|caller| {
+        let rights = shop.state.rights(&caller);
+        let mut tasks = Task::ALL.into_iter();
+        tasks.any(|task| task != Task::Figures && rights.has_anywhere(task))
+    });
+    let rule = if may_change { form::LONG } else { form::USUAL };
+    let sender = staff.map(|caller| (caller, visitor.house));
+    let admitted = shop.http.admit_body(request, rule, sender, "");
+    visitor.memory.keep(admitted.await.map_err(failure)?);
+    Form::take(request, rule).await.ok_or(Failure::BadForm)
 }
 
 /// Adds the headers that every page has.

@@ -8,8 +8,12 @@ use sha2::{Digest, Sha256};
 use crate::Context;
 use crate::tickets::code::ShortCode;
 
+pub(super) fn plain_details(details: &Details) -> Vec<u8> {
+    serde_json::to_vec(details).expect("texts are JSON")
+}
+
 pub(crate) fn seal_details(details: &Details, context: &Context) -> Vec<u8> {
-    let plain = serde_json::to_vec(details).expect("texts are JSON");
+    let plain = plain_details(details);
     let secrets = &context.config.people;
     let sealed = secrets.seal(Purpose::ImportedTicket, context.random_bytes(), &plain);
     sealed.to_vec()

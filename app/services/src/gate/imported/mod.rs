@@ -1,5 +1,6 @@
 //! Tickets that another system has sold, so that a house can change systems in the middle of a season.
 
+mod capacity;
 pub(crate) mod details;
 mod erase;
 
@@ -14,6 +15,7 @@ use ledger::command::{Command, ImportedTicket};
 use ledger::limits::IMPORTS_PER_COMMAND_MAX;
 use ledger::{ShardId, TicketId, version};
 
+pub use self::capacity::ImportedBytes;
 use self::details::ticket_id;
 pub(crate) use self::erase::erase_details;
 use crate::auth::{AuditContext, Caller, Task};
@@ -56,6 +58,7 @@ pub async fn create(
 ) -> Result<ImportAnswer, Problem> {
     let choices = Choices::parse(ListKind::Tickets, &query)?;
     let read = move || list_import::tickets::read(&file, &choices);
+    let _upload = context.pools.uploads.enter(context.tenant, 1).await?;
     let (tickets, preview) = context.imports.run(client, read).await?;
     let sentences =
         |all: &[ListFinding]| all.iter().map(|it| it.detail.clone()).collect::<Vec<_>>();
@@ -82,6 +85,7 @@ pub async fn create(
     if query.check {
         return Ok(answer);
     }
+    capacity::require_room(context, (record, shard(record)), &tickets).await?;
     let about = format!(
         "{} {} tickets",
         text::id(record.plan.event.0),

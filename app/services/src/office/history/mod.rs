@@ -90,7 +90,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
         true => {
             let file = context.order_file(found.buyer(), found.id()).await?;
             staff::notes(context, &file, &mut entries)?;
-            context.mail_to_view(found.buyer(), found.id(), &file)?
+            context.mail_to_view(&found, &file)?
         }
         false => MailToView {
             email: None,

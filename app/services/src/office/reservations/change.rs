@@ -181,6 +181,10 @@ async fn complete(opening: &Opening<'_>, order: &Order) -> Result<(), Problem> {
     let about = format!("{} into {}", text::id(earlier.0), text::id(order.id.0));
     let recorded = async {
         opening.copy_file(order.id, true).await?;
+        request
+            .context
+            .forget_orders(opening.buyer, vec![earlier])
+            .await;
         request.record_sale(order).await?;
         request
             .record("reservation.change", order.id, about, None)

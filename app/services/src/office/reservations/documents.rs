@@ -71,7 +71,12 @@ pub async fn issue(
             until: answers_kept_until(&record, at),
         };
         request
-            .record("reservation.invoice", order.id, about, Some(command))
+            .record(
+                "reservation.invoice",
+                order.id,
+                about,
+                Some((order.event, command)),
+            )
             .await?;
     }
     if wanted.send_email {
@@ -153,7 +158,12 @@ pub(super) async fn send(
         request.id(order.id) as u32
     );
     request
-        .record("reservation.confirm", order.id, about, Some(command))
+        .record(
+            "reservation.confirm",
+            order.id,
+            about,
+            Some((order.event, command)),
+        )
         .await
 }
 

@@ -92,6 +92,10 @@ impl Opening<'_> {
             };
             let id = open.order;
             let outcome = find::decide(context, id, Command::OpenOrder(Box::new(open))).await?;
+            // Only this refusal is remembered, so that a concurrent repetition cannot open the order either.
+            if matches!(outcome, Ok(Receipt::OrderRefused(_))) {
+                context.forget_orders(self.buyer, vec![id]).await;
+            }
             let (Ok(Receipt::OrderRefused(why)) | Err(why)) = outcome else {
                 let order = find::current(context, id).await.map_err(find::unfinished)?;
                 return order.ok_or_else(unknown_order);
@@ -124,7 +128,8 @@ impl Opening<'_> {
             until,
             removes_source,
         };
-        context.propose_people(command).await.map(drop)
+        let event = self.record.plan.event;
+        context.store_for(event, None, command).await.map(drop)
     }
 
     /// The replaced order if it belongs to the same event, and so ends in the same log entry.
@@ -219,12 +224,13 @@ impl Opening<'_> {
             }
         };
         if let Some(profile) = profile {
+            let command = PeopleCommand::SetCustomer {
+                person,
+                order,
+                profile,
+            };
             context
-                .propose_people(PeopleCommand::SetCustomer {
-                    person,
-                    order,
-                    profile,
-                })
+                .store_for(self.record.plan.event, None, command)
                 .await?;
         }
         Ok(())

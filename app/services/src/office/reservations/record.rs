@@ -3,15 +3,15 @@
 use api_types::problem::Problem;
 use catalogue::backend::SYSTEM;
 use catalogue::text;
-use ledger::OrderId;
 use ledger::orders::Order;
+use ledger::{EventId, OrderId};
 use people::PeopleCommand;
 
+use crate::Context;
 use crate::auth::AuditContext;
 use crate::history::lookup;
 use crate::idempotency::RequestKey;
 use crate::input::id_of_key;
-use crate::{Context, rejections};
 
 pub struct Request<'a> {
     pub context: &'a Context,
@@ -36,13 +36,13 @@ impl<'a> Request<'a> {
         self.record("office.reserve", order.id, about, None).await
     }
 
-    /// Commits a record, in one entry with `command`, unless the order has it. `about` contains the order's id.
+    /// Commits a record, in one entry with a command about an event, unless the order has it. `about` contains the order's id.
     pub async fn record(
         &self,
         action: &'static str,
         order: OrderId,
         about: String,
-        command: Option<PeopleCommand>,
+        command: Option<(EventId, PeopleCommand)>,
     ) -> Result<(), Problem> {
         let (context, deadline) = (self.context, self.context.config.limits.deadline);
         context.backend.catch_up(SYSTEM, deadline).await?;
@@ -51,14 +51,8 @@ impl<'a> Request<'a> {
             return Ok(());
         }
         let entry = self.audit.entry(context, action, about);
-        if let Some(command) = command {
-            let committed = context
-                .backend
-                .propose_people(Some(entry), command, deadline)
-                .await?;
-            committed
-                .outcome
-                .map_err(|why| rejections::people(why, context.backend.now()))?;
+        if let Some((event, command)) = command {
+            context.store_for(event, Some(entry), command).await?;
         } else {
             context.add_audit_entry(entry).await?;
         }

@@ -132,7 +132,9 @@ impl Context {
             answers: self.seal_answers(answers),
             until: kept_until(record, self.backend.now()),
         };
-        self.propose_people(command).await.map(drop)
+        self.store_for(record.plan.event, None, command)
+            .await
+            .map(drop)
     }
 
     /// Encrypts answers for a command; empty without any.

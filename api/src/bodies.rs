@@ -1,0 +1,183 @@
+//! Admission of request bodies (ADR 0126). Before a body is read, its sender's right is checked, and its memory is taken from the
+//! node's budget. The guard does this for routes, and pages do it for their forms.
+
+use std::time::Duration;
+
+use api_types::imports::GUEST_FILE_BYTES_MAX;
+use api_types::problem::Problem;
+use axum::body::{Body, HttpBody};
+use axum::extract::Request;
+use bytes::Bytes;
+use futures::{StreamExt, stream};
+use http::request::Parts;
+use services::after_sale::reseating::apply;
+use services::auth::{Caller, ChosenHouse, Task};
+use services::body_rights::BodyRight;
+use services::gate::scans;
+use services::halls::pictures;
+use services::input::{BODY_BYTES_MAX, EVENT_BYTES_MAX, FILE_BYTES_MAX};
+use services::office::{SEATS_BYTES_MAX, guest_list};
+use services::orders::answers;
+use services::shares::{BODY_CLAIM_BYTES_MAX, Permit, Tenant};
+use services::{drafts, houses, letters};
+use tokio::time::timeout;
+
+use crate::{AppState, extract};
+
+/// A body up to this size is not counted: it fits into the buffer that its connection has anyway.
+const UNCOUNTED_BYTES_MAX: usize = 8 << 10;
+
+/// How long a body waits for memory. The shipped proxies wait 20 s for an answer.
+const BODY_WAIT_MAX: Duration = Duration::from_secs(15);
+
+/// Marks a request that a page sends within the process. Its body is in memory, and was counted with the page's form.
+#[derive(Clone, Copy)]
+pub struct FromPage;
+
+/// Marks a request from a front. It does not wait for memory, because its unread body would hold up all requests of that front.
+#[derive(Clone, Copy)]
+pub struct FromFront;
+
+/// What a route or a form accepts.
+#[derive(Clone, Copy, Debug)]
+pub struct BodyRule {
+    pub bytes_max: usize,
+    /// Bytes of memory for each byte of the body, until the request is answered.
+    pub weight: usize,
+    pub right: Option<BodyRight>,
+}
+
+impl BodyRule {
+    /// That of all routes without a row in [`Self::of_route`].
+    pub const SMALL: Self = Self {
+        bytes_max: BODY_BYTES_MAX,
+        weight: 2,
+        right: None,
+    };
+
+    pub const HALL_PLAN: Self = Self::file(FILE_BYTES_MAX, BodyRight::House(Task::Sale));
+    pub const PICTURE: Self = Self::file(pictures::FILE_BYTES_MAX, BodyRight::Member(Task::Sale));
+    pub const TICKET_LIST: Self =
+        Self::file(FILE_BYTES_MAX, BodyRight::Event(&[Task::Sale, Task::Doors]));
+    pub const GUEST_LIST: Self =
+        Self::file(GUEST_FILE_BYTES_MAX, BodyRight::Event(&[Task::Orders]));
+
+    const fn file(bytes_max: usize, right: BodyRight) -> Self {
+        Self {
+            bytes_max,
+            weight: 1,
+            right: Some(right),
+        }
+    }
+
+    /// A list of short strings takes eight times its text.
+    const fn json(bytes_max: usize, right: BodyRight) -> Self {
+        Self {
+            weight: 8,
+            ..Self::file(bytes_max, right)
+        }
+    }
+
+    /// The rule of a route that accepts more than [`Self::SMALL`].
+    #[rustfmt::skip] // one route a line
+    pub(crate) fn of_route(route: &str) -> Option<Self> {
+        use BodyRight::{AnyEvent, Event, House};
+        Some(match route {
+            "chart_create" => Self::HALL_PLAN,
+            "picture_create" => Self::PICTURE,
+            "imported_tickets_create" => Self::TICKET_LIST,
+            "guest_list_preview" => Self::GUEST_LIST,
+            "guest_list_issue" => Self::json(guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+            "event_create" => Self::json(EVENT_BYTES_MAX, House(Task::Sale)),
+            "event_change" | "voucher_create" => Self::json(EVENT_BYTES_MAX, Event(&[Task::Sale])),
+            "seats_change" | "reseating" => Self::json(SEATS_BYTES_MAX, Event(&[Task::Orders])),
+            "reseating_apply" => Self::json(apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+            "draft_create" | "draft_save" => Self::json(drafts::REQUEST_BYTES_MAX, AnyEvent(Task::Sale)),
+            "house_change" => Self::json(houses::own::REQUEST_BYTES_MAX, House(Task::House)),
+            "letter_create" => Self::json(letters::manage::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+            "order_answers_change" => Self::json(answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
+            "order_names" => Self::json(answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+            "gate_scans" => Self::json(scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
+            _ => return None,
+        })
+    }
+
+    /// The rule with which the guard has admitted a request.
+    pub(crate) fn of(request: &Parts) -> Self {
+        request.extensions.get().copied().unwrap_or(Self::SMALL)
+    }
+}
+
+/// `None` for a body in chunks.
+fn length(request: &Request) -> Option<u64> {
+    extract::announced_length(request.headers()).or_else(|| request.body().size_hint().exact())
+}
+
+/// Whether a request can do without [`AppState::admit_body`].
+pub(crate) fn is_uncounted(request: &Request) -> bool {
+    request.extensions().get::<FromPage>().is_some()
+        || length(request).is_some_and(|length| length <= UNCOUNTED_BYTES_MAX as u64)
+}
+
+impl AppState {
+    /// Returns when the request's body may be read. The permit has to last until the request is answered. `event_id` is the event in
+    /// the path, if the rule's right needs one. A body above the rule's size gets no memory, because reading it fails at once.
+    ///
+    /// # Errors
+    /// The sender lacks the right, or `OVERLOADED` if their share of the budget stays in use.
+    pub async fn admit_body(
+        &self,
+        request: &mut Request,
+        rule: BodyRule,
+        sender: Option<(Caller, ChosenHouse)>,
+        event_id: &str,
+    ) -> Result<Option<Permit>, Problem> {
+        if is_uncounted(request) {
+            return Ok(None);
+        }
+        if let Some((right, sender)) = rule.right.zip(sender) {
+            right.require(self, sender, event_id).await?;
+        }
+        let bytes = match length(request) {
+            Some(length) if length > rule.bytes_max as u64 => return Ok(None),
+            Some(length) => length as usize,
+            None if ends_uncounted(request.body_mut()).await? => return Ok(None),
+            None => rule.bytes_max,
+        };
+        let client = self
+            .clients
+            .apparent(request.extensions(), request.headers());
+        let tenant = match sender {
+            Some((caller, chosen)) => self.tenant_of(&caller, chosen),
+            None => Tenant::default().or_client(client),
+        };
+        let (pool, claim) = (&self.pools.bodies, bytes * rule.weight);
+        let claim = claim.min(BODY_CLAIM_BYTES_MAX);
+        if request.extensions().get::<FromFront>().is_some() {
+            return pool.try_enter(tenant, claim).map(Some);
+        }
+        let entered = timeout(BODY_WAIT_MAX, pool.enter(tenant, claim)).await;
+        entered.unwrap_or_else(|_| Err(pool.refuse())).map(Some)
+    }
+}
+
+/// Whether a body in chunks is too short to be counted. Reads its beginning, and puts that back.
+async fn ends_uncounted(body: &mut Body) -> Result<bool, Problem> {
+    let (mut rest, mut read) = (std::mem::take(body).into_data_stream(), Vec::new());
+    let reading = async {
+        while read.len() <= UNCOUNTED_BYTES_MAX {
+            match rest.next().await {
+                Some(chunk) => read.extend_from_slice(&chunk.map_err(|_| extract::incomplete())?),
+                None => return Ok(true),
+            }
+        }
+        Ok(false)
+    };
+    let has_ended = extract::within(extract::BODY_TIME_MAX, reading).await?;
+    let read = Bytes::from(read);
+    *body = match has_ended {
+        true => read.into(),
+        false => Body::from_stream(stream::iter([Ok(read)]).chain(rest)),
+    };
+    Ok(has_ended)
+}
