@@ -429,6 +429,30 @@ async fn pass_on(server: &TestServer, ann: &str, ben: &str, ticket: &str) {
     assert_eq!(accepted.status, 204, "{accepted:?}");
 }
 
+#[tokio::test]
+async fn a_recipient_gets_the_language_of_their_first_sign_in() {
+    let server = TestServer::start().await;
+    let event = event(&server, |_| ()).await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (_, tickets) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    let offer = json!({"ticket_ids": tickets, "email": "ben@example.org"});
+    assert_eq!(server.post(OFFERS, &ann, offer).await.status, 204);
+    // A later sign-in changes no account.
+    for language in ["fr", "de"] {
+        let request = json!({"email": "ben@example.org", "language": language});
+        let sent = server.post("/api/v1/signin/codes", "", request).await;
+        let mails = server.get("/dev/mails", "").await.expect(200);
+        let subject = mails["mails"][0]["subject"].as_str().expect("a mail");
+        let (code, _) = subject.split_once(' ').expect("words after the code");
+        let request = json!({"sign_in_id": sent.expect(202)["sign_in_id"], "code": code});
+        let session = server.post("/api/v1/signin/sessions", "", request).await;
+        let session = session.expect(201);
+        let ben = session["token"].as_str().expect("a token");
+        let profile = server.get("/api/v1/me", ben).await.expect(200);
+        assert_eq!(profile["locale"], "fr");
+    }
+}
+
 in_both_placements!(received_tickets_count_towards_the_limit_of_a_later_purchase);
 async fn received_tickets_count_towards_the_limit_of_a_later_purchase(placement: Placement) {
     let server = placement.server().await;

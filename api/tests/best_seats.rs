@@ -3,8 +3,10 @@
 
 use crate::support;
 
+use axum::body::Body;
 use serde_json::{Value, json};
 use support::TestServer;
+use support::server::request;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -63,4 +65,31 @@ async fn a_repeated_request_finds_its_order_although_other_seats_are_better_now(
     }
     let reused = server.keyed(RESERVE, &ann, "k", want(3)).await;
     reused.refused(422, "IDEMPOTENCY_KEY_REUSED");
+}
+
+#[tokio::test]
+async fn the_best_seats_of_a_seat_list_are_the_dearest_whatever_its_order() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let list = "row,number,category\nA,1-20,Standard\nB,1-20,Premium\nC,1-20,Standard\n";
+    let upload = request("POST", "/api/v1/charts", &olga).body(Body::from(list));
+    let chart = server.send(upload.expect("a request")).await.expect(201);
+    let change = |event: &mut Value| {
+        event.as_object_mut().expect("an object").remove("sections");
+        event["chart"] = chart["chart_id"].clone();
+        event["prices"] = json!({"Standard": 3200, "Premium": 4500});
+    };
+    let event = server.event(change).await;
+    let price_of_best = async |buyer: &str| {
+        let want = json!({"event_id": event, "best_available": {"count": 2}});
+        let buyer = server.token(buyer, "buyer").await;
+        server.post(RESERVE, &buyer, want).await.expect(201)["price"]["amount"].take()
+    };
+    assert_eq!(price_of_best("ann").await, 9_000);
+    let (path, dearer) = (
+        format!("/api/v1/events/{event}"),
+        json!({"prices": {"Standard": 6000}}),
+    );
+    server.patch(&path, &olga, dearer).await.expect(200);
+    assert_eq!(price_of_best("bob").await, 12_000);
 }

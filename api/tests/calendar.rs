@@ -3,9 +3,14 @@
 //! Method: the file of an order is fetched before and after the organizer's changes. `libs/ticket-files/tests/calendar.rs` lets
 //! calendar libraries read such files.
 
+use crate::after_sale::{buy, event};
+use crate::box_office::ORDERS;
 use crate::support;
 
+use catalogue::text;
+use mail::MailSource;
 use serde_json::{Value, json};
+use services::mails::OrderMails;
 use support::TestServer;
 use support::server::with_json;
 
@@ -92,4 +97,33 @@ async fn the_entry_has_the_seats_and_follows_the_event() {
     let refund = format!("{order}/refund");
     server.post(&refund, &olga, Value::Null).await.expect(202);
     assert_eq!(property(&file().await, "STATUS"), "CANCELLED");
+}
+
+#[tokio::test]
+async fn the_entry_is_cancelled_when_the_last_ticket_is_exchanged() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (first, second) = (event(&server, |_| ()).await, event(&server, |_| ()).await);
+    let seats = ["A-2-3", "A-2-4"];
+    let (path, tickets) = buy(&server, &first, &ann, &seats).await;
+    let order = path.rsplit('/').next().expect("an id");
+    let id = text::parse_order(order).expect("an id");
+    let mails = OrderMails::new(server.state.context.clone(), id.home());
+    let mut files = Vec::new();
+    for (ticket, seat) in tickets.iter().zip(seats) {
+        let moved =
+            json!({"event_id": second, "tickets": [{"ticket_id": ticket, "seat_id": seat}]});
+        let path = format!("{ORDERS}/{order}/move");
+        server.post(&path, &olga, moved).await.expect(200);
+        let due = mails.due_about(id).expect("a replica").expect("a mail");
+        let attachments = mails.message(due).await.expect("a message").attachments;
+        let file = attachments.into_iter().find(|it| it.name == "event.ics");
+        let file = String::from_utf8(file.expect("a calendar file").content);
+        files.push(file.expect("UTF-8").replace("\r\n ", ""));
+    }
+    let of_both = |name| [property(&files[0], name), property(&files[1], name)];
+    assert_eq!(of_both("STATUS"), ["CONFIRMED", "CANCELLED"]);
+    assert_eq!(of_both("SEQUENCE"), ["0", "1"]);
+    assert_eq!(property(&files[0], "UID"), property(&files[1], "UID"));
 }

@@ -290,6 +290,27 @@ async fn a_door_sends_people_to_the_door_that_serves_their_seats() {
     assert_eq!(undone["result"], "undone");
 }
 
+#[tokio::test]
+async fn a_door_with_a_rule_refuses_the_sections_that_no_rule_names() {
+    let evening = Evening::new().await;
+    let path = format!("/api/v1/events/{}", evening.event);
+    let set = async |rule: Value| {
+        let change = json!({"about": {"doors": [rule]}});
+        let changed = evening.server.patch(&path, &evening.organizer, change);
+        changed.await.expect(200);
+    };
+    set(json!({"name": "Away", "sections": ["Floor"]})).await;
+    let (away, main) = (evening.phone("Away").await, evening.phone("Main").await);
+    let result = async |phone: &str, id, ticket| {
+        let answer = evening.scan(phone, id, evening.code(ticket), json!({}));
+        answer.await["result"].take()
+    };
+    assert_eq!(result(&away, 1, 0).await, "wrong_door");
+    assert_eq!(result(&main, 2, 0).await, "admitted");
+    set(json!({"name": "Away", "sections": ["Floor"], "exclusive": false})).await;
+    assert_eq!(result(&away, 3, 1).await, "admitted");
+}
+
 /// A steward tried a ticket half an hour before the doors opened. Its holder was refused all evening.
 #[tokio::test]
 async fn a_ticket_that_is_tried_before_the_doors_open_stays_unused() {

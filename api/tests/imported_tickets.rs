@@ -84,6 +84,24 @@ async fn a_ticket_of_another_system_admits_once() {
 }
 
 #[tokio::test]
+async fn a_retail_barcode_admits_once_with_and_without_its_leading_zero() {
+    let evening = Evening::new().await;
+    let list = "Barcode,Name\n0412345678903,Ada Quill\n512345678900,Ben Orr\n";
+    import(&evening, "", list).await.expect(201);
+    let north = evening.phone("North").await;
+    let scans = [
+        ("412345678903", "admitted"),
+        ("0412345678903", "already_in"),
+        ("0512345678900", "admitted"),
+        ("12345678900", "unknown"),
+    ];
+    for (id, (code, result)) in (1..).zip(scans) {
+        let answer = evening.scan(&north, id, code, json!({})).await;
+        assert_eq!(answer["result"], result, "{code}");
+    }
+}
+
+#[tokio::test]
 async fn only_the_organizer_imports_tickets_and_sees_who_is_expected() {
     let evening = Evening::new().await;
     let wrong = import(&evening, "", "name\nAda\nBo\n").await;

@@ -56,6 +56,7 @@ mod refunds;
 mod refused_changes;
 mod reminders;
 mod rescheduling;
+mod reservation_ends;
 mod reservations;
 mod retention;
 mod returns_end;

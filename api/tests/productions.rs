@@ -202,6 +202,41 @@ async fn a_change_for_all_dates_keeps_what_is_special_about_each() {
 }
 
 #[tokio::test]
+async fn a_production_has_each_date_once_in_a_hall() {
+    let house = House::start().await;
+    let (server, olga) = (&house.server, &house.olga);
+    let (first, evening) = (house.event(48, "EUR").await, house.after(72));
+    let publish = async |key: &str| {
+        let series = json!({"dates": [evening], "publish": true});
+        let path = format!("{}/series", path(&first));
+        server.keyed(&path, olga, key, series).await.expect(200)["dates"][0].take()
+    };
+    let published = publish("1").await;
+    let second = published["event_id"].as_str().expect("an id");
+    assert_eq!(publish("1").await, published);
+    let repeated = publish("2").await;
+    assert_eq!(repeated["draft_id"], Value::Null);
+
+    let about = json!({"starts_at": evening});
+    let rescheduled = house.change(&first, json!({"about": about}), 422).await;
+    let mut event = example();
+    event["opens_at"] = json!("2020-01-01T00:00:00Z");
+    (event["about"], event["date_of"]) = (about, json!(first));
+    let created = server.post("/api/v1/events", olga, event.clone()).await;
+    for problem in [&repeated["refusal"], &rescheduled, &created.expect(422)] {
+        assert_eq!(problem["field"], "about.starts_at");
+        assert_eq!(problem["cause"]["code"], "date_exists");
+    }
+    assert_eq!(house.dates(&first).await, [first.as_str(), second]);
+
+    event["venue"] = json!("Studio");
+    server.post("/api/v1/events", olga, event).await.expect(201);
+    let (sale, cancel) = (format!("{second}/sale"), json!({"action": "cancel"}));
+    house.change(&sale, cancel, 200).await;
+    assert_eq!(publish("3").await["status"], "done");
+}
+
+#[tokio::test]
 async fn promo_codes_are_shared_by_code_and_inherited_while_they_are_valid() {
     let house = House::start().await;
     let first = house.event(48, "EUR").await;

@@ -56,7 +56,7 @@ pub enum Change {
         order: OrderRef,
         until: Timestamp,
     },
-    /// The hold was extended after an outage, or by the box office.
+    /// The hold has another deadline: after an outage, by the box office, or because its event ends earlier.
     OrderExtended {
         order: OrderRef,
         until: Timestamp,
@@ -205,6 +205,10 @@ pub enum Change {
         ticket: TicketId,
         scan: RecordedScan,
     },
+    /// Names, answers or the address for emails have changed in the people's store. From cluster version 6 on.
+    OrderCorrected {
+        order: OrderRef,
+    },
 }
 
 impl Change {
@@ -250,6 +254,7 @@ impl Change {
             Self::TicketOffered { .. } => 37,
             Self::TicketPassedOn { .. } => 38,
             Self::ScanPrecluded { .. } => 39,
+            Self::OrderCorrected { .. } => 46,
         }
     }
 
@@ -289,6 +294,7 @@ impl Change {
             | Self::OrderCommitted { order }
             | Self::OrderPaid { order, .. }
             | Self::OrderClosed { order, .. }
+            | Self::OrderCorrected { order }
             | Self::RefundStarted { order }
             | Self::RefundFailed { order, .. }
             | Self::CreditChanged { order, .. }

@@ -255,6 +255,13 @@ pub enum Command {
     ChangeBuyer(ChangeBuyer),
     /// Keeps the seats of a box office reservation at least until this time. From cluster version 5 on.
     ExtendOrder { order: OrderId, until: Timestamp },
+    /// Keeps them at most until this time, because their event ends earlier. From cluster version 6 on, as the next two.
+    ShortenOrder { order: OrderId, until: Timestamp },
+    /// Ends a held or expired reservation in favour of an order at another event. It is refused if anything else has ended the
+    /// reservation, so only one successor is ever accepted.
+    HandOverOrder { order: OrderId, successor: OrderId },
+    /// Reports in the feed that personal data of an order has changed.
+    ReportCorrection { order: OrderId },
     /// A clerk refunds tickets, an amount or credit.
     OfficeRefund(Box<OfficeRefund>),
     /// A clerk has paid out the debts of an order.

@@ -21,6 +21,7 @@ use crate::invoices::InvoiceCounts;
 use crate::journal::{Cause, Journal};
 use crate::limits::CLOCK_INTERVAL_MS_MAX;
 use crate::messages::{Inboxes, Outbox, Outboxes};
+use crate::office::ExpiredReservations;
 use crate::orders::{ClosedOrder, ClosedOrders, Order, OrderTable, RefusedOrder, Remembered};
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::payments::{Attempt, AttemptKey, Dispute, Instruments, Payments};
@@ -60,6 +61,7 @@ pub struct Ledger {
     /// The last numbers of invoices. They follow from `orders`.
     pub(crate) invoices: InvoiceCounts,
     pub(crate) closed: ClosedOrders,
+    pub(crate) expired: ExpiredReservations,
     pub(crate) refused: Remembered<RefusedOrder>,
     pub(crate) buyers: Buyers,
     pub(crate) unpaid: UnpaidOrders,
@@ -125,6 +127,7 @@ impl Ledger {
             takings: BTreeMap::new(),
             invoices: InvoiceCounts::new(),
             closed: ClosedOrders::default(),
+            expired: ExpiredReservations::default(),
             refused: Remembered::default(),
             buyers: Buyers::default(),
             unpaid: UnpaidOrders::default(),
@@ -228,6 +231,9 @@ impl Ledger {
             Command::SplitOrder(split) => self.split_order(split, now),
             Command::ChangeBuyer(change) => self.change_buyer(change, now),
             Command::ExtendOrder { order, until } => self.extend_reservation(*order, *until, now),
+            Command::ShortenOrder { order, until } => self.shorten_reservation(*order, *until, now),
+            Command::HandOverOrder { order, successor } => self.hand_over_reservation(*order, *successor, now),
+            Command::ReportCorrection { order } => self.report_correction(*order),
             Command::SendTickets { order } => self.send_tickets(*order),
             Command::RecordMails { results } => self.record_mails(results),
 

@@ -114,6 +114,8 @@ pub const IMPORTED_DETAILS_BYTES_MAX: usize = 8_192;
 
 /// How long the box office can keep seats for a customer. An order has 32 bits for it.
 pub const OFFICE_HOLD_MS_MAX: u64 = 45 * 86_400_000;
+/// Expired reservations that a shard keeps for one event. Above it, the oldest are forgotten.
+pub const EXPIRED_RESERVATIONS_PER_EVENT_MAX: usize = 10_000;
 pub const VOUCHERS_PER_EVENT_MAX: usize = 200;
 /// Single codes of one voucher.
 pub const SINGLE_CODES_MAX: u32 = 100_000;

@@ -45,6 +45,8 @@ pub enum Part {
     Orders(Vec<SavedOrder>),
     /// Closed orders, oldest first.
     Closed(Vec<ClosedOrder>),
+    /// Reservations of the box office that can be renewed.
+    Expired(Vec<SavedOrder>),
     /// Refused orders, oldest first.
     Refused(Vec<RefusedOrder>),
     Buyers(Vec<(BuyerKey, Buyer)>),
@@ -104,6 +106,7 @@ impl Part {
             Self::ImportedTickets(list) => list.len(),
             Self::Orders(list) => list.len(),
             Self::Closed(list) => list.len(),
+            Self::Expired(list) => list.len(),
             Self::Refused(list) => list.len(),
             Self::Buyers(list) => list.len(),
             Self::Unpaid(list) => list.len(),

@@ -121,6 +121,11 @@ impl Ledger {
                 Part::Orders,
             ))
             .chain(chunks(self.closed.iter(), |order| **order, Part::Closed))
+            .chain(chunks(
+                self.expired.iter(),
+                |order| order.save(),
+                Part::Expired,
+            ))
             .chain(chunks(self.refused.iter(), |order| **order, Part::Refused))
             .chain(chunks(
                 later(move || self.buyers.sorted()),
@@ -309,6 +314,13 @@ impl Ledger {
             Part::Closed(closed) => closed
                 .into_iter()
                 .for_each(|closed| self.closed.remember(closed)),
+            Part::Expired(orders) => {
+                for saved in orders {
+                    let order = Order::restored(&saved);
+                    self.expired
+                        .insert(order.ok_or(RestoreError::Order { order: saved.id })?);
+                }
+            }
             Part::Refused(refused) => refused
                 .into_iter()
                 .for_each(|refused| self.refused.remember(refused)),

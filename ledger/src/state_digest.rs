@@ -30,6 +30,7 @@ impl Ledger {
             imported,
             orders,
             closed,
+            expired,
             refused,
             buyers,
             unpaid,
@@ -123,6 +124,9 @@ impl Ledger {
         }
         if imported.iter().next().is_some() {
             put_all(&mut digest, "imported tickets", imported.iter());
+        }
+        if expired.iter().next().is_some() {
+            put_all(&mut digest, "expired reservations", expired.iter());
         }
         if !balances.is_empty() {
             put_all(&mut digest, "credit", balances.iter());

@@ -109,5 +109,9 @@ pub const ARCHIVE: u16 = 5;
 /// Commands can have steps in other shards. Homes can be claimed, and limits count all shards.
 pub const TRANSACTIONS: u16 = 5;
 
+/// Expired reservations are kept and can be renewed. A reservation can be shortened, and is handed over to one other order only.
+pub const RESERVATIONS_RENEWED: u16 = 6;
+/// The feed reports corrections of names, answers and addresses.
+pub const CORRECTIONS_REPORTED: u16 = 6;
 /// A shard can be repaired from a copy that lags.
 pub const REPAIRS: u16 = 6;

@@ -31,6 +31,7 @@ macro_rules! commands {
 commands! {
     InstallEvent, SetRules, RemoveEvent, JoinQueue, DrawQueue, SetVersion, Tick, ExtendHolds, ResetClock, Deliver, Acknowledge,
     OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer, ExtendOrder,
+    ShortenOrder, HandOverOrder, ReportCorrection,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
     OfficeRefund, PayOut, AbandonRefund, RecordDispute, ReissueInvoices,

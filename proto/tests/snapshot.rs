@@ -46,6 +46,7 @@ fn name(part: &Part) -> &'static str {
         Part::ImportedTickets(_) => "imported tickets",
         Part::Orders(_) => "orders",
         Part::Closed(_) => "closed",
+        Part::Expired(_) => "expired",
         Part::Refused(_) => "refused",
         Part::Buyers(_) => "buyers",
         Part::Unpaid(_) => "unpaid",

@@ -53,7 +53,10 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::SendCredit { .. }
         | Command::SplitOrder(_)
         | Command::ChangeBuyer(_)
-| Command::ExtendOrder { .. }
+        | Command::ExtendOrder { .. }
+        | Command::ShortenOrder { .. }
+        | Command::HandOverOrder { .. }
+        | Command::ReportCorrection { .. }
         | Command::Acknowledge { .. }
         | Command::ExtendHolds
         | Command::ResetClock

@@ -42,7 +42,7 @@ pub async fn reservation_create(
     Ok((StatusCode::CREATED, axum::Json(answer)))
 }
 
-/// A reservation with its pro forma invoices, also after its payment.
+/// A reservation with its pro forma invoices, also after its payment or expiry.
 #[utoipa::path(get, path = "/api/v1/organizer/orders/{id}/reservation", tag = "orders", params(("id" = String, Path)),
     responses((status = 200, body = ReservationView), (status = "4XX", body = ProblemBody), (status = "5XX", body = ProblemBody)))]
 pub async fn reservation_show(
@@ -54,7 +54,7 @@ pub async fn reservation_show(
     Ok(axum::Json(answer))
 }
 
-/// Extends, moves or changes an unpaid reservation. After a refusal it is as it was.
+/// Extends, moves or changes an unpaid reservation, or renews an expired one. After a refusal it is as it was.
 #[utoipa::path(post, path = "/api/v1/organizer/orders/{id}/reservation", tag = "orders", params(("id" = String, Path)),
     request_body = ReservationChange,
     responses((status = 200, body = ReservationView), (status = "4XX", body = ProblemBody), (status = "5XX", body = ProblemBody)))]

@@ -150,6 +150,7 @@ fn other_changes(order: OrderRef) -> Vec<Change> {
         Change::PaymentInDoubt { order, attempt: 1 },
         Change::BuyerMustAct { order, until },
         Change::OrderClosed { order, why: CloseReason::Expired },
+        Change::OrderCorrected { order },
         Change::RefundStarted { order },
         Change::OrderRefunded { order },
         Change::TicketsRefunded { order, amount: 1 },

@@ -60,6 +60,22 @@ async fn buy(server: &TestServer, event: &str, seats: &[&str]) -> Value {
 }
 
 #[tokio::test]
+async fn a_correction_is_a_fact_without_personal_data() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let event = server.event(|_| ()).await;
+    let order = string(&buy(&server, &event, &["A-2-1"]).await["order_id"]);
+    let corrections = || facts(&server, "types=order_corrected", &olga);
+    assert!(corrections().await.is_empty());
+    let path = format!("/api/v1/organizer/orders/{order}/names");
+    let names = json!({"names": ["Ben Orr"]});
+    server.patch(&path, &olga, names).await.expect(204);
+    let facts = corrections().await;
+    assert_eq!(column(&facts, "order_id"), [order]);
+    assert!(!facts[0].to_string().contains("Ben Orr"), "{}", facts[0]);
+}
+
+#[tokio::test]
 async fn callers_get_the_facts_of_their_house_or_event_and_operators_get_all() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;

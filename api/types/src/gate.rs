@@ -175,6 +175,9 @@ pub struct GateEvent {
     pub door: String,
     /// Which sections each door serves, and when.
     pub doors: Vec<DoorRules>,
+    /// Names of the doors that also refuse the sections that no rule names. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub exclusive_doors: Vec<String>,
     /// Whether people who have left may come in again.
     pub re_entry: bool,
     /// Names of the sections, by their number in codes.

@@ -88,10 +88,10 @@ impl LiveSale {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CategoryView {
-    /// Number of the price zone, from 0 for the best.
+    /// Number of the price zone, from 0 for the best. Each standing area of a zone has an entry of its own.
     #[schema(minimum = 0, maximum = 255)]
     pub zone: u8,
-    /// Name of the category; null without a hall plan.
+    /// Name of the category; null without a hall plan, and for a standing area that shares its zone.
     pub name: Option<String>,
     /// Names of its sections.
     pub sections: Vec<String>,

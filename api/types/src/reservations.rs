@@ -46,7 +46,7 @@ pub struct ReservationRequest {
     /// Of the customer's emails and documents.
     #[serde(default)]
     pub language: Language,
-    /// Until when the seats are kept without a payment, at most 45 days from now.
+    /// Until when the seats are kept without a payment, at most 45 days from now. A time after the event becomes its end.
     #[schema(format = "date-time")]
     pub until: String,
     /// Whether a customer with an email address gets a confirmation.
@@ -58,7 +58,7 @@ pub struct ReservationRequest {
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReservationChange {
-    /// Another event of the same house. The reservation gets the same seats there if they are available.
+    /// Another event of the same house, with the same currency. The reservation gets the same seats there if they are available.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
@@ -74,7 +74,7 @@ pub struct ReservationChange {
     #[serde(default)]
     #[schema(max_items = 2000)]
     pub sections: Vec<String>,
-    /// A later deadline, at most 45 days from now.
+    /// A later deadline, at most 45 days from now. A time after the event becomes its end. It also renews an expired reservation.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
@@ -142,7 +142,8 @@ pub struct ProFormaView {
     pub price: Price,
     pub address: Address,
     pub bank_details: String,
-    /// Whether it is the latest one, and the order still has its event, its number of tickets and its price.
+    /// Whether it is the latest one, and the order still has its event, its number of tickets and its price, and does not end
+    /// before the due date.
     pub current: bool,
 }
 

@@ -14,7 +14,7 @@ pub const FEED_REWOUND_TYPE: &str = "webhook.feed_rewound";
 #[rustfmt::skip] // one area a line
 pub const DEFAULT_TYPES: &[&str] = &[
     "event_created", "event_changed", "event_deleted",
-    "order_paid", "order_booked", "refund_started", "order_refunded", "tickets_refunded", "refund_failed",
+    "order_paid", "order_booked", "order_corrected", "refund_started", "order_refunded", "tickets_refunded", "refund_failed",
     "credit_added", "credit_deducted",
     "tickets_moved", "seats_sold", "sale_revoked", "seat_returned",
     "ticket_on_sale", "ticket_off_sale", "ticket_resold", "ticket_offered", "ticket_offer_cancelled", "ticket_passed_on", "ticket_renewed",

@@ -273,6 +273,15 @@ impl CatalogueCommand {
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
+            Self::CreateEvent(record) if has_exclusive_doors(&record.details) => {
+                version::EXCLUSIVE_DOORS
+            }
+            Self::ChangeDetails(change) if has_exclusive_doors(&change.details) => {
+                version::EXCLUSIVE_DOORS
+            }
+            Self::CorrectEvent(correction) if has_exclusive_doors(&correction.change.details) => {
+                version::EXCLUSIVE_DOORS
+            }
             Self::Archive(_) => version::ARCHIVE,
             Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,
             Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
@@ -385,6 +394,10 @@ fn has_door_rules(details: &EventDetails) -> bool {
     details.re_entry || !details.doors.is_empty()
 }
 
+fn has_exclusive_doors(details: &EventDetails) -> bool {
+    details.exclusive_doors().next().is_some()
+}
+
 fn has_tax(details: &EventDetails) -> bool {
     details.tax.is_some() || !details.invoiced_before.is_empty()
 }
@@ -470,6 +483,8 @@ pub enum CatalogueRejection {
     EventExistsWithDifferentContent,
     #[error("the event exceeds a limit, or a section's name or shard is invalid")]
     EventInvalid,
+    #[error("the production has this date already")]
+    DateExists,
     #[error("no such event")]
     EventUnknown,
     /// The rules were changed concurrently. The caller should read them and try again.

@@ -207,6 +207,12 @@ impl EventDetails {
             .map(|deadline| deadline.end.or(self.default_returns_end()))
     }
 
+    /// Names of the doors that admit only the sections of their rule.
+    pub fn exclusive_doors(&self) -> impl Iterator<Item = String> {
+        let doors = self.doors.iter().filter(|door| door.is_exclusive);
+        doors.map(|door| door.name.clone())
+    }
+
     pub fn door_plan(&self) -> DoorPlan<'_> {
         DoorPlan {
             doors: &self.doors,

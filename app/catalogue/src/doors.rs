@@ -15,6 +15,9 @@ pub struct DoorRules {
     pub from: Option<Timestamp>,
     /// When the door closes. `None`: never.
     pub until: Option<Timestamp>,
+    /// Whether the door also refuses the sections that no rule names. Never with empty `sections`. Rules from below cluster
+    /// version 6 admit those.
+    pub is_exclusive: bool,
 }
 
 /// The rules of all doors of an event. Doors without rules serve all sections, and open with the event's doors.
@@ -28,7 +31,7 @@ pub struct DoorPlan<'a> {
 /// Why a door does not admit the holder of a valid ticket.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DoorRefusal {
-    /// `doors` serve the seat; those that are open now, if there are any.
+    /// `doors` serve the seat; those that are open now, if there are any. Doors without rules are not named.
     WrongDoor { doors: Vec<String> },
     /// `doors` serve the seat and are open now.
     TooEarly {
@@ -63,8 +66,7 @@ impl DoorPlan<'_> {
         let without_rules = DoorRules::default();
         let own = self.doors.iter().find(|rules| rules.name == door);
         let own = own.unwrap_or(&without_rules);
-        // If no door serves the seat, the rules have a mistake, and nobody is sent away for it.
-        if !parts.is_empty() && !serves(&own) && !serving.is_empty() {
+        if !parts.is_empty() && !serves(&own) && (own.is_exclusive || !serving.is_empty()) {
             let doors = names(if open.is_empty() { serving } else { open });
             return Some(DoorRefusal::WrongDoor { doors });
         }

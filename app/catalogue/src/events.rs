@@ -16,7 +16,7 @@ use super::commands::{
     CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent,
 };
 use super::records::EventRecord;
-use crate::version;
+use crate::{EventDetails, ProductionId, version};
 use cluster::route::Router;
 
 impl Catalogue {
@@ -42,6 +42,7 @@ impl Catalogue {
         if !self.has_documents(&record.details) {
             return Err(CatalogueRejection::DocumentUnknown);
         }
+        self.check_date(record.plan.event, &record.venue, &record.details)?;
         if self.version() >= version::EVENTS_DELETED {
             if self.is_deleted(record.plan.event) {
                 return Err(CatalogueRejection::EventWasDeleted);
@@ -54,6 +55,33 @@ impl Catalogue {
         Ok(CatalogueReceipt::EventSaved {
             version: record.plan.version,
         })
+    }
+
+    /// Whether another date of the event's production begins at the same time in the same hall, and is not cancelled. Both would sell
+    /// the same seats.
+    pub fn has_same_date(&self, event: EventId, venue: &str, details: &EventDetails) -> bool {
+        let production = details.production.unwrap_or(ProductionId(event.0));
+        let is_same = |other: &Arc<EventRecord>| {
+            other.production() == production
+                && other.plan.event != event
+                && other.plan.rules.sale != Sale::Cancelled
+                && (other.details.starts_at, other.details.chart)
+                    == (details.starts_at, details.chart)
+                && other.venue == venue
+        };
+        details.starts_at.is_some() && self.events.values().any(is_same)
+    }
+
+    fn check_date(
+        &self,
+        event: EventId,
+        venue: &str,
+        details: &EventDetails,
+    ) -> Result<(), CatalogueRejection> {
+        match self.version() >= version::DATES_UNIQUE && self.has_same_date(event, venue, details) {
+            true => Err(CatalogueRejection::DateExists),
+            false => Ok(()),
+        }
     }
 
     /// Checks the limits on seats and sections of all events together. Every node keeps every event in memory.
@@ -212,6 +240,9 @@ impl Catalogue {
         }
         if !self.has_documents(after) {
             return Err(CatalogueRejection::DocumentUnknown);
+        }
+        if after.starts_at != before.starts_at {
+            self.check_date(change.event, &change.venue, after)?;
         }
         let version = next(version)?;
         let record = self.event_mut(change.event)?;

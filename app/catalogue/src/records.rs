@@ -29,6 +29,15 @@ impl EventRecord {
         self.details.production.unwrap_or(own)
     }
 
+    /// Sort key of a section with this tier and price; the smallest is best. In a hall plan the dearest seats are the best, also after
+    /// prices were corrected, which leaves tiers as they are.
+    pub fn seat_rank(&self, tier: u16, price: u64) -> (u64, u64) {
+        match self.details.chart {
+            Some(_) => (u64::MAX - price, tier.into()),
+            None => (tier.into(), price),
+        }
+    }
+
     pub fn section_no(&self, name: &str) -> Option<SectionNo> {
         let index = self.section_names.iter().position(|known| known == name)?;
         u16::try_from(index).ok().map(SectionNo)

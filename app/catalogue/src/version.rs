@@ -12,7 +12,7 @@
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
 //! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
-//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards |
+//! | 6 | 0.5 | comparisons of replicas; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; repairs of lost shards |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -34,6 +34,8 @@ pub const EVENTS_END: u16 = 4;
 pub const RETURNS_END: u16 = 5;
 /// The version that keeps which doors serve which sections, and whether people may come in again.
 pub const DOOR_RULES: u16 = 4;
+/// The version from which on a door refuses all sections that its rule does not name.
+pub const EXCLUSIVE_DOORS: u16 = 6;
 /// The version that keeps where the best seats of a section are.
 pub const BEST_ROWS: u16 = 4;
 /// The version that keeps whether buyers may leave single free seats.
@@ -46,6 +48,11 @@ pub const QUESTIONS: u16 = 4;
 pub const ORDER_QUESTIONS: u16 = 5;
 /// The version that introduced productions, and ticket types that are added or retired after publishing.
 pub const PRODUCTIONS: u16 = ledger::version::TICKET_TYPES_ADDED;
+/// The version from which on the catalogue rejects a date that a production has already.
+pub const DATES_UNIQUE: u16 = 6;
+/// The version from which on the best seats of a hall follow its present prices. Below it, nodes of two releases have to make the same
+/// order of a repeated request.
+pub const BEST_SEATS_BY_PRICE: u16 = 6;
 /// The version from which on prices, blocked seats and rules of a published event can be corrected.
 pub const CORRECTIONS: u16 = ledger::version::SECTIONS_CORRECTED;
 /// The version that introduced vouchers.

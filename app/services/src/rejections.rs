@@ -1,7 +1,7 @@
 //! Conversion of rejections of the ledger, the catalogue and the people's store to problems. The matches are exhaustive, so every
 //! new rejection needs a code to compile.
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::{CatalogueRejection, text};
 use ledger::command::CloseReason;
 use ledger::{Rejection, Timestamp};
@@ -130,6 +130,9 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::NoShards | CatalogueRejection::VersionTooLow { .. } => Code::NOT_READY,
         CatalogueRejection::EventExistsWithDifferentContent => Code::IDEMPOTENCY_KEY_REUSED,
         CatalogueRejection::EventInvalid => Code::FIELD_INVALID,
+        CatalogueRejection::DateExists => {
+            return Problem::invalid("about.starts_at", FieldCause::DateExists);
+        }
         CatalogueRejection::EventUnknown => Code::EVENT_UNKNOWN,
         CatalogueRejection::VersionConflict { .. } => Code::VERSION_CONFLICT,
         CatalogueRejection::IdempotencyKeyReused => Code::IDEMPOTENCY_KEY_REUSED,

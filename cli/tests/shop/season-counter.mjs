@@ -161,7 +161,7 @@ export async function reserveByPhone({ clerk: page, premiere }) {
   await task("find a reservation, and note its transfer", async () => {
     await openOrder(page, "Clara Voss");
     await reloadUntil(page, /€36, reserved, not paid/, /Order split/);
-    await press(page, "Bank transfer");
+    await confirm(page, "Bank transfer");
     await reloadUntil(page, /€36 paid by bank transfer/);
   });
 }
@@ -207,6 +207,21 @@ export async function giveAndBlockSeats({ clerk: page, premiere }) {
   await follow(page, "Choose other seats");
   await mapDrawn(page);
   await picture(page, "office-seats");
+  await assertNextInView(page);
+}
+
+/** Checks that a tablet shows the button that follows a choice on the map, without scrolling. */
+async function assertNextInView(page) {
+  await page.setViewportSize(TABLET);
+  const bottom = await page.locator("#list").evaluate((list) => {
+    // What a tap on a seat does to the form.
+    list.append(Object.assign(document.createElement("input"), { type: "checkbox", checked: true, hidden: true }));
+    list.dataset.count = 1;
+    scrollTo(0, 0);
+    return list.querySelector("[value=take]").getBoundingClientRect().bottom;
+  });
+  assert.ok(bottom > 0 && bottom <= TABLET.height, `"Next" ends at ${bottom} px`);
+  await page.setViewportSize(DESKTOP);
 }
 
 /** Cash: €100 before, €52 at the counter, €36 from Dirk, and €8 for Clara's better seat. */

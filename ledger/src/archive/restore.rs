@@ -121,6 +121,7 @@ fn belongs_in_slice(part: &Part) -> bool {
         Part::RemovedEvents(_)
         | Part::Ended(_)
         | Part::Closed(_)
+        | Part::Expired(_)
         | Part::Refused(_)
         | Part::Balances(_)
         | Part::Outbox(_)

@@ -54,7 +54,10 @@ impl Subject {
             | Command::ReissueInvoices { order, .. } => vec![Self::Order(*order)],
             Command::SplitOrder(split) => vec![Self::Order(split.order)],
             Command::ChangeBuyer(change) => vec![Self::Order(change.order)],
-            Command::ExtendOrder { order, .. } => vec![Self::Order(*order)],
+            Command::ExtendOrder { order, .. }
+            | Command::ShortenOrder { order, .. }
+            | Command::HandOverOrder { order, .. }
+            | Command::ReportCorrection { order } => vec![Self::Order(*order)],
             Command::MoveTickets(moved) => vec![Self::Order(moved.order)],
 Command::ExchangeTickets(exchange) => {
 let tickets = exchange.tickets.iter().copied().map(Self::Ticket);

@@ -33,6 +33,7 @@ impl Ledger {
         self.buyers.forget_event(event);
         self.quotas.forget_event(event);
         self.unpaid.forget_event(event);
+        self.expired.forget_event(event);
         self.doors.forget_event(event);
         self.imported.forget_event(event);
         self.seats.remove_event(event, &mut self.due);

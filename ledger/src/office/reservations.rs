@@ -1,9 +1,9 @@
-//! Reservations with their tickets, and later deadlines for them (ADR 0113).
+//! Reservations with their tickets, other deadlines for them, and their moves to other events (ADR 0113, ADR 0124).
 //!
 //! The entry that holds the seats also sets ticket types and complimentary tickets, so a reservation never has another price than the
 //! agreed one. A change is a replacement (`orders/exchange.rs`).
 
-use crate::command::{OfficeOrder, OpenOrder, VoucherCode};
+use crate::command::{CloseReason, OfficeOrder, OpenOrder, VoucherCode};
 use crate::event::EventPlan;
 use crate::ids::*;
 use crate::ledger::Ledger;
@@ -41,6 +41,56 @@ impl Ledger {
         Ok(Receipt::OrderHeld { until, legs })
     }
 
+    /// Handles [`Command::ShortenOrder`](crate::Command::ShortenOrder). It also applies during a payment, which may still fail.
+    pub(crate) fn shorten_reservation(
+        &mut self,
+        id: OrderId,
+        until: Timestamp,
+        now: Timestamp,
+    ) -> Outcome {
+        if self.version < version::RESERVATIONS_RENEWED {
+            return Err(Rejection::VersionOld);
+        }
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        if !order.is_by_office() || until <= now {
+            return Err(Rejection::OrderInvalid);
+        }
+        if until < order.until && !order.is_sold() {
+            self.set_deadline(id, order.opened_at()..until);
+        }
+        self.orders
+            .get(&id)
+            .map(Order::receipt)
+            .ok_or(Rejection::OrderUnknown)
+    }
+
+    /// Handles [`Command::HandOverOrder`](crate::Command::HandOverOrder).
+    pub(crate) fn hand_over_reservation(
+        &mut self,
+        id: OrderId,
+        successor: OrderId,
+        now: Timestamp,
+    ) -> Outcome {
+        if self.version < version::RESERVATIONS_RENEWED {
+            return Err(Rejection::VersionOld);
+        }
+        let has_ended_now = match self.orders.get(&id) {
+            Some(order) if !order.is_by_office() => return Err(Rejection::OrderInvalid),
+            Some(order) => {
+                self.close_order(id, order.buyer, CloseReason::Cancelled, now)?;
+                true
+            }
+            None => self.close_expired(id, now),
+        };
+        let closed = *self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
+        let handed_over = closed.handed_over(successor);
+        if !has_ended_now && closed != handed_over {
+            return Err(Rejection::OrderClosed { why: closed.why });
+        }
+        self.closed.remember(handed_over);
+        Ok(Receipt::OrderClosed)
+    }
+
     fn held_reservation(&self, id: OrderId, now: Timestamp) -> Result<&Order, Rejection> {
         let buyer = self.orders.get(&id).map_or(BuyerId(0), |order| order.buyer);
         match self.own_held_order(id, buyer)? {
@@ -50,7 +100,7 @@ impl Ledger {
         }
     }
 
-    /// Checks the tickets of a new order whose legs are well formed, and the reservation that it replaces.
+    /// Checks the tickets of a new order whose legs are well formed, and the reservation that it replaces or renews.
     pub(super) fn check_reservation(
         &self,
         plan: &EventPlan,
@@ -72,7 +122,10 @@ impl Ledger {
             && office.complimentary & !SeatMask::first(seats).0 == 0
             && (office.complimentary == 0 || open.voucher.is_none());
         // Otherwise a customer who has paid a moment ago would get the seats twice.
-        let earlier = open.instead_of.map(|id| self.held_reservation(id, now));
+        let earlier = match self.renewed_by(open) {
+            Some(expired) => Some(Ok(expired)),
+            None => open.instead_of.map(|id| self.held_reservation(id, now)),
+        };
         let is_own = |order: &Order| (order.event, order.buyer) == (open.event, open.buyer);
         match earlier.transpose()?.is_none_or(is_own) && is_valid {
             true => Ok(()),

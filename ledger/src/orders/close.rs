@@ -64,6 +64,7 @@ impl Ledger {
             },
             order.seat_count(),
         );
+        self.keep_expired(&order, why, now);
         self.closed.remember(ClosedOrder::new(&order, why, now));
     }
 

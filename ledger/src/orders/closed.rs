@@ -13,7 +13,7 @@ pub struct ClosedOrder {
     pub id: OrderId,
     pub event: EventId,
     pub buyer: BuyerId,
-    /// Fingerprint of the request that opened the order.
+    /// Fingerprint of the request that opened the order, or of the successor to which it was handed over.
     pub content: u64,
     pub why: CloseReason,
     pub closed_at: Timestamp,
@@ -41,7 +41,7 @@ impl Ended for ClosedOrder {
 }
 
 impl ClosedOrder {
-    pub(crate) fn new(order: &Order, why: CloseReason, closed_at: Timestamp) -> Self {
+    pub fn new(order: &Order, why: CloseReason, closed_at: Timestamp) -> Self {
         let mut content = ContentHasher::new(order.event, order.buyer, order.pass_index());
         for leg in order.legs.iter() {
             content.put_leg(leg.shard, leg.want_fingerprint());
@@ -54,6 +54,16 @@ impl ClosedOrder {
             why,
             closed_at,
             attempts: order.attempts,
+        }
+    }
+
+    /// The same record after [`Command::HandOverOrder`](crate::Command::HandOverOrder).
+    pub(crate) fn handed_over(self, successor: OrderId) -> Self {
+        let mut content = ContentHasher::new(self.event, self.buyer, None);
+        content.put_wide(successor.0);
+        Self {
+            content: content.0,
+            ..self
         }
     }
 

@@ -53,8 +53,9 @@ impl Ledger {
         true
     }
 
-    /// Gives an order and its legs a later deadline, the end of `hold`. Its start becomes `opened_at`, as far as 32 bits reach.
-    pub(crate) fn postpone_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
+    /// Gives an order another deadline, the end of `hold`. Its start becomes `opened_at`, as far as 32 bits reach. Legs can keep a
+    /// later deadline, because the order's own one ends them.
+    pub(crate) fn set_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
         };
@@ -68,6 +69,15 @@ impl Ledger {
             until,
         };
         self.feed.record(&mut self.seats.changes, extended);
+    }
+
+    /// As [`Self::set_deadline`], for a later deadline, which the legs need too.
+    pub(crate) fn postpone_deadline(&mut self, id: OrderId, hold: Range<Timestamp>) {
+        let until = hold.end;
+        self.set_deadline(id, hold);
+        let Some(order) = self.orders.get(&id) else {
+            return;
+        };
         for (number, leg) in order.legs.iter().enumerate() {
             let key = order.leg_key(number);
             if order.is_local() {

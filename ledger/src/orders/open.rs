@@ -99,7 +99,14 @@ impl Ledger {
         }
         let receipt = order.receipt();
         self.orders.insert(order);
-        self.on_order_opened(open.order, replaced, &privileges);
+        match self.renewed_by(open).cloned() {
+            None => self.on_order_opened(open.order, replaced, &privileges),
+            Some(expired) => {
+                self.on_order_opened(open.order, Some(&expired), &privileges);
+                self.close_expired(expired.id, now);
+                self.on_order_replaced(&expired, open);
+            }
+        }
         Ok(receipt)
     }
 

@@ -122,7 +122,7 @@ struct BlockSearch {
 }
 
 impl BlockSearch {
-    /// The seats of the best section. The candidates are sorted by tier and price.
+    /// The seats of the best section. The best candidates come first, and those with the same tier and price are adjacent.
     fn best_section<'a>(
         self,
         candidates: impl Iterator<Item = (u32, &'a Section)>,

@@ -151,7 +151,8 @@ impl Ledger {
         let voucher = find(plan, code).ok()?;
         // A changed reservation keeps the discount that was agreed.
         let earlier = open.instead_of.filter(|_| open.has_tickets());
-        let agreed = earlier.and_then(|id| self.orders.get(&id)?.voucher());
+        let earlier = earlier.and_then(|id| self.orders.get(&id).or(self.renewed_by(open)));
+        let agreed = earlier.and_then(Order::voucher);
         let is_valid = !voucher.is_over(now) || agreed.is_some_and(|used| used.code == code);
         let is_usable = (is_local || self.has_transactions()) && is_valid;
         let left = self.voucher_left(open.event, voucher, code, open.buyer);

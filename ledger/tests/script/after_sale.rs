@@ -64,6 +64,16 @@ impl Story {
                 let (order, until) = (order(rest[0]), Timestamp(ms(rest[2])));
                 self.apply_at_home(rest[0], Command::ExtendOrder { order, until })
             }
+            // `shorten o1 until 5000s`
+            "shorten" => {
+                let (order, until) = (order(rest[0]), Timestamp(ms(rest[2])));
+                self.apply_at_home(rest[0], Command::ShortenOrder { order, until })
+            }
+            // `hand-over o1 to o2`
+            "hand-over" => {
+                let (order, successor) = (order(rest[0]), order(rest[2]));
+                self.apply_at_home(rest[0], Command::HandOverOrder { order, successor })
+            }
             // `split o1 1,2 of 4 as o2 bob`
             "split" => {
                 let places = rest[1].split(',');

@@ -75,7 +75,7 @@ pub fn read_change(reader: &mut Reader<'_>) -> Option<Change> {
             let booking = v1::Booking::decode_length_delimited(&mut reader.0).ok()?;
             Change::OrderBooked(Wire::decode(booking, "booking").ok()?)
         }
-        6..=16 | 23 | 24 | 29 | 35 | 36 => read_order_change(number, reader)?,
+        6..=16 | 23 | 24 | 29 | 35 | 36 | 46 => read_order_change(number, reader)?,
         25 | 31..=33 => {
             let ordinal = reader.u8()?;
             let seat = read_seats(reader)?;
@@ -186,6 +186,7 @@ fn read_order_change(number: u8, reader: &mut Reader<'_>) -> Option<Change> {
         },
         15 => Change::RefundStarted { order },
         16 => Change::OrderRefunded { order },
+        46 => Change::OrderCorrected { order },
         24 => Change::TicketsRefunded {
             order,
             amount: reader.u64()?,

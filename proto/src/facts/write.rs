@@ -85,6 +85,7 @@ pub fn put_change(out: &mut Vec<u8>, change: &Change) {
         Change::OrderClosed { why, .. } => out.push(close_number(*why)),
         Change::OrderOpened { .. }
         | Change::OrderCommitted { .. }
+        | Change::OrderCorrected { .. }
         | Change::RefundStarted { .. }
         | Change::OrderRefunded { .. } => {}
         Change::SeatReturned {

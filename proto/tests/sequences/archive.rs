@@ -146,6 +146,8 @@ fn lasting_parts(ledger: &Ledger) -> Vec<Part> {
     let lasting = ledger.parts().filter_map(|part| match part {
         Part::Head(_) | Part::ArchiveMarks(_) | Part::Drops(_) => None,
         Part::Closed(_) | Part::Refused(_) | Part::Attempts(_) => None,
+        // The archive does not keep them.
+        Part::Expired(_) => None,
         part => Some(part),
     });
     lasting.collect()
@@ -270,6 +272,7 @@ fn check_rehearsals(world: &mut World, shard: ShardId, event: EventId) {
                 | Command::SplitOrder(_)
                 | Command::ChangeBuyer(_)
                 | Command::ExtendOrder { .. }
+                | Command::HandOverOrder { .. }
         );
         let Some(outcome) = slice.rehearse(stamp.at, command).filter(|_| !opens_order) else {
             continue;

@@ -28,6 +28,8 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (2, split),
     (3, reservations::reserve_and_change),
     (1, reservations::extend),
+    (1, reservations::renew),
+    (1, reservations::end_early),
     (2, change_buyer),
     (2, claim_homes),
 ];

@@ -97,3 +97,51 @@ pub fn extend(world: &mut World) -> Option<()> {
     let until = world.now().plus_ms(5_000 + days * DAY_MS);
     world.attempt(order.home(), Command::ExtendOrder { order, until })
 }
+
+/// Renews an expired reservation twice, or hands it over. At most one successor is accepted.
+pub fn renew(world: &mut World) -> Option<()> {
+    let plan = world.plan()?;
+    let of_event = |ledger: &Ledger| ledger.expired_reservations_of(plan.event).next().cloned();
+    let expired = world.ledgers().into_iter().find_map(of_event)?;
+    match world.rng.one_in(3) {
+        true => hand_over(world, expired.id),
+        false => {
+            reserve(world, &plan, expired.buyer, Some(expired.id));
+            reserve(world, &plan, expired.buyer, Some(expired.id)).map(drop)
+        }
+    }
+}
+
+/// Corrects and shortens a held order, and may hand it over.
+pub fn end_early(world: &mut World) -> Option<()> {
+    if !world.has_version(version::RESERVATIONS_RENEWED) {
+        return None;
+    }
+    let order = match world.rng.one_in(3) {
+        true => world.order(OrderPhase::Held)?.id,
+        false => {
+            let (plan, buyer) = (world.plan()?, world.buyer());
+            reserve(world, &plan, buyer, None)?
+        }
+    };
+    world.attempt(order.home(), Command::ReportCorrection { order });
+    let until = world.now().plus_ms(world.one_of(&[0, 1_500, 2 * DAY_MS]));
+    world.attempt(order.home(), Command::ShortenOrder { order, until })?;
+    match world.rng.one_in(2) {
+        true => hand_over(world, order),
+        false => Some(()),
+    }
+}
+
+fn hand_over(world: &mut World, order: OrderId) -> Option<()> {
+    let [first, second] = [1, 2].map(|number| Command::HandOverOrder {
+        order,
+        successor: OrderId(number),
+    });
+    world.attempt(order.home(), first)?;
+    assert!(
+        world.attempt(order.home(), second).is_none(),
+        "{order} has two successors"
+    );
+    Some(())
+}

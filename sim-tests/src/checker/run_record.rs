@@ -109,12 +109,13 @@ impl RunRecord {
         })
     }
 
-    /// The changes of the states of orders, with their entries. Reports about an order's money are left out.
+    /// The changes of the states of orders, with their entries. Reports about an order's money and corrections are left out.
     pub fn order_changes(&self) -> impl Iterator<Item = (&Entry, OrderId, &Change)> {
         self.changes().filter_map(|(entry, change)| match change {
-            Change::OrderBooked(_) | Change::RefundFailed { .. } | Change::CreditChanged { .. } => {
-                None
-            }
+            Change::OrderBooked(_)
+            | Change::OrderCorrected { .. }
+            | Change::RefundFailed { .. }
+            | Change::CreditChanged { .. } => None,
             _ => Some((entry, change.order()?.order, change)),
         })
     }

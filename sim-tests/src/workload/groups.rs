@@ -1,4 +1,5 @@
-//! A class whose reservation is invoiced, extended, changed, and moved to other shards and another date before it is paid.
+//! A class whose reservation is invoiced, extended, changed, and moved to other shards and another date before it is paid. A second
+//! reservation expires and is renewed.
 //!
 //! Each answer must have the first order number, the invoice and the expected price. The checkers of seats and money judge the rest.
 
@@ -7,6 +8,7 @@ use std::sync::Arc;
 use catalogue::text;
 use cluster::route::SHARDS_MAX;
 use ledger::Timestamp;
+use ledger::limits::HOLD_EXTENSION_MS_MAX;
 use serde_json::{Value, json};
 
 use super::buyer::{BuyerClient, read_success};
@@ -25,6 +27,8 @@ const PRICE: u64 = 90;
 
 pub struct Group<D> {
     dates: Vec<String>,
+    /// Whether the cluster shortens reservations from the start.
+    shortens: bool,
     clerk: BuyerClient<D>,
 }
 
@@ -76,21 +80,32 @@ impl<D: Endpoint> Group<D> {
             entropy,
             pass: String::new(),
         };
-        Some(Self { dates, clerk })
+        let shortens = scenario.first_version() >= ledger::version::RESERVATIONS_RENEWED;
+        Some(Self {
+            dates,
+            shortens,
+            clerk,
+        })
     }
 
     pub async fn play(self) {
         let is_complete = self.book().await.is_some();
         self.clerk
             .note(&format!("the group has paid: {is_complete}"));
+        let is_complete = self.pay_late().await.is_some();
+        self.clerk
+            .note(&format!("the latecomer has paid: {is_complete}"));
+    }
+
+    fn after_ms(&self, ms: u64) -> Timestamp {
+        Timestamp(self.clerk.client.endpoint().now_ms()).plus_ms(ms)
     }
 
     async fn book(&self) -> Option<()> {
         let clerk = &self.clerk;
         let mut sections = ["Seats", "Lawn"];
         sections.rotate_left(clerk.client.random().below(2) as usize);
-        let in_days =
-            |days| text::time(Timestamp(clerk.client.endpoint().now_ms()).plus_ms(days * DAY_MS));
+        let in_days = |days| text::time(self.after_ms(days * DAY_MS));
         let list = format!("/api/v1/events/{}/reservations", self.dates[0]);
         let wanted = json!({"name": "Class", "tickets": class(17), "sections": [sections[0]], "until": in_days(1)});
         let first = self.post(&list, "group", &wanted).await?;
@@ -141,6 +156,52 @@ impl<D: Endpoint> Group<D> {
                 Reply::Answered(200, order.clone()),
             );
         }
+        self.bring_forward(&order).await;
+        self.pay(&order).await
+    }
+
+    /// Lets the event end before the reservation does.
+    async fn bring_forward(&self, order: &Value) -> Option<()> {
+        let (client, end) = (&self.clerk.client, self.after_ms(DAY_MS));
+        let about =
+            json!({"starts_at": text::time(self.after_ms(DAY_MS / 2)), "ends_at": text::time(end)});
+        let (event, change) = (
+            format!("/api/v1/events/{}", order["event_id"].as_str()?),
+            json!({"about": about}),
+        );
+        let changed = client.call_until_final(TRIES, "PATCH", &event, None, &change);
+        if !matches!(changed.await, Reply::Answered(200, _)) || !self.shortens {
+            return None;
+        }
+        let path = path(order, "reservation")?;
+        let reply = client.call("GET", &path, None, &Value::Null).await;
+        let Reply::Answered(200, shown) = &reply else {
+            return None;
+        };
+        let until = text::parse_time(shown["until"].as_str()?)?;
+        let fits = until <= end.plus_ms(HOLD_EXTENSION_MS_MAX);
+        self.clerk
+            .must(fits, "a reservation ends with its event", reply);
+        Some(())
+    }
+
+    /// After an outage the reservation may not have expired yet, and the renewal extends it.
+    async fn pay_late(&self) -> Option<()> {
+        let list = format!("/api/v1/events/{}/reservations", self.dates[0]);
+        let until = text::time(self.after_ms(2_000));
+        let wanted = json!({"name": "Latecomer", "tickets": class(1), "until": until});
+        let first = self.post(&list, "latecomer", &wanted).await?;
+        self.clerk.client.pause(1_500, 4_000).await;
+        let renewal = json!({"until": text::time(self.after_ms(DAY_MS))});
+        let order = self
+            .post(&path(&first, "reservation")?, "latecomer-renewed", &renewal)
+            .await?;
+        let terms = ["number", "name", "seats", "price"];
+        self.clerk.must(
+            terms.iter().all(|it| order[*it] == first[*it]),
+            "a renewed reservation keeps its terms",
+            Reply::Answered(200, order.clone()),
+        );
         self.pay(&order).await
     }
 

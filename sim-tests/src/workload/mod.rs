@@ -12,7 +12,7 @@
 //! | `drafts.rs` | an event that is written down before it is published |
 //! | `batches.rs` | publishing a draft, a guest list, clearing a row, a series of dates |
 //! | `box_office.rs` | selling at the counter |
-//! | `groups.rs` | a class whose reservation is invoiced, changed and moved |
+//! | `groups.rs` | a class whose reservation is invoiced, changed and moved, and a reservation that is renewed |
 //! | `vouchers.rs` | codes for an early sale, and more people than tickets |
 //! | `phones.rs` | tickets in the wallets of phones |
 //! | `after_sale.rs` | other seats for sold tickets, and returned ones |

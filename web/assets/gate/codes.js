@@ -52,6 +52,20 @@ export async function readTypedWithDigits(text) {
   return code ? completed(text, { ...code, text: characters, digits }) : null;
 }
 
+/** The same retail barcode with other numbers of leading zeros: readers convert between UPC-A, EAN-13 and GTIN-14. */
+export function otherLengths(text) {
+  const digits = text.trim().replace(/[ -]/g, "");
+  if (!/^\d{12,14}$/.test(digits)) return [];
+  const number = digits.replace(/^0+/, "");
+  return [12, 13, 14].filter((length) => length !== digits.length && length >= number.length).map((length) => number.padStart(length, "0"));
+}
+
+/** As `readCode`, but a retail barcode gets the length with which `isListed` knows its hash. @returns {Promise<TicketCode|null>} */
+export async function readListed(text, isListed) {
+  const codes = await Promise.all([text, ...otherLengths(text)].map(readCode));
+  return codes.find((code) => code && isListed(code.hash)) ?? codes[0];
+}
+
 async function completed(whole, code) {
   const { idAndRevision, ...rest } = code;
   const short = code.short ?? (await sha256(utf8("usher ticket short code 1"), idAndRevision)).subarray(0, SHORT_BYTES);

@@ -37,7 +37,7 @@ export function sectionOf({ section, label }, { sections = [] }) {
  * Why this door does not admit the holder of a valid ticket, or null if it does. Servers decide alike
  * (`app/catalogue/src/doors.rs`); `web/tests/gate/page/door-rules.json` has examples.
  */
-export function doorRefusal({ door, doors: all, doors_at: opensAt }, parts, now) {
+export function doorRefusal({ door, doors: all, doors_at: opensAt, exclusive_doors: exclusive }, parts, now) {
   const timeOf = (text, otherwise) => (text ? Date.parse(text) : otherwise);
   const beginOf = ({ from }) => timeOf(from ?? opensAt, -Infinity);
   const endOf = ({ until }) => timeOf(until, Infinity);
@@ -48,8 +48,9 @@ export function doorRefusal({ door, doors: all, doors_at: opensAt }, parts, now)
   const open = serving.filter(isOpen);
   const named = (doors) => (doors.length > 0 ? { doors: doors.map(({ name }) => name) } : {});
 
-  // If no door serves the seat, the rules have a mistake, and nobody is sent away for it.
-  if (parts.length > 0 && !serves(own) && serving.length > 0) return { result: "wrong_door", ...named(open.length > 0 ? open : serving) };
+  // A door that is not exclusive also admits the sections that no rule names.
+  const hasOtherDoor = serving.length > 0 || exclusive?.includes(door);
+  if (parts.length > 0 && !serves(own) && hasOtherDoor) return { result: "wrong_door", ...named(open.length > 0 ? open : serving) };
   if (now < beginOf(own)) return { result: "too_early", opens_at: own.from ?? opensAt, ...named(open) };
   if (now >= endOf(own)) return { result: "too_late", closed_at: own.until, ...named(open) };
   return null;

@@ -6,7 +6,7 @@
 
 import { randomUuid } from "./bytes.js";
 import * as clock from "./clock.js";
-import { readCode, readTypedWithDigits } from "./codes.js";
+import { readListed, readTypedWithDigits } from "./codes.js";
 import { SCAN_TIMEOUT_MS } from "./connection.js";
 import { decide, sectionOf } from "./decision.js";
 import { hasCurrentDigits } from "./one-time.js";
@@ -65,14 +65,18 @@ export class Scanner {
 
   /** At events whose codes change, typed ones end with digits. */
   async #read(text) {
-    const code = this.#gate.tickets.resolve(await readCode(text));
+    const code = this.#gate.tickets.resolve(await this.#readListed(text));
     if (code?.form !== "other" || !this.#gate.event.code_key || this.#gate.tickets.has(code.hash)) return code;
     return (await readTypedWithDigits(text)) ?? code;
   }
 
+  #readListed(text) {
+    return readListed(text, (hash) => this.#gate.tickets.has(hash));
+  }
+
   /** Whether a text is the code of a ticket that this phone knows. Codes of other systems can have any length. */
   async isListed(text) {
-    const code = await readCode(text);
+    const code = await this.#readListed(text);
     return code !== null && this.#gate.tickets.has(code.hash);
   }
 

@@ -79,6 +79,7 @@ pub fn event_refusal(language: Language, refusal: &Refusal) -> Localized {
         (FieldCause::TimeInPast, "about.starts_at") => ("The event's date has passed.", "Der Termin der Veranstaltung ist vorbei."),
         (FieldCause::TimeInPast, "about.sale_ends_at") => ("The end of the sale has passed.", "Das Verkaufsende ist vorbei."),
         (FieldCause::TimeInPast, _) => (&detail, &format!("{field}: Der Zeitpunkt ist vorbei.")),
+        (FieldCause::DateExists, _) => ("The production has this date already.", "Die Produktion hat diesen Termin schon."),
         (FieldCause::EndsBeforeStart, _) => ("The event has to end after it starts.", "Das Ende muss nach dem Beginn liegen."),
         (FieldCause::DoorsAfterStart, _) => ("Doors must open before the event starts.", "Der Einlass muss vor dem Beginn liegen."),
         (FieldCause::SaleEndsBeforeOpening, _) => ("The sale has to end after it starts.", "Der Verkauf muss nach seinem Beginn enden."),

@@ -4,7 +4,7 @@
 
 use api_types::client::calls;
 use api_types::events::{About, ChangeRequest, EventView, RefundsAnswer};
-use api_types::problem::Code;
+use api_types::problem::{Code, FieldCause};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -125,6 +125,9 @@ async fn change(
                     && refusal.text("field") == Some("about.starts_at") =>
             {
                 typed.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
+            }
+            Err(refusal) if refusal.cause() == Some(FieldCause::DateExists) => {
+                typed.refuse("starts", o.date_exists);
             }
             changed => {
                 let changed = changed?;

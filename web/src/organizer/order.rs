@@ -118,7 +118,10 @@ impl OrderPage {
         let may_print = may_see_people || gets_tickets(shop, visitor, &order).await?;
         let zone = event.about.time_zone.as_deref();
         let own = format!("/organizer/orders/{id}");
-        let receipts = receipts::lines(shop, caller, (language, zone), id, &own).await?;
+        let receipts = match order.state() {
+            OrderState::Expired | OrderState::Failed => Vec::new(),
+            _ => receipts::lines(shop, caller, (language, zone), id, &own).await?,
+        };
         let mut tickets = match order.state() {
             OrderState::Paid | OrderState::Pending => {
                 order_tickets::read(shop, visitor, &order, &event).await?
@@ -216,6 +219,10 @@ impl OrderPage {
             "delete_note" => self.f.note_deleted,
             done => ReservationPanel::message(self.frame.language, done),
         };
+    }
+
+    fn transfer_question(&self) -> String {
+        fill(self.f.transfer_question, &[&self.line.price])
     }
 
     fn history_of(&self, ticket: &TicketLine) -> String {

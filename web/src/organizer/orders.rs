@@ -82,7 +82,7 @@ async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Found
     let (caller, t) = (visitor.person()?, PageTexts::of(visitor.language));
     let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
     let order = shop.api.send(caller, calls::order_show(id)).await?;
-    // The search leaves these out for every role.
+    // The search leaves these out, or shows them only to a role that can renew them.
     if matches!(
         order.state(),
         OrderState::Failed | OrderState::Expired | OrderState::Cancelled
@@ -194,7 +194,8 @@ fn state(f: &'static OfficeTexts, state: OrderState) -> &'static str {
         OrderState::Processing => f.processing,
         OrderState::ActionRequired => f.in_payment,
         OrderState::Paid => f.paid,
-        OrderState::Failed | OrderState::Expired | OrderState::Cancelled => f.over,
+        OrderState::Expired => f.expired,
+        OrderState::Failed | OrderState::Cancelled => f.over,
         OrderState::Refunded => f.refunded,
     }
 }

@@ -3,7 +3,7 @@
 use api_types::batches::{DATES_MAX, ItemStatus, SeriesRequest};
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
-use api_types::problem::Code;
+use api_types::problem::{Code, FieldCause};
 use axum::response::Response;
 use catalogue::text;
 use jiff::tz::TimeZone;
@@ -64,7 +64,7 @@ pub async fn copy(
     if typed.faults() > 0 || form.get("action") == "more_dates" {
         return Ok(page.with_form(typed));
     }
-    let (mut drafts, mut published) = (Vec::new(), 0);
+    let (mut drafts, mut published, mut refused) = (Vec::new(), 0, 0);
     let mut left = &dates[..];
     // The API leaves the dates for which it has no time. It always attempts the first one.
     while !left.is_empty() {
@@ -83,6 +83,10 @@ pub async fn copy(
                 (None, Some(draft)) => drafts.push(draft),
                 // Its preview says why it is not published.
                 (Some(refusal), Some(draft)) if is_about_content(&refusal) => drafts.push(draft),
+                (Some(refusal), None) if refusal.cause() == Some(FieldCause::DateExists) => {
+                    typed.refuse(field, o.date_exists);
+                    refused += 1;
+                }
                 (Some(refusal), _) if refusal.is(Code::DRAFTS_MAX) => {
                     typed.refuse(field, o.too_many_drafts);
                     return Ok(page.with_form(typed));
@@ -90,7 +94,13 @@ pub async fn copy(
                 (Some(refusal), _) => return Err(refusal.into()),
             }
         }
-        left = &dates[drafts.len() + published..];
+        left = &dates[drafts.len() + published + refused..];
+    }
+    if refused > 0 {
+        // Its list has the other dates now. Sending the form again does not add them twice.
+        return Ok(ProductionPage::read(shop, visitor, id)
+            .await?
+            .with_form(typed));
     }
     Ok(redirect(&match (&*drafts, published) {
         ([draft], 0) => format!("/organizer/drafts/{draft}"),

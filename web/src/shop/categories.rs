@@ -1,4 +1,5 @@
-//! Price zones: seats of one zone have one letter and one colour, from the event's page to the ticket.
+//! Price zones: seats of one zone have one letter and one colour, from the event's page to the ticket. Price
+//! categories: the choices of buyers and clerks.
 
 use std::collections::BTreeMap;
 
@@ -30,6 +31,65 @@ pub fn zones(event: &EventView) -> BTreeMap<usize, Vec<&SectionView>> {
         zones.entry(section.zone.into()).or_default().push(section);
     }
     zones
+}
+
+/// The numbered seats of a zone, or one standing area. Areas with the same price can be different days.
+pub struct Category<'a> {
+    /// Its value in forms: the zone's number for the first category of a zone.
+    pub key: String,
+    pub letter: &'static str,
+    /// Not empty.
+    pub sections: Vec<&'a SectionView>,
+    /// The name in the hall plan, unless that would not tell a standing area from the rest of its zone.
+    pub name: Option<&'a str>,
+}
+
+impl Category<'_> {
+    pub fn first(&self) -> &SectionView {
+        self.sections[0]
+    }
+
+    pub fn section_names(&self) -> Vec<&str> {
+        self.sections.iter().map(|it| it.name.as_str()).collect()
+    }
+
+    /// Its name, or those of its sections.
+    pub fn label(&self) -> String {
+        self.name
+            .map_or_else(|| self.section_names().join(", "), str::to_owned)
+    }
+}
+
+/// In the order of the zones; within one, its seats first.
+pub fn categories(event: &EventView) -> Vec<Category<'_>> {
+    let mut all = Vec::new();
+    for (zone, sections) in zones(event) {
+        let is_shared = sections.len() > 1;
+        let (seated, standing): (Vec<_>, Vec<_>) = sections
+            .into_iter()
+            .partition(|it| it.seats_per_row.is_some());
+        let areas = standing.into_iter().map(|area| vec![area]);
+        let parts = std::iter::once(seated).chain(areas);
+        for (at, sections) in parts.filter(|it| !it.is_empty()).enumerate() {
+            let first = sections[0];
+            let has_name = !is_shared || first.seats_per_row.is_some();
+            all.push(Category {
+                key: match at {
+                    0 => zone.to_string(),
+                    _ => format!("{zone}-{at}"),
+                },
+                letter: letter(zone),
+                name: first.category_name.as_deref().filter(|_| has_name),
+                sections,
+            });
+        }
+    }
+    all
+}
+
+/// The category with this key.
+pub fn category<'a>(event: &'a EventView, key: &str) -> Option<Category<'a>> {
+    categories(event).into_iter().find(|it| it.key == key)
 }
 
 /// A seat's label in the colour of its zone. `{{ plate|safe }}` writes it into a page.

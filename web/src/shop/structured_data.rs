@@ -1,13 +1,13 @@
 //! What search engines and messengers read about an event: schema.org as JSON-LD, and Open Graph.
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState, SectionView};
+use api_types::events::{EventView, SaleState};
 use catalogue::text;
 use locale::format::{LocalTime, decimal};
 use serde_json::{Map, Value, json};
 
 use super::Shop;
-use super::categories::zones;
+use super::categories::{Category, categories};
 use super::link_preview::LinkPicture;
 use super::texts::Language;
 use crate::texts::PageTexts;
@@ -145,21 +145,24 @@ fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
     Some(data)
 }
 
-/// An offer for each price of a seat. An `AggregateOffer` is for offers of several sellers.
+/// An offer for each price category. An `AggregateOffer` is for offers of several sellers.
 fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
-    let offer = |sections: &Vec<&SectionView>| {
-        let has_tickets = sections.iter().any(|section| section.counts.available > 0);
+    let offer = |category: &Category<'_>| {
+        let has_tickets = category
+            .sections
+            .iter()
+            .any(|section| section.counts.available > 0);
         let availability = match event.sale() {
             SaleState::Scheduled => "PreOrder",
             SaleState::Open | SaleState::Paused if has_tickets => "InStock",
             // Nobody can buy a ticket any more. Google knows no other value for that.
             _ => "SoldOut",
         };
-        let first = sections.first().expect("a zone has sections");
-        let name = first.category_name.as_ref().unwrap_or(&first.name);
+        let first = category.first();
+        let name = category.name.unwrap_or(&first.name);
         known([
             ("@type", Some("Offer".into())),
-            ("name", Some(name.clone().into())),
+            ("name", Some(name.into())),
             ("url", Some(url.into())),
             ("price", Some(decimal(first.price, &event.currency).into())),
             ("priceCurrency", Some(event.currency.clone().into())),
@@ -167,7 +170,7 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
             ("validFrom", valid_from.clone().map(Value::from)),
         ])
     };
-    let mut offers: Vec<Value> = zones(event).values().map(offer).collect();
+    let mut offers: Vec<Value> = categories(event).iter().map(offer).collect();
     match offers.len() {
         1 => offers.remove(0),
         _ => offers.into(),

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::browser::{Browser, Page};
+use crate::organizer::organizer;
 use crate::shop;
 use crate::support::{Placement, TestServer, in_both_placements};
 
@@ -105,9 +106,31 @@ async fn a_caller_gets_seats_that_are_kept_until_a_day(placement: Placement) {
     let order = olga.press(&refused, "Reserve, pay later", &until).await;
     order.has("The seats are reserved.");
     order.has("Tilda Berg");
+    order.has("arrived in your bank account?");
     let paid = olga.press(&order, "Bank transfer", &[]).await;
     paid.has("Paid.");
     paid.has("Print");
+}
+
+#[tokio::test]
+async fn standing_areas_with_the_same_price_are_separate_choices() {
+    let server = TestServer::start().await;
+    let day = |name: &str| json!({"name": name, "capacity": 50, "price": 5900});
+    let days = json!([day("Friday"), day("Saturday")]);
+    let event = server.event(|event| event["sections"] = days).await;
+    let mut olga = organizer(&server, "olga").await;
+    let own = |page: &str| format!("/organizer/events/{event}/{page}");
+    for path in [format!("/e/{event}"), own("reservations"), own("guests")] {
+        let page = olga.open(&path).await;
+        page.has("Saturday");
+        page.has_not("Friday, Saturday");
+    }
+    let page = olga.open(&own("counter")).await;
+    assert_eq!(page.values("zone"), ["0", "0-1"]);
+    let sold = sell(&mut olga, &page, &[("zone", "0-1")]).await;
+    let path = format!("/api/v1/orders/{}", sold.values("order")[0]);
+    let order = server.get(&path, &olga.cookies["usher_organizer"]).await;
+    assert_eq!(order.expect(200)["seats"][0]["section"], "Saturday");
 }
 
 in_both_placements!(a_till_is_counted_and_closed);

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::browser::Browser;
 use crate::organizer::organizer;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer};
 use crate::theatre;
 
 #[tokio::test]
@@ -142,4 +142,28 @@ async fn door_rules_and_re_entry_are_edited_on_the_page() {
     assert_eq!(at_scanners("doors").await, left);
     olga.press(&page, "Stop re-entry", &[]).await;
     assert_eq!(at_scanners("re_entry").await, false);
+}
+
+#[tokio::test]
+async fn a_rule_of_an_earlier_release_keeps_its_effect_until_it_is_saved() {
+    let server = Placement::OneShard.server_at(5).await;
+    let about = json!({"doors": [{"name": "Yard", "sections": ["Floor"]}]});
+    let event = server.event(|event| event["about"] = about).await;
+    server.backend.upgrade(catalogue::version::NEWEST);
+    let mut olga = organizer(&server, "olga").await;
+    let token = olga.cookies["usher_organizer"].clone();
+    let path = format!("/api/v1/gate/event?event_id={event}");
+    let exclusive = async || server.get(&path, &token).await.expect(200)["exclusive_doors"].take();
+    let page = olga.open(&format!("/organizer/events/{event}/doors")).await;
+    page.has("Also admits A, B-left, C, which no rule names.");
+
+    let rule = [("name", "Main"), ("part", "A")];
+    let page = olga.press(&page, "Save rule", &rule).await;
+    page.has("Yard Floor Also admits B-left, C,");
+    assert_eq!(exclusive().await, json!(["Main"]));
+    let form = olga.click(&page, "Edit</a>").await;
+    let page = olga.enter(&form, &[("name", "Yard")]).await;
+    page.has_not("Also admits");
+    page.has("No rule names B-left, C.");
+    assert_eq!(exclusive().await, json!(["Yard", "Main"]));
 }

@@ -17,6 +17,7 @@ async fn dates(server: &TestServer) -> [String; 2] {
     let first = server.placed_event(hall).await;
     let other_date = |event: &mut Value| {
         hall(event);
+        event["about"]["starts_at"] = json!("2999-01-02T19:00:00Z");
         event["date_of"] = json!(first);
     };
     let second = server.placed_event(other_date).await;

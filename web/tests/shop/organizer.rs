@@ -528,6 +528,10 @@ async fn one_click_publishes_a_play_on_several_dates() {
         let on_sale = events.text().matches("On sale").count();
         assert_eq!(on_sale, 3, "their sale begins with that of the first");
     }
+    let again = olga.open(&event.path).await;
+    let existing = [("date-0", "2030-04-06T20:00")];
+    let again = olga.press(&again, "Publish all", &existing).await;
+    again.has("The production has this date already.");
     let dates = [("date-2", "2030-05-06T20:00")];
     let drafts = olga.press(&more, "Create drafts", &dates).await;
     drafts.has("Dates saved as drafts: 3.");

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use catalogue::text;
-use ledger::Timestamp;
 use ledger::limits::CLOSED_ORDER_RETENTION_MS;
+use ledger::{Ledger, Timestamp};
 use serde_json::{Value, json};
 
 use crate::browser::Browser;
 use crate::counter::counter_with;
 use crate::latest_order::LatestOrder;
+use crate::organizer::organizer;
 use crate::support::TestServer;
 use crate::{shop, theatre};
 
@@ -132,4 +133,35 @@ async fn pages_name_the_complimentary_ticket_and_the_missing_answer() {
         page.has("Complimentary");
         page.has_not("Full");
     }
+}
+
+#[tokio::test]
+async fn an_expired_reservation_is_found_renewed_and_paid() {
+    let server = TestServer::start().await;
+    let event = theatre(&server).await;
+    let order = reserve(&server, &event, json!([{"count": 2}])).await;
+    server.backend.advance(2 * 86_400_000);
+    let expired = text::parse_order(id(&order)).expect("an id");
+    let is_open = |ledger: &Ledger| ledger.order(expired).is_some();
+    for _ in 0..1_000 {
+        if !server.backend.read_ledger(expired.home(), is_open) {
+            break;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(2)).await;
+    }
+    let mut olga = organizer(&server, "olga").await;
+    let number = order["number"].as_str().expect("a number");
+    let found = olga.open(&format!("/organizer/orders?text={number}")).await;
+    found.has("reservation expired");
+    let page = olga
+        .open(&format!("/organizer/orders/{}", id(&order)))
+        .await;
+    page.has("This reservation has expired");
+    let form = olga.click(&page, "Renew reservation").await;
+    let renewed = olga.press(&form, "Renew reservation", &[]).await;
+    renewed.has("The reservation is saved.");
+    renewed.has(number);
+    olga.press(&renewed, "Bank transfer", &[])
+        .await
+        .has("Paid.");
 }

@@ -153,6 +153,9 @@ pub struct EventView {
     #[serde(default)]
     #[schema(required = true)]
     pub about: About,
+    /// Names of the doors that also refuse the sections that no rule names. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub exclusive_doors: Vec<String>,
     /// Who runs the event, in place of the shop. Absent if the organizer has no name or legal pages of their own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub house: Option<PublicHouse>,

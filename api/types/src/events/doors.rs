@@ -21,6 +21,11 @@ pub struct DoorRules {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub until: Option<String>,
+    /// Only in requests: whether the door also refuses the sections that no rule names. By default a new or changed rule does, and an
+    /// unchanged one keeps its effect. Below cluster version 6, no door does. Answers list these doors in `exclusive_doors`.
+    // Released relays refuse unknown members of a rule.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exclusive: Option<bool>,
 }
 
 impl DoorRules {
@@ -30,6 +35,7 @@ impl DoorRules {
             sections: rules.sections.clone(),
             from: rules.from.map(text::time),
             until: rules.until.map(text::time),
+            exclusive: None,
         }
     }
 }

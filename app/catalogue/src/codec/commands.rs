@@ -175,6 +175,7 @@ numbered! { CatalogueRejection = CatalogueRejection {
     ClosingConflict = 44,
     ClosingsMax = 45,
     ClosingTooLarge = 46,
+    DateExists = 247,
     EventWasDeleted = 50,
     EventOnSale = 51,
     EventArchived = 220,

@@ -41,7 +41,7 @@ messages! {
     TaxRate = TaxRate { basis_points, exemption }
     Fee = Fee { amount, rate }
     InvoiceFacts = InvoiceFacts { name, place, starts_at: starts_at_ms, time_zone, seller, tax }
-    DoorRules = DoorRules { name, sections, from: from_ms, until: until_ms }
+    DoorRules = DoorRules { name, sections, from: from_ms, until: until_ms, is_exclusive }
     ChangeDetails = ChangeDetails { event, expected, name, venue, details, is_announced }
     CorrectEvent = CorrectEvent { change, rules, sections }
     KeyBinding = KeyBinding { caller, key, request, at: at_ms }

@@ -305,6 +305,7 @@ fn with_doors(from: Option<Timestamp>, until: Option<Timestamp>) -> CatalogueCom
                 sections: vec!["Stalls".to_owned()],
                 from,
                 until,
+                is_exclusive: false,
             }],
             ..details()
         },

@@ -6,6 +6,7 @@ use catalogue::backend::read_people;
 use ledger::{BuyerId, OrderId};
 use locale::Language;
 use people::secrets::Purpose;
+use people::{AccountKind, PeopleCommand};
 use serde::{Deserialize, Serialize};
 
 use crate::Context;
@@ -91,6 +92,36 @@ impl Context {
         let known = read_people(&*self.backend, |people, _| people.person(person).cloned());
         let profile = known.and_then(|person| self.open_profile(&person.profile).ok());
         profile.map_or(Language::default(), |profile| profile.language)
+    }
+
+    /// Gives an account that a ticket transfer has created the language of its owner's first sign-in, in place of the sender's. Call it
+    /// when the address is verified, and before the session starts, which claims the account.
+    pub(super) async fn adopt_language(
+        &self,
+        person: BuyerId,
+        own: &Profile,
+    ) -> Result<(), Problem> {
+        let unclaimed = read_people(&*self.backend, |people, _| {
+            people
+                .activity(person)
+                .filter(|it| it.kind == AccountKind::Unclaimed)?;
+            people.person(person).map(|known| known.profile.clone())
+        });
+        let Some(before) = unclaimed else {
+            return Ok(());
+        };
+        let before = self.open_profile(&before)?;
+        let after = Profile {
+            name: before.name.clone().or_else(|| own.name.clone()),
+            language: own.language,
+            ..before.clone()
+        };
+        if after != before {
+            let profile = self.seal_profile(&after);
+            self.propose_people(PeopleCommand::SetProfile { person, profile })
+                .await?;
+        }
+        Ok(())
     }
 
     /// Bytes from a cryptographic random number generator.

@@ -50,6 +50,7 @@ impl Context {
                 ));
             }
         }
+        self.adopt_language(person, &profile).await?;
         let secret = self.random_bytes();
         let command = PeopleCommand::StartSession {
             person,

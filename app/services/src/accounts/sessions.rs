@@ -49,6 +49,10 @@ pub async fn start(
     if !known.is_open(now) && !may_be_repeated {
         return Err(rejections::people(PeopleRejection::SignInOver, now));
     }
+    if is_right && known.session.is_none() {
+        let own = context.open_profile(&known.profile)?;
+        context.adopt_language(known.person, &own).await?;
+    }
     let secret = match &key {
         Some(key) => secrets.session_secret(sign_in, &(prefix(role) + key)),
         None => context.random_bytes(),

@@ -6,8 +6,8 @@
 use api_types::batches::{DATES_MAX, DateResult, SeriesAnswer, SeriesRequest};
 use api_types::drafts::{NewDraft, PublishRequest};
 use api_types::problem::Problem;
-use catalogue::{EventRecord, text, version};
-use ledger::Timestamp;
+use catalogue::{DraftId, EventDetails, EventRecord, text, version};
+use ledger::{EventId, Timestamp};
 use people::HouseId;
 
 use super::publish::{publish, publish_key};
@@ -15,6 +15,7 @@ use super::{draft_of_key, new_draft_content, store_new};
 use crate::Context;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::batch::{TimeBudget, check_key, check_length};
+use crate::events::production::check_date;
 use crate::events::{event_of_key, parse_event_id};
 
 /// Copies an event to other dates. `key` is the request's `Idempotency-Key`.
@@ -99,10 +100,17 @@ impl Series<'_> {
         let (context, original) = (self.context, text::id(self.original.plan.event.0));
         let opens_together = self.opens_at.is_some();
         let key = format!("{original} {} {} {opens_together}", self.key, starts_at.0);
-        if self.is_published
-            && let Some(event) = self.published_before(&key)
-        {
-            return Ok(Some(event));
+        if self.is_published {
+            if let Some(event) = self.published_before(&key) {
+                return Ok(Some(event));
+            }
+            // Before the draft is stored, so that none is left over.
+            let details = EventDetails {
+                starts_at: Some(starts_at),
+                production: Some(self.original.production()),
+                ..self.original.details.clone()
+            };
+            check_date(context, self.ids(&key).1, &self.original.venue, &details)?;
         }
         let copy = NewDraft {
             event: None,
@@ -137,11 +145,15 @@ impl Series<'_> {
         Ok(Some(event.event_id))
     }
 
+    fn ids(&self, key: &str) -> (DraftId, EventId) {
+        let house = self.original.organizer;
+        let draft = draft_of_key(HouseId(house), key);
+        (draft, event_of_key(house, &publish_key(draft)))
+    }
+
     /// The event of a date that an earlier request has finished. The original may have changed since, so it is not copied again.
     fn published_before(&self, key: &str) -> Option<String> {
-        let (backend, house) = (&self.context.backend, self.original.organizer);
-        let draft = draft_of_key(HouseId(house), key);
-        let event = event_of_key(house, &publish_key(draft));
+        let (backend, (draft, event)) = (&self.context.backend, self.ids(key));
         let is_finished =
             self.context.any_event(event).is_some() && !backend.drafts().contains_key(&draft);
         is_finished.then(|| text::id(event.0))

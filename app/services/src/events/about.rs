@@ -144,7 +144,7 @@ pub(crate) fn apply_about(
     details.no_single_seats = about.no_single_seats.unwrap_or(details.no_single_seats);
     details.changing_codes = about.changing_codes.unwrap_or(details.changing_codes);
     if let Some(doors) = &about.doors {
-        details.doors = doors::read(doors)?;
+        details.doors = doors::read(doors, &details.doors, context.backend.version())?;
     }
     if let Some(questions) = &about.questions {
         details.questions = questions::read(questions)?;

@@ -186,6 +186,7 @@ fn event_view(
             tax: None,
             ..about_view(&record.details)
         },
+        exclusive_doors: record.details.exclusive_doors().collect(),
         house: house.map(|house| public_house(house, record.plan.event)),
         previous_starts_at: record.details.previous_starts_at.map(text::time),
         previous_doors_at: record.details.previous_doors_at.map(text::time),

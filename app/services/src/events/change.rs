@@ -62,8 +62,16 @@ pub async fn change(
         Ok(command.filter(|_| !check))
     });
     let version = version.await?;
-    if request.about.is_some() && !check {
+    if let Some(about) = request.about.filter(|_| !check) {
         context.reschedule_resales(event).await?;
+        if about
+            .starts_at
+            .or(about.ends_at)
+            .or(about.time_zone)
+            .is_some()
+        {
+            Box::pin(context.shorten_reservations(event)).await?;
+        }
     }
     Ok(ChangeAnswer {
         version,
@@ -195,6 +203,9 @@ fn changed_texts(
         changing_codes::check(context, record, &details)?;
         check_rates(&details)?;
         check_rules(context, &record.plan, &details)?;
+    }
+    if details.starts_at != record.details.starts_at {
+        production::check_date(context, record.plan.event, &venue, &details)?;
     }
     if keeps_previous(context, record)? {
         let before = &record.details;

@@ -43,6 +43,13 @@ pub(crate) fn request_like(
     let draw = rules.queue.as_ref().map(|queue| &queue.draw);
     let release_window_s = u16::try_from(rules.release_window_ms / 1_000).unwrap_or(u16::MAX);
     let is_usual = release_window_s == default_release_window_s(draw);
+    let mut about = about_view(&shift.details(details));
+    // Nodes of earlier releases could not publish a draft with this member.
+    if context.backend.version() >= catalogue::version::EXCLUSIVE_DOORS {
+        for (copy, door) in about.doors.iter_mut().flatten().zip(&details.doors) {
+            copy.exclusive = (!door.is_exclusive && !door.sections.is_empty()).then_some(false);
+        }
+    }
     Ok(CreateRequest {
         name: record.name.clone(),
         venue: record.venue.clone(),
@@ -68,7 +75,7 @@ pub(crate) fn request_like(
         prices: hall.map_or(BTreeMap::new(), |hall| prices(hall, &record.plan.sections)),
         held_back: hall.map_or(Vec::new(), |hall| held_back(hall, &record.plan.sections)),
         ticket_types: details.ticket_types.iter().map(ticket_type).collect(),
-        about: Some(about_view(&shift.details(details))),
+        about: Some(about),
         date_of: None,
     })
 }

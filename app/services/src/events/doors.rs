@@ -3,6 +3,7 @@
 use api_types::events::DoorRules;
 use api_types::problem::Problem;
 use catalogue::text;
+use catalogue::version::EXCLUSIVE_DOORS;
 use ledger::Timestamp;
 use ledger::limits::{DOOR_NAME_BYTES_MAX, DOORS_PER_EVENT_MAX};
 
@@ -34,6 +35,7 @@ pub fn read_door_rules(rules: &DoorRules) -> Result<catalogue::DoorRules, (&'sta
         sections: rules.sections.clone(),
         from: time("from", &rules.from)?,
         until: time("until", &rules.until)?,
+        is_exclusive: false,
     })
 }
 
@@ -46,7 +48,12 @@ pub(crate) fn is_door_name(name: &str) -> bool {
 }
 
 /// Whether the sections exist is seen at the door: a plan with other names must not keep an event from being changed.
-pub(super) fn read(doors: &[DoorRules]) -> Result<Vec<catalogue::DoorRules>, Problem> {
+/// A rule that is among `before` keeps its effect.
+pub(super) fn read(
+    doors: &[DoorRules],
+    before: &[catalogue::DoorRules],
+    version: u16,
+) -> Result<Vec<catalogue::DoorRules>, Problem> {
     if doors.len() > DOORS_PER_EVENT_MAX {
         let detail = format!("at most {DOORS_PER_EVENT_MAX} doors");
         return Err(Problem::field("about.doors", detail));
@@ -55,7 +62,11 @@ pub(super) fn read(doors: &[DoorRules]) -> Result<Vec<catalogue::DoorRules>, Pro
     for (at, door) in doors.iter().enumerate() {
         let problem =
             |(field, detail)| Problem::field(format!("about.doors[{at}].{field}"), detail);
-        let door = read_door_rules(door).map_err(problem)?;
+        let wanted = door.exclusive;
+        let mut door = read_door_rules(door).map_err(problem)?;
+        // `door` is not exclusive yet, so it equals only a rule that is not.
+        let is_exclusive = wanted.unwrap_or_else(|| !before.contains(&door));
+        door.is_exclusive = is_exclusive && !door.sections.is_empty() && version >= EXCLUSIVE_DOORS;
         if valid.iter().any(|known| known.name == door.name) {
             let detail = "another door has this name".to_owned();
             return Err(problem(("name", detail)));

@@ -107,6 +107,7 @@ pub(crate) fn sections(
         }
         by_category.insert(number, prices);
     }
+    let amounts: BTreeSet<u64> = by_category.values().map(|prices| prices[0]).collect();
     // An index, because a hall has up to 750,000 chairs and a request as many selections.
     let selections = held_back.iter().flat_map(selections_of);
     let mut positions = BTreeMap::new();
@@ -152,8 +153,8 @@ pub(crate) fn sections(
         let valid = ValidSection {
             layout,
             price: prices[0],
-            // Sections of one category are searched in their order.
-            tier: section.category.into(),
+            // Categories are in the order in which a file happens to name them, so the price decides.
+            tier: amounts.iter().filter(|other| **other > prices[0]).count() as u16,
             type_prices: prices[1..].to_vec(),
         };
         (section.name.clone(), valid)

@@ -7,12 +7,12 @@ use std::sync::Arc;
 use api_types::problem::Problem;
 use api_types::productions::PRODUCTION_DATES_MAX;
 use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::{EventRecord, ProductionId, text};
+use catalogue::{CatalogueRejection, EventDetails, EventRecord, ProductionId, text};
 use ledger::EventId;
 
-use crate::Context;
 use crate::auth::{Caller, Task};
 use crate::vouchers::inherit::{copy_to, is_inherited};
+use crate::{Context, rejections};
 
 /// The dates that are not archived, the earliest first.
 pub(crate) fn dates(context: &Context, production: ProductionId) -> Vec<Arc<EventRecord>> {
@@ -44,12 +44,28 @@ pub(super) async fn inherit(
     }
     let original = joinable(context, caller, record, original).await?;
     record.details.production = Some(original.production());
+    check_date(context, record.plan.event, &record.venue, &record.details)?;
     let (now, vouchers) = (context.backend.now(), original.plan.rules.vouchers.iter());
     for voucher in vouchers.filter(|it| is_inherited(it, now)) {
         let copy = copy_to(voucher, &original, record);
         record.plan.rules.vouchers.extend(copy);
     }
     Ok(())
+}
+
+/// Refuses a date that the production has already. From cluster version 6 on, the catalogue also decides between concurrent requests.
+pub(crate) fn check_date(
+    context: &Context,
+    event: EventId,
+    venue: &str,
+    details: &EventDetails,
+) -> Result<(), Problem> {
+    match read_catalogue(&*context.live().backend, |it| {
+        it.has_same_date(event, venue, details)
+    }) {
+        true => Err(rejections::catalogue(CatalogueRejection::DateExists)),
+        false => Ok(()),
+    }
 }
 
 /// The production of `event` after a request with this `date_of`; `None` if it stays.

@@ -150,6 +150,7 @@ fn change_type(change: &Change) -> &'static str {
         Change::OrderCommitted { .. } => "order_committed",
         Change::OrderPaid { .. } => "order_paid",
         Change::OrderBooked(_) => "order_booked",
+        Change::OrderCorrected { .. } => "order_corrected",
         Change::OrderClosed { .. } => "order_closed",
         Change::RefundStarted { .. } => "refund_started",
         Change::OrderRefunded { .. } => "order_refunded",

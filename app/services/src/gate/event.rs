@@ -37,6 +37,7 @@ pub async fn show(
         until: text::time(caller.until),
         door,
         doors: details.doors.iter().map(DoorRules::of).collect(),
+        exclusive_doors: details.exclusive_doors().collect(),
         re_entry: details.re_entry,
         sections: event.section_names.clone(),
         keys: context.ticket_keys.published().keys.clone(),

@@ -46,13 +46,15 @@ pub(super) async fn read(
         },
         Code::Signed { event: half, .. } => CodeContent::OtherEvent(context.event_with_half(half)),
         Code::Short(short) => {
-            if let Some(ticket) = super::imported::find(context, event, short)? {
-                return Ok(CodeContent::Ticket {
-                    ticket,
-                    revision: 0,
-                    short,
-                    digits: None,
-                });
+            for short in std::iter::once(short).chain(ShortCode::other_lengths(code)) {
+                if let Some(ticket) = super::imported::find(context, event, short)? {
+                    return Ok(CodeContent::Ticket {
+                        ticket,
+                        revision: 0,
+                        short,
+                        digits: None,
+                    });
+                }
             }
             let tickets = super::list::tickets(context, lists, event).await?;
             // Codes of other systems can be as long.

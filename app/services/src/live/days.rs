@@ -12,13 +12,13 @@ const MINUTE_MS: u64 = 60_000;
 /// Minutes that are shown one by one.
 pub const MINUTES: usize = 60;
 
-/// Sales by day at the venue and price zone, and by minute.
+/// Sales by day at the venue and category, and by minute.
 pub struct SoldOverTime {
     zone: TimeZone,
     now: Timestamp,
     /// The day of the last sale that was added: its date, beginning and end.
     day: (Date, Timestamp, Timestamp),
-    pub by_day: BTreeMap<Date, BTreeMap<u8, Sold>>,
+    pub by_day: BTreeMap<Date, BTreeMap<usize, Sold>>,
     /// Tickets in each of the last [`MINUTES`], the present one last.
     pub by_minute: Vec<u32>,
 }
@@ -35,11 +35,11 @@ impl SoldOverTime {
         }
     }
 
-    /// `price_zone` is the number of the seats' zone. Calls in the order of time are fastest.
-    pub fn add(&mut self, at: Timestamp, price_zone: u8, sold: Sold) {
+    /// `category` is the position of the seats' category. Calls in the order of time are fastest.
+    pub fn add(&mut self, at: Timestamp, category: usize, sold: Sold) {
         let date = self.date_of(at);
         let day = self.by_day.entry(date).or_default();
-        let sum = day.entry(price_zone).or_default();
+        let sum = day.entry(category).or_default();
         sum.tickets = sum.tickets.saturating_add(sold.tickets);
         sum.price = sum.price.saturating_add(sold.price);
         // The ledger's clock may be ahead of this node's.

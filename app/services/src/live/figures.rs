@@ -1,11 +1,12 @@
 //! Figures of a running sale. Only a few numbers are copied under the ledgers' locks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::events::CountsView;
 use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
 use api_types::problem::Problem;
 use catalogue::{EventRecord, text};
+use ledger::event::{Layout, SectionPlan};
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::reports::Sold;
 use ledger::{Ledger, SectionNo, Timestamp};
@@ -59,11 +60,13 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
     }
     let places = Places::of(context, record)?;
     let by_section = counts_by_section(context, record)?;
-    let categories = categories(&places, &by_section);
+    let (categories, positions) = categories(&places, &by_section);
     let details = &record.details;
     let mut sold = SoldOverTime::new(&details.time_zone, now);
     for (at, section, tickets) in &orders.sold {
-        sold.add(*at, places.zone(*section), *tickets);
+        if let Some(category) = positions.get(usize::from(section.0)) {
+            sold.add(*at, *category, *tickets);
+        }
     }
     let counts = CountsView::total(&by_section);
     let sale = sale_state(record, now, &counts);
@@ -99,35 +102,58 @@ pub(crate) fn span_view(span: Span) -> SpanView {
     }
 }
 
-fn categories(places: &Places<'_>, by_section: &[CountsView]) -> Vec<CategoryView> {
-    let mut zones: BTreeMap<u8, CategoryView> = BTreeMap::new();
-    for (number, counts) in (0..).map(SectionNo).zip(by_section) {
-        let zone = places.zone(number);
-        let category = zones.entry(zone).or_insert_with(|| CategoryView {
+/// The categories by zone, and the position of each section's. A standing area is a category of its own, because areas with the same
+/// price can be different days.
+fn categories(places: &Places<'_>, by_section: &[CountsView]) -> (Vec<CategoryView>, Vec<usize>) {
+    let record = places.record();
+    let key = |(number, plan): (u16, &SectionPlan)| {
+        let is_standing = matches!(plan.layout, Layout::Standing { .. });
+        (
+            places.zone(SectionNo(number)),
+            is_standing.then_some(number),
+        )
+    };
+    let keys: Vec<_> = (0..).zip(&record.plan.sections).map(key).collect();
+    let sorted = Vec::from_iter(BTreeSet::from_iter(keys.iter().copied()));
+    let positions: Vec<usize> = keys
+        .iter()
+        .map(|key| sorted.partition_point(|it| it < key))
+        .collect();
+    let mut categories = BTreeMap::new();
+    for ((number, counts), at) in (0..).map(SectionNo).zip(by_section).zip(&positions) {
+        let (zone, area) = sorted[*at];
+        let is_shared = || area.is_some() && sorted.iter().filter(|it| it.0 == zone).count() > 1;
+        let category = categories.entry(*at).or_insert_with(|| CategoryView {
             zone,
-            name: places.in_hall(number).and_then(|known| known.category_name),
+            name: places
+                .in_hall(number)
+                .and_then(|known| known.category_name)
+                .filter(|_| !is_shared()),
             sections: Vec::new(),
             counts: CountsView::default(),
         });
-        let name = places.record().section_name(number);
-        category.sections.push(name.to_owned());
+        category
+            .sections
+            .push(record.section_name(number).to_owned());
         category.counts.add(*counts);
     }
-    zones.into_values().collect()
+    (categories.into_values().collect(), positions)
 }
 
 /// The latest day first.
 fn days(sold: &SoldOverTime, categories: &[CategoryView]) -> Vec<DayView> {
     let days = sold.by_day.iter().rev();
-    let day = |(date, zones): (&jiff::civil::Date, &BTreeMap<u8, Sold>)| DayView {
+    let day = |(date, by_category): (&jiff::civil::Date, &BTreeMap<usize, Sold>)| DayView {
         date: date.to_string(),
-        sold: zones.values().map(|sold| u64::from(sold.tickets)).sum(),
-        price: zones
+        sold: by_category
+            .values()
+            .map(|sold| u64::from(sold.tickets))
+            .sum(),
+        price: by_category
             .values()
             .fold(0, |sum, sold| sum.saturating_add(sold.price)),
-        by_category: categories
-            .iter()
-            .map(|category| zones.get(&category.zone).map_or(0, |sold| sold.tickets))
+        by_category: (0..categories.len())
+            .map(|category| by_category.get(&category).map_or(0, |sold| sold.tickets))
             .collect(),
     };
     days.map(day).collect()

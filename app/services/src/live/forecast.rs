@@ -15,6 +15,9 @@ const TICKETS_MIN: u32 = 30;
 /// Speeds vary at least by this part, whatever the last minutes were like.
 const DOUBT_MIN: f64 = 0.1;
 
+/// Speeds that are in doubt by more than this part come from a few large orders, which say nothing about the next ones.
+const DOUBT_MAX: f64 = 0.6;
+
 /// Farther ahead, the present speed says nothing.
 const AHEAD_MS_MAX: f64 = 12.0 * 60.0 * MINUTE_MS;
 
@@ -33,17 +36,22 @@ pub fn sold_out(left: u64, by_minute: &[u32], now: Timestamp) -> Option<Span> {
     // The sale may have begun within the first minute.
     let since_begin = &over[first + 1..];
     let recent = &since_begin[since_begin.len().saturating_sub(RECENT_MINUTES)..];
-    let enough = |minutes: &&[u32]| {
-        minutes.len() >= MINUTES_MIN && minutes.iter().sum::<u32>() >= TICKETS_MIN
-    };
-    let minutes = [recent, since_begin].into_iter().find(enough)?;
+    span(left, speeds(recent).or_else(|| speeds(since_begin))?, now)
+}
+
+/// The lowest and the highest likely speed. `None` if these minutes show no steady sale.
+fn speeds(minutes: &[u32]) -> Option<[f64; 2]> {
+    if minutes.len() < MINUTES_MIN || minutes.iter().sum::<u32>() < TICKETS_MIN {
+        return None;
+    }
     let count = minutes.len() as f64;
     let mean = minutes.iter().map(|sold| f64::from(*sold)).sum::<f64>() / count;
     let squares = minutes.iter().map(|sold| (f64::from(*sold) - mean).powi(2));
     let deviation = (squares.sum::<f64>() / (count - 1.0)).sqrt();
     // Two standard errors of the mean.
-    let doubt = (2.0 * deviation / count.sqrt()).min(mean / 2.0);
-    span(left, [mean - doubt, mean + doubt], now)
+    let doubt = 2.0 * deviation / count.sqrt();
+    let shown = doubt.min(mean / 2.0);
+    (doubt <= mean * DOUBT_MAX).then_some([mean - shown, mean + shown])
 }
 
 /// When `left` people or tickets will be gone at speeds between these, in a minute. `None` if that is too far ahead.
@@ -89,6 +97,20 @@ mod tests {
         assert_eq!(ahead(1_800, &unsteady), Some((10, 41)));
         assert_eq!(ahead(1, &steady), Some((0, 1)), "never a single minute");
         assert_eq!(ahead(0, &steady), None);
+    }
+
+    #[test]
+    fn a_few_groups_predict_no_sell_out() {
+        let trickle = [&[1; 20][..], &[31, 1, 1]].concat();
+        for sold in [
+            &[1, 30, 0, 0, 0][..],
+            &[1, 30, 30, 0, 0],
+            &[1, 40, 0, 25, 0, 0, 30, 0, 0],
+            &trickle,
+        ] {
+            let by_minute = [&[0; 30][..], sold].concat();
+            assert_eq!(sold_out(369, &by_minute, NOW), None, "{sold:?}");
+        }
     }
 
     #[test]

@@ -154,5 +154,10 @@ fn lost(
     }
     let subject = fill(t.lost_subject, &[&words.dated_name()]);
     let opening = (subject, opening.join(" "));
-    Ok(order_mail::notice(context, words, opening, Vec::new()))
+    let mut message = order_mail::notice(context, words, opening, Vec::new());
+    if held.is_empty() {
+        let removal = order_mail::calendar_removal(context, words, &message.subject);
+        message.attachments.extend(removal);
+    }
+    Ok(message)
 }

@@ -41,6 +41,41 @@ fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Docum
 
 /// The event as a calendar file, with the seats of the valid tickets; `None` if it has no date.
 pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> Option<String> {
+    calendar_entry(context, words, tickets).map(|entry| entry.file(calendar_time))
+}
+
+/// The file that cancels the entry of a holder whose last ticket was exchanged, refunded or resold. `title` says why, because some
+/// calendars do not show that an entry is cancelled.
+pub(super) fn calendar_removal(
+    context: &Context,
+    words: &Words<'_>,
+    title: &str,
+) -> Option<Attachment> {
+    let entry = calendar_entry(context, words, &[])?;
+    let removal = calendar::Entry {
+        sequence: entry.sequence + 1,
+        title: title.to_owned(),
+        description: String::new(),
+        is_cancelled: true,
+        ..entry
+    };
+    Some(calendar_attachment(removal.file(calendar_time)))
+}
+
+fn calendar_attachment(file: String) -> Attachment {
+    Attachment {
+        name: "event.ics".to_owned(),
+        content_type: "text/calendar; charset=utf-8".to_owned(),
+        content_id: None,
+        content: file.into_bytes(),
+    }
+}
+
+fn calendar_entry(
+    context: &Context,
+    words: &Words<'_>,
+    tickets: &[Page],
+) -> Option<calendar::Entry> {
     let record = words.places.record();
     let starts_at_ms = record.details.starts_at?.0;
     let t = words.texts();
@@ -49,7 +84,7 @@ pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> 
     let page = words.page.as_ref();
     description.extend(page.map(|page| format!("{}\n{page}", t.your_tickets)));
     let is_cancelled = words.is_cancelled();
-    let entry = calendar::Entry {
+    Some(calendar::Entry {
         uid: uid(words.order),
         // A cancellation is no announced change, and calendars have to accept it as one.
         sequence: record.plan.rules.notice + u32::from(is_cancelled),
@@ -61,8 +96,7 @@ pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> 
         ends_at_ms: record.details.ends_at.map(|end| end.0),
         written_at_ms: context.backend.now().0,
         is_cancelled,
-    };
-    Some(entry.file(calendar_time))
+    })
 }
 
 /// The complete mail.
@@ -100,14 +134,23 @@ pub fn message(
     // The entry of a cancelled event replaces the one in the buyer's calendar.
     if !letter.pages.is_empty() || words.is_cancelled() {
         let file = calendar_file(context, words, &letter.pages);
-        attachments.extend(file.map(|file| Attachment {
-            name: "event.ics".to_owned(),
-            content_type: "text/calendar; charset=utf-8".to_owned(),
-            content_id: None,
-            content: file.into_bytes(),
-        }));
+        attachments.extend(file.map(calendar_attachment));
+    } else if has_lost_all(context, words, reason)? {
+        attachments.extend(calendar_removal(context, words, &letter.subject));
     }
     Ok(addressed(context, words, &letter, attachments))
+}
+
+/// Whether a mail reports a return after which its recipient has no ticket of the order.
+fn has_lost_all(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<bool, Problem> {
+    let is_return = matches!(
+        reason,
+        MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange
+    );
+    let order = words.order;
+    Ok(is_return
+        && order.was_paid()
+        && (!order.is_paid() || context.held_tickets(order, words.holder)?.is_empty()))
 }
 
 /// A mail about an order without its files. `opening` is the subject and the first sentences.

@@ -18,6 +18,7 @@ use crate::Context;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
 use crate::halls::Places;
+use crate::office::reservations::deadline::end_of_event;
 use crate::office::{Contact, order_contact};
 use crate::orders::{currency, is_complimentary, seat_id, type_label, type_name};
 use crate::texts::{OrderMailTexts, ReminderTexts};
@@ -175,7 +176,11 @@ impl Words<'_> {
     /// The sentence about the deadline of an unpaid order.
     pub fn reserved_until(&self) -> String {
         let language = self.profile.language;
-        let until = LocalTime::new(self.order.until, &self.places.record().details.time_zone);
+        let record = self.places.record();
+        // The notice of an earlier date can be written before the reservation is shortened.
+        let end = end_of_event(record).filter(|end| *end > self.order.opened_at());
+        let until = end.map_or(self.order.until, |end| end.min(self.order.until));
+        let until = LocalTime::new(until, &record.details.time_zone);
         fill(
             ReminderTexts::of(language).opening,
             &[&until.deadline(language)],

@@ -6,9 +6,10 @@ use api_types::problem::{Code, Problem};
 use catalogue::text;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
-use ledger::{Timestamp, version};
+use ledger::version;
 
 use super::customer::{Customer, NAME_CHARS_MAX};
+use super::reservations::deadline::{AT_COUNTER_MS, read_until};
 use crate::Context;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::is_line;
@@ -17,9 +18,6 @@ use crate::idempotency::RequestKey;
 use crate::orders::view::order_view;
 use crate::orders::{FoundOrder, set_names, wait_until_held};
 use crate::reserve::{OfficeWish, has_order, reserve_at_office};
-
-/// How long somebody at the counter has to pay.
-const AT_COUNTER_MS: u64 = 10 * 60_000;
 
 /// Reserves seats as the box office.
 pub async fn reserve(
@@ -36,7 +34,7 @@ pub async fn reserve(
 
     let now = context.backend.now();
     let until = match &request.until {
-        Some(until) => read_until(until, now)?,
+        Some(until) => read_until(until, &record, now)?,
         None => now.plus_ms(AT_COUNTER_MS),
     };
     let best = request.best_available.as_ref().map_or(0, |best| best.count);
@@ -96,10 +94,4 @@ pub async fn reserve(
     context.remind_of(&record, &found).await?;
     let view = order_view(&Places::of(context, &record)?, &found, false);
     Ok(view)
-}
-
-pub(super) fn read_until(until: &str, now: Timestamp) -> Result<Timestamp, Problem> {
-    let latest = now.plus_ms(ledger::limits::OFFICE_HOLD_MS_MAX);
-    let until = text::parse_time(until).filter(|until| *until > now && *until <= latest);
-    until.ok_or_else(|| Problem::field("until", "a time within the next 45 days"))
 }

@@ -9,8 +9,9 @@ use api_types::problem::{Code, Problem};
 use catalogue::archive::ArchiveKey;
 use catalogue::{EventRecord, text};
 use charts::formats::words;
+use ledger::command::CloseReason;
 use ledger::orders::Order;
-use ledger::outcome::LegSeats;
+use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
 
 use super::find_archived::Candidates;
@@ -23,7 +24,7 @@ use crate::archive::{AnyEvent, MoveWatch};
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::halls::Places;
 use crate::mails::order_name;
-use crate::orders::status;
+use crate::orders::{reservation, status};
 
 /// Fewer letters would fit too many people.
 const LETTERS_MIN: usize = 3;
@@ -38,7 +39,8 @@ const EVENTS_OF_SEAT_MAX: usize = 100;
 
 /// Orders of the caller's events: by the beginnings of words in the name or e-mail address of the buyer, or of somebody who
 /// has a ticket from the buyer; by the order's number or id; by a seat, as in `F 12` or `Stalls 3 12`; or by a ticket's
-/// code, typed or scanned. Archived events are not searched by seats and typed codes.
+/// code, typed or scanned. Expired reservations are found by person, number and id. Archived events are not searched by seats and
+/// typed codes.
 pub async fn find(
     context: &Context,
     index: &Arc<PeopleIndex>,
@@ -204,6 +206,8 @@ impl Search<'_> {
                 }
             })?;
         }
+        let is_wanted = |order: &Order| people.contains(order.buyer) || has_number(order.id);
+        found.extend(self.expired(is_wanted)?);
         found.sort_unstable();
         found.dedup();
         // Checking decrypts, so it ends as soon as the answer is full.
@@ -219,13 +223,42 @@ impl Search<'_> {
         Ok(checked)
     }
 
+    /// The expired reservations of the events that are wanted.
+    fn expired(&self, is_wanted: impl Fn(&Order) -> bool) -> Result<Vec<(Rank, OrderId)>, Problem> {
+        let mut ids = Vec::new();
+        for shard in self.context.router()?.shards() {
+            self.context.read(shard, |ledger, _| {
+                let all = self
+                    .events
+                    .keys()
+                    .flat_map(|event| ledger.expired_reservations_of(*event));
+                ids.extend(all.filter(|it| is_wanted(it)).map(|order| order.id));
+            })?;
+        }
+        self.ranked(ids)
+    }
+
+    /// Reads an order that is not closed, or an expired reservation.
+    fn read<T>(
+        &self,
+        id: OrderId,
+        read: impl Fn(&Order, OrderPhase) -> T,
+    ) -> Result<Option<T>, Problem> {
+        let open = self.context.read(id.home(), |ledger, _| {
+            ledger.order(id).map(|order| read(order, order.phase()))
+        })?;
+        if open.is_some() {
+            return Ok(open);
+        }
+        let phase = OrderPhase::Closed(CloseReason::Expired);
+        Ok(reservation::expired(self.context, id)?.map(|order| read(&order, phase)))
+    }
+
     /// Whether the buyer or a holder fits by what this order knows of them. Forgets the holders who do not.
     fn fits(&mut self, people: &FoundPeople<'_>, id: OrderId) -> Result<bool, Problem> {
+        let buyer = self.read(id, |order, _| order.buyer)?;
         let holders = self.holders.entry(id).or_default();
         holders.retain(|holder| people.fits_order(*holder, id));
-        let buyer = self.context.read(id.home(), |ledger, _| {
-            ledger.order(id).map(|order| order.buyer)
-        })?;
         Ok(!holders.is_empty() || buyer.is_some_and(|buyer| people.fits_order(buyer, id)))
     }
 
@@ -254,9 +287,7 @@ impl Search<'_> {
     ) -> Result<Vec<(Rank, OrderId)>, Problem> {
         let mut found = Vec::new();
         for id in orders {
-            let event = self.context.read(id.home(), |ledger, _| {
-                ledger.order(id).map(|order| order.event)
-            })?;
+            let event = self.read(id, |order, _| order.event)?;
             let record = event.and_then(|event| self.events.get(&event));
             found.extend(record.map(|record| (self.rank(record), id)));
         }
@@ -279,15 +310,17 @@ impl Search<'_> {
         found.sort_unstable();
         let mut orders = Vec::with_capacity(found.len());
         for (_, id) in found {
-            let order = self
-                .context
-                .read(id.home(), |ledger, _| ledger.order(id).cloned())?;
-            orders.extend(order.and_then(|order| self.view(&order)).transpose()?);
+            let order = self.read(id, |order, phase| (order.clone(), phase))?;
+            orders.extend(
+                order
+                    .and_then(|(order, phase)| self.view(&order, phase))
+                    .transpose()?,
+            );
         }
         Ok(FoundOrders { orders, more })
     }
 
-    fn view(&self, order: &Order) -> Option<Result<FoundOrder, Problem>> {
+    fn view(&self, order: &Order, phase: OrderPhase) -> Option<Result<FoundOrder, Problem>> {
         let (state, record) = (self.context, self.events.get(&order.event)?);
         let Contact { name, email } =
             order_contact(state, order.buyer, order.id).unwrap_or_else(|| {
@@ -307,7 +340,7 @@ impl Search<'_> {
             event: record.name.clone(),
             starts_at: details.starts_at.map(text::time),
             time_zone: details.time_zone.clone(),
-            status: status(order.phase()).into(),
+            status: status(phase).into(),
             exchanged: order.is_exchanged(),
             name,
             email: Some(email).filter(|email| !email.is_empty()),

@@ -26,7 +26,12 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
     let shards = context.router()?.count();
     let exists = |shard: ShardId| (1..=shards).contains(&shard.0);
     if let Some(id) = text::parse_order(text).filter(|id| exists(id.home()))
-        && context.read(id.home(), |ledger, _| ledger.order(id).is_some())?
+        && context.read(id.home(), |ledger, _| {
+            ledger
+                .order(id)
+                .or(ledger.expired_reservation(id))
+                .is_some()
+        })?
     {
         return Ok(Some(id));
     }

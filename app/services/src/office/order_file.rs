@@ -136,6 +136,7 @@ pub async fn set_mail_to(
     };
     let entry = audit.entry(context, "order.mail_address", text::id(order.0));
     context.change_order_file(entry, command).await?;
+    context.report_correction(order).await?;
     Ok(MailToView::new(own, email))
 }
 

@@ -175,6 +175,7 @@ impl Split<'_> {
             .zip(self.customer.name.as_deref())
         {
             write_names(state, self.record, order, vec![(seat, name)]).await?;
+            state.report_correction(order.id).await?;
         }
         if to != order.buyer {
             state.queue_tickets(to, order.id).await?;

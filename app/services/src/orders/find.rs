@@ -7,12 +7,14 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
+use ledger::command::CloseReason;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use ledger::orders::{ClosedOrder, Order};
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
 use tokio::time::Instant;
 
+use super::reservation;
 use crate::auth::{Caller, Role, Task};
 use crate::{Context, rejections};
 
@@ -133,7 +135,18 @@ async fn find(
         .backend
         .catch_up(home, context.config.limits.deadline)
         .await?;
-    read_local(context, order)?.0.ok_or_else(unknown)
+    match read_local(context, order)? {
+        (Some(found), _) => Ok(found),
+        // An expired reservation outlasts the record of its closed order.
+        (None, _) => {
+            let expired = reservation::expired(context, order)?.ok_or_else(unknown)?;
+            Ok(FoundOrder::Closed(ClosedOrder::new(
+                &expired,
+                CloseReason::Expired,
+                expired.until,
+            )))
+        }
+    }
 }
 
 /// Finds an order of `buyer` as [`wait_until_held`] does.

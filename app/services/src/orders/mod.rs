@@ -4,6 +4,7 @@
 pub mod answers;
 pub mod cancel;
 pub(crate) mod companions;
+mod corrections;
 mod every;
 pub(crate) mod expected_price;
 pub(crate) mod find;

@@ -2,6 +2,7 @@
 
 use api_types::problem::{Code, Problem};
 use catalogue::backend::read_people;
+use ledger::OrderId;
 use ledger::command::VoucherCode;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::orders::Order;
@@ -17,6 +18,30 @@ pub(crate) fn is_by_clerk(context: &Context, order: &Order) -> bool {
             let offer = list.and_then(|list| list.entry(order.buyer)?.offer);
             offer.is_none_or(|offer| offer.order != order.id)
         })
+}
+
+/// A reservation that has expired and can be renewed, from the local replica (ADR 0124).
+///
+/// The ledger also keeps unanswered offers of the waiting list, and abandoned sales at the counter. A clerk has entered no customer
+/// for those.
+pub(crate) fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem> {
+    let order = context.read(id.home(), |ledger, _| {
+        ledger.expired_reservation(id).cloned()
+    })?;
+    Ok(order.filter(|order| {
+        read_people(&*context.backend, |people, _| {
+            let is_walk_in = people.person(order.buyer).is_none();
+            let has_names = people.answers(order.buyer, id).is_some();
+            people.customer(order.buyer, id).is_some()
+                || is_walk_in && (has_names || is_long(order))
+        })
+    }))
+}
+
+/// A shorter hold without a customer is a sale in progress at the counter.
+pub(crate) fn is_long(order: &Order) -> bool {
+    const RESERVED_MS_MIN: u64 = 15 * 60_000;
+    order.until.since_ms(order.opened_at()) >= RESERVED_MS_MIN
 }
 
 /// # Errors

@@ -102,6 +102,8 @@ impl Keys {
             | Change::TicketOnSale { .. }
             | Change::TicketOffSale { .. }
             | Change::TicketOffered { .. } => return false,
+            // Personal data is compared apart from the feed.
+            Change::OrderCorrected { .. } => return false,
             // They follow an `OrderBooked`.
             Change::RefundFailed { .. } | Change::CreditChanged { .. } => return false,
         }

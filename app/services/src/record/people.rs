@@ -1,4 +1,4 @@
-//! Names and email addresses. The feed has no facts about people, so the exporter compares fingerprints of buckets of them. That finds
+//! Names and email addresses. The feed has no facts about accounts, so the exporter compares fingerprints of buckets of them. That finds
 //! every change and erasure, however long the exporter was stopped.
 
 use std::collections::BTreeMap;

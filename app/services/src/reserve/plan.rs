@@ -14,6 +14,7 @@ use api_types::problem::{Code, Problem};
 use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
 use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
+use catalogue::version::BEST_SEATS_BY_PRICE;
 use ledger::command::{LegWant, Want};
 use ledger::event::{Grid, Layout, SectionPlan};
 use ledger::limits::{
@@ -189,10 +190,20 @@ fn named_legs(
     Ok(legs)
 }
 
+/// See [`EventRecord::seat_rank`].
+type Rank = (u64, u64);
+
+fn rank(context: &Context, record: &EventRecord, tier: u16, price: u64) -> Rank {
+    // The version is read only for hall plans.
+    match record.details.chart.is_none() || context.backend.version() < BEST_SEATS_BY_PRICE {
+        true => (tier.into(), price),
+        false => record.seat_rank(tier, price),
+    }
+}
+
 /// A section that may have the wanted seats.
 struct Candidate {
-    /// Tier and price: the smallest is best.
-    rank: (u16, u64),
+    rank: Rank,
     section: SectionNo,
     shard: ShardId,
 }
@@ -210,10 +221,10 @@ fn best_attempts(
         ));
     }
     let except = excepted_seats(record, best)?;
-    let mut candidates = candidates(record, best)?;
+    let mut candidates = candidates(context, record, best)?;
     if candidates.is_empty() && best.sections.is_empty() && !best.accessible {
         return Ok(Plan {
-            attempts: standing_attempts(record, best, seed),
+            attempts: standing_attempts(context, record, best, seed),
             best_available: true,
             possible: Vec::new(),
         });
@@ -240,7 +251,7 @@ fn best_attempts(
         });
     }
     // Each shard with the rank of its best section.
-    let mut shards: Vec<(ShardId, (u16, u64), Vec<SectionNo>)> = Vec::new();
+    let mut shards: Vec<(ShardId, Rank, Vec<SectionNo>)> = Vec::new();
     for candidate in &candidates {
         match shards
             .iter_mut()
@@ -253,7 +264,7 @@ fn best_attempts(
     let count = shards.len().max(1);
     let offset = seed.shard_offset();
     let rotated = |shard: ShardId| (usize::from(shard.0) + offset) % count;
-    let leg = |(shard, _, sections): &(ShardId, (u16, u64), Vec<SectionNo>)| {
+    let leg = |(shard, _, sections): &(ShardId, Rank, Vec<SectionNo>)| {
         let want = Want::Best {
             sections: sections.clone(),
             count: best.count,
@@ -334,7 +345,12 @@ fn excepted_seats(
 
 /// The standing areas that may have the wanted places, the best one first, for events without other ones. At events of earlier releases the
 /// buyer's home comes last, because a repeated request has to make the same attempts.
-fn standing_attempts(record: &EventRecord, best: &BestAvailable, seed: &Seed) -> Vec<Vec<LegWant>> {
+fn standing_attempts(
+    context: &Context,
+    record: &EventRecord,
+    best: &BestAvailable,
+    seed: &Seed,
+) -> Vec<Vec<LegWant>> {
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
     let has_places = |(_, plan): &(SectionNo, &SectionPlan)| {
         matches!(plan.layout, Layout::Standing { capacity } if capacity >= u32::from(best.count))
@@ -348,7 +364,12 @@ fn standing_attempts(record: &EventRecord, best: &BestAvailable, seed: &Seed) ->
     areas.sort_by_key(|(section, plan)| {
         let is_home = plan.shard == seed.home;
         let is_last = is_home && !record.plan.rules.claimed_homes;
-        (is_last, plan.tier, plan.price, !is_home, *section)
+        (
+            is_last,
+            rank(context, record, plan.tier, plan.price),
+            !is_home,
+            *section,
+        )
     });
     let leg = |(section, plan): (SectionNo, &SectionPlan)| {
         let count = best.count;
@@ -361,7 +382,11 @@ fn standing_attempts(record: &EventRecord, best: &BestAvailable, seed: &Seed) ->
     areas.into_iter().take(ATTEMPTS_MAX).map(leg).collect()
 }
 
-fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidate>, Problem> {
+fn candidates(
+    context: &Context,
+    record: &EventRecord,
+    best: &BestAvailable,
+) -> Result<Vec<Candidate>, Problem> {
     // One walk over the event's sections, because both lists can have thousands of names.
     let names: BTreeSet<&str> = best.sections.iter().map(String::as_str).collect();
     let sections = record
@@ -404,7 +429,7 @@ fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidat
         .map(|(number, plan)| (SectionNo(number as u16), plan))
         .filter(|(section, plan)| is_candidate(*section, plan))
         .map(|(section, plan)| Candidate {
-            rank: (plan.tier, plan.price),
+            rank: rank(context, record, plan.tier, plan.price),
             section,
             shard: plan.shard,
         })
@@ -414,9 +439,9 @@ fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidat
 /// The best free seats of a shard, as far as this node knows. The smallest is best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Free {
-    /// Tier, price, and distance from the best seats of the hall. Seats with about the same distance are equally good, so that
+    /// Rank, and distance from the best seats of the hall. Seats with about the same distance are equally good, so that
     /// requests spread over the shards.
-    Seats(u16, u64, usize),
+    Seats(Rank, usize),
     /// There is no replica here, or no other shard.
     Unknown,
     None,
@@ -428,14 +453,17 @@ const SIMILAR_DISTANCE: usize = 4;
 fn best_free(
     context: &Context,
     record: &EventRecord,
-    (shard, _, sections): &(ShardId, (u16, u64), Vec<SectionNo>),
+    (shard, _, sections): &(ShardId, Rank, Vec<SectionNo>),
     best: &BestAvailable,
 ) -> Free {
     let event = record.plan.event;
     match context.read_seats(*shard, event, |seats, _| {
         seats.best_free(sections, best.count, best.accessible)
     }) {
-        Ok(Some((tier, price, distance))) => Free::Seats(tier, price, distance / SIMILAR_DISTANCE),
+        Ok(Some((tier, price, distance))) => Free::Seats(
+            rank(context, record, tier, price),
+            distance / SIMILAR_DISTANCE,
+        ),
         Ok(None) => Free::None,
         Err(_) => Free::Unknown,
     }

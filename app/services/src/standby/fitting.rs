@@ -113,7 +113,7 @@ fn accepted(record: &EventRecord, wish: &StandbyWish) -> Vec<SectionNo> {
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
     let mut accepted: Vec<_> = numbered
         .filter(|(section, _)| wish.accepts(*section))
-        .map(|(section, plan)| (plan.tier, plan.price, section))
+        .map(|(section, plan)| (record.seat_rank(plan.tier, plan.price), section))
         .collect();
     accepted.sort_unstable();
     accepted.into_iter().map(|(.., section)| section).collect()

@@ -183,6 +183,23 @@ impl ShortCode {
         })
     }
 
+    /// The same retail barcode with other numbers of leading zeros. UPC-A has 12 digits, EAN-13 has 13 and GTIN-14 has 14, and readers
+    /// add or drop zeros to convert between them. Empty for other texts.
+    pub fn other_lengths(text: &str) -> Vec<Self> {
+        const LENGTHS: [usize; 3] = [12, 13, 14];
+        let digits = text.trim().replace([' ', '-'], "");
+        if !LENGTHS.contains(&digits.len()) || !digits.bytes().all(|it| it.is_ascii_digit()) {
+            return Vec::new();
+        }
+        let number = digits.trim_start_matches('0');
+        let lengths = LENGTHS
+            .into_iter()
+            .filter(|it| *it != digits.len() && *it >= number.len());
+        lengths
+            .map(|length| Self::read(&format!("{number:0>length$}")))
+            .collect()
+    }
+
     /// Names the ticket in lists for doors.
     pub fn hash(self) -> [u8; 8] {
         let hash = Sha256::new().chain_update(b"usher gate hash 1");
@@ -257,6 +274,21 @@ mod tests {
         assert_eq!(ShortCode::parse(&text[1..]), None);
         assert_ne!(ShortCode::of(facts().ticket, 1), short);
         assert_eq!(ShortCode::read(&typed), short);
+    }
+
+    #[test]
+    fn only_retail_barcodes_have_other_lengths() {
+        // The tests of the gate's page have the same examples.
+        for (text, others) in [
+            ("412345678903", &["0412345678903", "00412345678903"][..]),
+            ("0 412345 678903", &["412345678903", "00412345678903"]),
+            ("4012345678901", &["04012345678901"]),
+            ("047", &[]),
+            ("0A12345678903", &[]),
+        ] {
+            let others: Vec<_> = others.iter().map(|it| ShortCode::read(it)).collect();
+            assert_eq!(ShortCode::other_lengths(text), others, "{text}");
+        }
     }
 
     #[test]

@@ -384,14 +384,20 @@ impl Book {
                 digits: ShortCode::parse(code).map(|_| String::new()),
             }),
             Code::Short(_) => {
+                let padded = ShortCode::other_lengths(code)
+                    .into_iter()
+                    .map(|short| (short, None));
                 let longer = typed_with_digits(code).filter(|_| self.code_key.is_some());
-                let longer = longer.filter(|(short, _)| is_listed(*short));
-                let (short, digits) = longer.ok_or("unknown")?;
+                let mut readings =
+                    padded.chain(longer.map(|(short, digits)| (short, Some(digits))));
+                let (short, digits) = readings
+                    .find(|(short, _)| is_listed(*short))
+                    .ok_or("unknown")?;
                 Ok(FoundCode {
                     short,
                     hash: short.hash(),
                     section: None,
-                    digits: Some(digits),
+                    digits,
                 })
             }
         }

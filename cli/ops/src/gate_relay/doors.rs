@@ -21,9 +21,16 @@ impl Doors {
     pub fn of(event: &Value) -> Result<Self, String> {
         let doors = Option::<Vec<DoorRules>>::deserialize(&event["doors"]);
         let doors = doors.map_err(|error| format!("the event's doors: {error}"))?;
+        let exclusive = event["exclusive_doors"]
+            .as_array()
+            .map_or(&[][..], Vec::as_slice);
         let rules = doors.iter().flatten().map(|door| {
             let invalid = |(field, detail)| format!("{field} of {}: {detail}", door.name);
-            services::events::doors::read_door_rules(door).map_err(invalid)
+            let rules = services::events::doors::read_door_rules(door).map_err(invalid);
+            rules.map(|rules| catalogue::DoorRules {
+                is_exclusive: exclusive.iter().any(|name| *name == rules.name),
+                ..rules
+            })
         });
         Ok(Self {
             rules: rules.collect::<Result<_, _>>()?,
@@ -53,12 +60,13 @@ mod tests {
     fn doors_decide_as_in_the_examples() {
         let examples = include_str!("../../../../web/tests/gate/page/door-rules.json");
         let examples: Value = serde_json::from_str(examples).expect("JSON");
-        let doors = Doors::of(&examples["event"]).expect("an event");
         let cases = examples["cases"].as_array().expect("a list");
         assert!(!cases.is_empty());
         for case in cases {
             let text = |field: &str| case[field].as_str().expect("a text");
             let parts: Vec<String> = Deserialize::deserialize(&case["parts"]).expect("texts");
+            let doors =
+                Doors::of(case.get("event").unwrap_or(&examples["event"])).expect("an event");
             let now = text::parse_time(text("now")).expect("a time");
             let answer = match doors.refusal(text("door"), &parts, now) {
                 None => json!({"result": "admitted"}),

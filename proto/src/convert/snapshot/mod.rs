@@ -33,6 +33,7 @@ oneof! { Part = snapshot_part::Kind {
     ImportedTickets { 0: tickets },
     Orders { 0: orders },
     Closed { 0: orders },
+    Expired { 0: orders },
     Refused { 0: orders },
     Buyers { 0: buyers },
     Unpaid { 0: people },

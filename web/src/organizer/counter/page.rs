@@ -2,7 +2,6 @@
 
 use std::ops::RangeInclusive;
 
-use api_types::events::SectionView;
 use api_types::orders::OrderView;
 use askama::Template;
 use axum::response::{IntoResponse, Response};
@@ -14,7 +13,7 @@ use super::summary::{Outcome, Summary};
 use super::{Counter, cash};
 use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::form_state::FormState;
-use crate::shop::categories::{letter, zones};
+use crate::shop::categories::{Category, categories};
 use crate::shop::format::{number, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
@@ -99,7 +98,7 @@ impl Counter<'_> {
             key: self.shop.new_key(),
             counts: numbers(1..=COUNT_KEYS),
             more_counts: numbers(COUNT_KEYS + 1..=SEATS_PER_LEG_MAX),
-            zones: zones(event).into_iter().map(|it| self.zone(it)).collect(),
+            zones: categories(event).iter().map(|it| self.zone(it)).collect(),
             has_seats: event.has_seats(),
             types: types.collect(),
             type_counts: numbers(0..=order.map_or(0, |it| it.seat_count().into())),
@@ -114,20 +113,18 @@ impl Counter<'_> {
         (status, private_html(&page)).into_response()
     }
 
-    fn zone(&self, (zone, sections): (usize, Vec<&SectionView>)) -> Zone {
-        let first = sections.first().expect("a zone has sections");
-        let left = sections.iter().map(|it| it.counts.available).sum();
+    fn zone(&self, category: &Category<'_>) -> Zone {
+        let left = category.sections.iter().map(|it| it.counts.available).sum();
         let available = fill(self.k.left, &[&number(self.language, left)]);
-        let names: Vec<&str> = sections.iter().map(|it| it.name.as_str()).collect();
         let (letter, left) = match left {
             0 => ("", self.k.sold_out.to_owned()),
-            _ => (letter(zone), available),
+            _ => (category.letter, available),
         };
         Zone {
-            number: zone.to_string(),
+            number: category.key.clone(),
             letter,
-            name: first.category_name.clone().unwrap_or(names.join(", ")),
-            price: ticket_price(self.language, first.price, &self.event.currency),
+            name: category.label(),
+            price: ticket_price(self.language, category.first().price, &self.event.currency),
             left,
         }
     }

@@ -1,6 +1,6 @@
 //! The tickets that the counter's form asks for: their number, their category or seats, and their types.
 
-use api_types::events::{EventView, SectionView};
+use api_types::events::EventView;
 use api_types::office::OfficeRequest;
 use api_types::orders::OrderView;
 use api_types::reserve::{BestAvailable, StandingWant};
@@ -10,7 +10,7 @@ use super::Counter;
 use crate::organizer::seating::EventSeats;
 use crate::shop::Shop;
 use crate::shop::api_client::Caller;
-use crate::shop::categories::zones;
+use crate::shop::categories::{categories, category};
 use crate::shop::visitor::Failure;
 
 /// Seats that the clerk has chosen on the map.
@@ -89,9 +89,11 @@ impl Counter<'_> {
     pub(super) fn select_as(&mut self, order: &OrderView) {
         self.typed.set("count", order.seat_count().to_string());
         let name = order.seats.first().map(|seat| seat.section());
-        let mut sections = self.event.sections.iter();
-        if let Some(section) = sections.find(|it| Some(it.name.as_str()) == name) {
-            self.typed.set("zone", section.zone.to_string());
+        let mut all = categories(&self.event).into_iter();
+        if let Some(category) =
+            all.find(|it| name.is_some_and(|name| it.section_names().contains(&name)))
+        {
+            self.typed.set("zone", category.key);
         }
     }
 
@@ -108,22 +110,14 @@ impl Counter<'_> {
             count @ 1..=SEATS_PER_LEG_MAX => count as u8,
             _ => return Err(self.k.too_many),
         };
-        let zone = self.typed.get("zone").parse::<usize>().ok();
-        let sections = zone.and_then(|zone| zones(&self.event).remove(&zone));
-        let sections: Vec<&SectionView> = sections.ok_or(self.k.no_zone)?;
-        let seated = sections.iter().filter(|it| it.seats_per_row.is_some());
-        let seated: Vec<String> = seated.map(|section| section.name.clone()).collect();
-        if seated.is_empty() {
-            // These figures still include the previous proposal, so the ledger decides whether enough is left.
-            let emptiest = sections.iter().max_by_key(|it| it.counts.available);
-            let mut all = sections.iter();
-            let section = all.find(|it| it.counts.available >= count.into());
-            let section = section.or(emptiest).ok_or(self.k.no_zone)?.name.clone();
+        let category = category(&self.event, self.typed.get("zone")).ok_or(self.k.no_zone)?;
+        if category.first().seats_per_row.is_none() {
+            let section = category.first().name.clone();
             request.general_admission = vec![StandingWant { section, count }];
         } else {
             request.best_available = Some(BestAvailable {
                 count,
-                sections: seated,
+                sections: category.sections.iter().map(|it| it.name.clone()).collect(),
                 ..BestAvailable::default()
             });
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use api_types::events::{DoorRules, EventView};
+use api_types::events::{DoorRules, EventView, SectionView};
 use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::fill;
@@ -24,6 +24,10 @@ pub struct Rules {
     pub re_entry: bool,
     /// The blocks of the hall plan or the sections, and any other names that rules have.
     pub parts: Vec<String>,
+    /// The blocks or sections that no rule names.
+    unnamed: Vec<String>,
+    /// Names of the doors that refuse those.
+    exclusive: Vec<String>,
     /// The parts that are ticked in the form.
     selected: Vec<String>,
 }
@@ -34,13 +38,27 @@ impl Rules {
         let sections = event.sections.iter();
         let parts = sections.map(|section| section.block.as_ref().unwrap_or(&section.name));
         let parts = parts.chain(doors.iter().flat_map(|door| &door.sections));
-        let mut seen = BTreeSet::new();
+        let is_named = |section: &&SectionView| {
+            let is_own =
+                |name: &String| *name == section.name || section.block.as_ref() == Some(name);
+            doors
+                .iter()
+                .any(|door| door.sections.is_empty() || door.sections.iter().any(is_own))
+        };
+        let unnamed = event.sections.iter().filter(|it| !is_named(it));
+        let unnamed = unnamed.map(|section| section.block.as_ref().unwrap_or(&section.name));
+        let (mut seen, mut seen_unnamed) = (BTreeSet::new(), BTreeSet::new());
         Self {
             language,
             zone: event.about.time_zone.clone().unwrap_or_default(),
             doors_at: event.about.doors_at.clone(),
             re_entry: event.about.re_entry == Some(true),
             parts: parts.filter(|part| seen.insert(*part)).cloned().collect(),
+            unnamed: unnamed
+                .filter(|part| seen_unnamed.insert(*part))
+                .cloned()
+                .collect(),
+            exclusive: event.exclusive_doors.clone(),
             doors,
             selected: Vec::new(),
         }
@@ -54,6 +72,9 @@ impl Rules {
             true => d.all_sections.to_owned(),
             false => door.sections.join(", "),
         }];
+        if !self.unnamed.is_empty() && !self.exclusive.contains(&door.name) {
+            lines.push(fill(d.also_admits, &[&self.unnamed.join(", ")]));
+        }
         let (from, until) = (
             door.from.as_ref().or(self.doors_at.as_ref()),
             door.until.as_ref(),
@@ -61,6 +82,21 @@ impl Rules {
         lines.extend(from.map(|at| fill(d.opens_at, &[&time(at)])));
         lines.extend(until.map(|at| fill(d.closes_at, &[&time(at)])));
         lines
+    }
+
+    /// A warning about the sections that every door with a rule refuses.
+    pub fn uncovered(&self) -> Option<String> {
+        let are_exclusive = self
+            .doors
+            .iter()
+            .all(|door| self.exclusive.contains(&door.name));
+        let is_needed = !self.unnamed.is_empty() && !self.doors.is_empty() && are_exclusive;
+        is_needed.then(|| {
+            fill(
+                DoorTexts::of(self.language).uncovered,
+                &[&self.unnamed.join(", ")],
+            )
+        })
     }
 
     pub fn edit_query(door: &DoorRules) -> String {
@@ -103,6 +139,7 @@ impl Rules {
             sections: self.selected.clone(),
             from: self.read_time("from", typed),
             until: self.read_time("until", typed),
+            exclusive: Some(true),
         };
         let edited = form.get("edited");
         let mut doors = self.without(edited);

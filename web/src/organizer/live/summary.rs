@@ -1,14 +1,14 @@
 //! The parts of the overview that are read once for each visit: prices, refunds, resale, and the state of archiving.
 
 use api_types::client::calls;
-use api_types::events::{ArchiveState, EventView, SeatMap, SectionView};
+use api_types::events::{ArchiveState, EventView, SeatMap};
 use api_types::office::EndedReservation;
 use locale::format::fill;
 
 use crate::organizer::sale;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
-use crate::shop::categories::{letter, zones};
+use crate::shop::categories::{Category, categories};
 use crate::shop::format::ticket_price;
 use crate::shop::texts::Language;
 use crate::shop::visitor::Visitor;
@@ -66,21 +66,19 @@ impl Summary {
 }
 
 fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
-    let line = |(zone, sections): (usize, Vec<&SectionView>)| {
-        let first = sections.first().expect("a zone has sections");
-        let names: Vec<&str> = sections.iter().map(|section| &*section.name).collect();
+    let line = |category: &Category<'_>| {
+        let first = category.first();
         let prices = std::iter::once(&first.price).chain(&first.type_prices);
         let mut types = event.ticket_types.iter();
         let prices = prices.filter(|_| types.next().is_none_or(|it| !it.retired));
         let prices = prices.map(|price| ticket_price(language, *price, &event.currency));
-        let name = first.category_name.clone();
         PriceLine {
-            letter: letter(zone),
-            name: name.unwrap_or_else(|| names.join(", ")),
+            letter: category.letter,
+            name: category.label(),
             prices: prices.collect(),
         }
     };
-    zones(event).into_iter().map(line).collect()
+    categories(event).iter().map(line).collect()
 }
 
 async fn resold(shop: &Shop, visitor: &Visitor, event: &EventView) -> Result<String, Refusal> {

@@ -1,4 +1,5 @@
-//! `/organizer/orders/{id}/reservation`: a later deadline, other tickets, other seats or another date.
+//! `/organizer/orders/{id}/reservation`: a later deadline, other tickets, other seats or another date; also the renewal
+//! of an expired reservation.
 
 use api_types::client::calls;
 use api_types::events::EventView;
@@ -36,6 +37,7 @@ struct ChangePage {
     /// Id and time of the production's other coming dates.
     dates: Vec<(String, String)>,
     can_mail: bool,
+    is_expired: bool,
     form: Fields,
     typed: FormState,
     key: String,
@@ -57,13 +59,18 @@ impl ChangePage {
         };
         let (form, mut typed) = (Fields::new(language, &event, has), FormState::default());
         form.fill(&mut typed, &view.tickets);
-        for field in ["until", "until_before"] {
-            typed.set(field, form::day_of(&event, &view.until));
+        let is_expired = view.status == "expired";
+        if is_expired {
+            typed.set("until", form::usual_day(&event, shop.now()));
+        } else {
+            for field in ["until", "until_before"] {
+                typed.set(field, form::day_of(&event, &view.until));
+            }
         }
         typed.set("send", "1");
         let (g, about) = (GroupTexts::of(language), &event.about);
         Ok(Self {
-            frame: visitor.frame(shop, g.change),
+            frame: visitor.frame(shop, if is_expired { g.renew } else { g.change }),
             o: OrganizerTexts::of(language),
             g,
             k: CounterTexts::of(language),
@@ -76,6 +83,7 @@ impl ChangePage {
             event,
             dates,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
+            is_expired,
             form,
             typed,
             key: shop.new_key(),
@@ -92,7 +100,10 @@ async fn other_dates(
     let others = all.into_iter().filter_map(|date| {
         let starts_at = date.starts_at.as_deref();
         let is_coming = starts_at.and_then(text::parse_time) > Some(shop.now());
-        let is_offered = is_coming && date.sale != "cancelled" && date.event_id != event.event_id;
+        let is_offered = is_coming
+            && date.sale != "cancelled"
+            && date.currency == event.currency
+            && date.event_id != event.event_id;
         let when = event_time(visitor.language, starts_at, date.time_zone.as_deref());
         is_offered.then_some((date.event_id, when))
     });
@@ -158,6 +169,10 @@ async fn save(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<R
         }
     }
     let page = ChangePage::read(shop, visitor, id).await?;
+    if page.is_expired && !typed.text("until_before").is_empty() {
+        // It has expired while the form was open, which the order's page explains.
+        return Ok(redirect(&format!("/organizer/orders/{id}")));
+    }
     if let Some(refusal) = refused {
         let tickets = request.tickets.unwrap_or_default();
         page.form.explain(&mut typed, &tickets, refusal)?;
@@ -184,7 +199,8 @@ async fn request(
         event = shop.api.send(caller, calls::event_show(other)).await?;
     }
     let seats = form::seats(shop, visitor, &event, &tickets, typed).await?;
-    let is_extended = !typed.is("until_before", typed.text("until"));
+    let is_extended =
+        typed.text("until_before").is_empty() || !typed.is("until_before", typed.text("until"));
     Ok(ReservationChange {
         event_id,
         tickets: Some(tickets),

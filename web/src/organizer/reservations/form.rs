@@ -1,9 +1,10 @@
 //! The fields for the tickets, the seats and the deadline of a reservation.
 
-use api_types::events::{EventView, SectionView};
+use api_types::events::EventView;
 use api_types::problem::Code;
 use api_types::reservations::ReservedTickets;
 use catalogue::text;
+use ledger::Timestamp;
 use locale::format::fill;
 
 use crate::organizer::form_state::FormState;
@@ -11,7 +12,7 @@ use crate::organizer::seating::EventSeats;
 use crate::organizer::times::{end_of_day, to_field};
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
-use crate::shop::categories::zones;
+use crate::shop::categories::{categories, category};
 use crate::shop::format::ticket_price;
 use crate::shop::pages::explained;
 use crate::shop::texts::Language;
@@ -64,9 +65,10 @@ impl Fields {
             counts.push(untyped(FIRST_COUNT, g.count));
         }
         counts.push(untyped(COMPLIMENTARY, g.complimentary));
-        let zones = zones(event)
-            .into_iter()
-            .map(|(zone, sections)| (zone.to_string(), zone_label(language, event, &sections)));
+        let zones = categories(event).into_iter().map(|it| {
+            let price = ticket_price(language, it.first().price, &event.currency);
+            (it.key.clone(), format!("{}, {price}", it.label()))
+        });
         Self {
             language,
             counts,
@@ -135,6 +137,7 @@ impl Fields {
             (_, Some("tickets")) if is_possible => (COMPLIMENTARY, g.has_promo_code),
             (_, Some("tickets")) => (FIRST_COUNT, g.no_count),
             (_, Some(field)) if field.starts_with("tickets[") => (FIRST_COUNT, g.no_type),
+            (_, Some("event_id")) if !typed.text("date").is_empty() => ("date", g.no_date),
             (_, Some("until")) => ("until", g.no_day),
             (_, Some("email")) => ("email", k.no_email),
             (_, Some("name")) => ("name", g.no_name),
@@ -152,19 +155,6 @@ fn total(tickets: &[ReservedTickets]) -> usize {
     tickets.iter().map(|line| usize::from(line.count)).sum()
 }
 
-fn zone_label(language: Language, event: &EventView, sections: &[&SectionView]) -> String {
-    let first = sections.first().expect("a zone has sections");
-    let names: Vec<&str> = sections.iter().map(|it| it.name.as_str()).collect();
-    let name = first
-        .category_name
-        .clone()
-        .unwrap_or_else(|| names.join(", "));
-    format!(
-        "{name}, {}",
-        ticket_price(language, first.price, &event.currency)
-    )
-}
-
 /// Written rows take precedence over the category.
 pub async fn seats(
     shop: &Shop,
@@ -175,10 +165,8 @@ pub async fn seats(
 ) -> Result<Seats, Failure> {
     let (g, mut seats) = (GroupTexts::of(visitor.language), Seats::default());
     if typed.text("rows").is_empty() {
-        let sections = event
-            .sections
-            .iter()
-            .filter(|it| typed.is("zone", &it.zone.to_string()));
+        let chosen = category(event, typed.text("zone"));
+        let sections = chosen.into_iter().flat_map(|it| it.sections);
         seats.sections = sections.map(|it| it.name.clone()).collect();
         if seats.sections.is_empty() && !typed.text("zone").is_empty() {
             typed.refuse("zone", g.not_together);
@@ -198,6 +186,17 @@ pub async fn seats(
         ),
     }
     Ok(seats)
+}
+
+/// The day that a new or renewed reservation gets, unless the clerk enters another.
+pub fn usual_day(event: &EventView, now: Timestamp) -> String {
+    const USUAL_MS: u64 = 14 * 86_400_000;
+    let starts_at = event.about.starts_at.as_deref().and_then(text::parse_time);
+    let latest = now.plus_ms(USUAL_MS);
+    day_of(
+        event,
+        &text::time(starts_at.unwrap_or(latest).clamp(now, latest)),
+    )
 }
 
 /// The end of the day in the field `until`. A day after the event is a typing error, and a reservation cannot be shortened.

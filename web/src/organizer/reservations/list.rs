@@ -7,7 +7,6 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use catalogue::text;
 use http::StatusCode;
 use locale::format::known;
 use serde::Deserialize;
@@ -23,9 +22,6 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
 use crate::texts::{CounterTexts, GroupTexts, OrganizerTexts};
-
-/// The proposed duration, unless the event begins earlier.
-const USUAL_MS: u64 = 14 * 86_400_000;
 
 #[derive(Template)]
 #[template(path = "organizer/reservations/list.html")]
@@ -86,11 +82,8 @@ pub async fn show(
     Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let mut page = ListPage::read(&shop, &visitor, &id).await?;
-    let (event, typed, now) = (&page.event, &mut page.typed, shop.now());
-    let starts_at = event.about.starts_at.as_deref().and_then(text::parse_time);
-    let latest = now.plus_ms(USUAL_MS);
-    let until = starts_at.unwrap_or(latest).clamp(now, latest);
-    typed.set("until", form::day_of(event, &text::time(until)));
+    let (event, typed) = (&page.event, &mut page.typed);
+    typed.set("until", form::usual_day(event, shop.now()));
     typed.set("language", visitor.language.code());
     typed.set("send", "1");
     if !query.rows.is_empty() {

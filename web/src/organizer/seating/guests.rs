@@ -5,7 +5,7 @@
 
 use api_types::batches::{GuestListRequest, GuestOrderResult, GuestRequest, ItemStatus};
 use api_types::client::calls;
-use api_types::events::{EventView, SectionView};
+use api_types::events::EventView;
 use api_types::imports::GUEST_FILE_BYTES_MAX;
 use askama::Template;
 use axum::Extension;
@@ -22,7 +22,7 @@ use crate::organizer::form_state::FormState;
 use crate::organizer::imports::upload::{Upload, forget_file, has_changed};
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
-use crate::shop::categories::{letter, zones};
+use crate::shop::categories::{Category, categories};
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names_of_order, of_seat};
@@ -89,14 +89,10 @@ impl GuestsPage {
     fn new(shop: &Shop, visitor: &Visitor, event: &EventView, typed: FormState) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
-        let zone = |(zone, sections): (usize, Vec<&SectionView>)| {
-            let names = sections.iter().map(|section| section.name.as_str());
-            let category = sections.first().and_then(|one| one.category_name.clone());
-            Zone {
-                number: zone.to_string(),
-                letter: letter(zone),
-                name: category.unwrap_or_else(|| names.collect::<Vec<_>>().join(", ")),
-            }
+        let zone = |category: &Category<'_>| Zone {
+            number: category.key.clone(),
+            letter: category.letter,
+            name: category.label(),
         };
         Self {
             frame: visitor.frame(shop, s.give),
@@ -106,7 +102,7 @@ impl GuestsPage {
             list: GuestList::default(),
             is_outdated: false,
             id: event.event_id.clone(),
-            zones: zones(event).into_iter().map(zone).collect(),
+            zones: categories(event).iter().map(zone).collect(),
             key: Some(typed.get("key").to_owned())
                 .filter(|key| !key.is_empty())
                 .unwrap_or_else(|| shop.new_key()),
@@ -212,13 +208,13 @@ fn places(
 ) -> Option<Places> {
     let s = SeatingTexts::of(language);
     let places = if typed.text("rows").is_empty() {
-        let zones = zones(event);
-        let mut known = zones.iter();
-        let zone =
-            known.find(|(number, _)| zones.len() == 1 || number.to_string() == typed.get("zone"));
-        match zone {
-            Some((_, sections)) => {
-                let names = sections.iter().map(|section| section.name.clone());
+        let all = categories(event);
+        match all
+            .iter()
+            .find(|it| all.len() == 1 || it.key == typed.get("zone"))
+        {
+            Some(category) => {
+                let names = category.sections.iter().map(|section| section.name.clone());
                 Some(Places::Best(names.collect()))
             }
             None => {

@@ -1,7 +1,7 @@
 //! `GET /e/{event}`: an event with its prices, and one button that fits the state of the sale.
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState, SectionView};
+use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
@@ -18,7 +18,7 @@ use super::other_dates::OtherDates;
 use super::{Id, current_order};
 use crate::shop::Shop;
 use crate::shop::after_sale::with_rules;
-use crate::shop::categories::{letter, zones};
+use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
 use crate::shop::frame::Frame;
@@ -334,19 +334,19 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
         true => vec![(String::new(), false)],
         false => types.collect(),
     };
-    let line = |(zone, sections): (usize, Vec<&SectionView>)| {
+    let line = |category: &Category<'_>| {
+        let sections = &category.sections;
         let available = sections
             .iter()
             .map(|section| section.counts.available)
             .sum();
         let held: u64 = sections.iter().map(|section| section.counts.held).sum();
-        let first = sections.first().expect("a zone has sections");
+        let first = category.first();
         let prices = std::iter::once(&first.price).chain(&first.type_prices);
-        let named = first.category_name.clone();
-        let section_names: Vec<&str> = sections.iter().map(|section| &*section.name).collect();
+        let named = category.name.map(str::to_owned);
         PriceLine {
-            letter: letter(zone),
-            sections: named.unwrap_or_else(|| names(t, &section_names)),
+            letter: category.letter,
+            sections: named.unwrap_or_else(|| names(t, &category.section_names())),
             prices: types
                 .iter()
                 .zip(prices)
@@ -365,7 +365,7 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
             is_gone: available == 0,
         }
     };
-    zones(event).into_iter().map(line).collect()
+    categories(event).iter().map(line).collect()
 }
 
 fn names(t: &PageTexts, sections: &[&str]) -> String {

@@ -148,7 +148,8 @@ pub async fn show(
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
             return match tickets::received(&shop, &visitor, &id, showing).await {
                 Err(Failure::NotFound) if !chosen.kept => {
-                    let successor = changed_reservation::redirection(&shop, caller, &id).await;
+                    let successor =
+                        changed_reservation::redirection(&shop, caller, &id, false).await;
                     successor.ok_or(Failure::NotFound)
                 }
                 page => page,
@@ -209,8 +210,10 @@ pub async fn show(
         OrderState::ActionRequired => Ok(confirm(&shop, &visitor, &order, &event)),
         OrderState::Paid => tickets::of_order(&shop, &visitor, &order, &event, showing).await,
         _ => {
-            if order.state() == OrderState::Cancelled
-                && let Some(successor) = changed_reservation::redirection(&shop, caller, &id).await
+            let is_expired = order.state() == OrderState::Expired;
+            if (is_expired || order.state() == OrderState::Cancelled)
+                && let Some(successor) =
+                    changed_reservation::redirection(&shop, caller, &id, is_expired).await
             {
                 return Ok(successor);
             }

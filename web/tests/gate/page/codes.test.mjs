@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import { test } from "node:test";
-import { readCode, readTypedWithDigits } from "../../../assets/gate/codes.js";
+import { otherLengths, readCode, readListed, readTypedWithDigits } from "../../../assets/gate/codes.js";
 import { SeenCodes } from "../../../assets/gate/camera.js";
 import { decide } from "../../../assets/gate/decision.js";
 import { fromGermanLayout } from "../../../assets/gate/hand-scanner.js";
@@ -46,6 +46,15 @@ test("a token finds the row of a keyed code by its link, and the code that is ca
     assert.equal(list.resolve(await readCode(compactCode(keyed, EVENT, key))).hash, hash);
     assert.equal(list.has(list.resolve(await readCode(typedCode(own))).hash), false);
   }
+});
+
+test("a retail barcode is found with other numbers of leading zeros", async () => {
+  // The server's tests have the same examples.
+  assert.deepEqual(["412345678903", "0 412345 678903", "4012345678901", "047", "0A12345678903"].map(otherLengths),
+    [["0412345678903", "00412345678903"], ["412345678903", "00412345678903"], ["04012345678901"], [], []]);
+  const { hash } = await readCode("0412345678903");
+  assert.equal((await readListed("412345678903", (known) => known === hash)).hash, hash);
+  assert.equal((await readListed("412345678903", () => true)).text, "412345678903");
 });
 
 test("other texts can only be codes of another system", async () => {

@@ -12,8 +12,8 @@ import { openPhone, picture, seatIs, until } from "./phone.mjs";
 const { event, cases } = JSON.parse(readFileSync(new URL("door-rules.json", import.meta.url)));
 
 test("doors decide as in the examples", () => {
-  for (const { door, parts, now, answer } of cases) {
-    const found = doorRefusal({ ...event, door }, parts, Date.parse(now)) ?? { result: "admitted" };
+  for (const { event: own = event, door, parts, now, answer } of cases) {
+    const found = doorRefusal({ ...own, door }, parts, Date.parse(now)) ?? { result: "admitted" };
     assert.deepEqual(found, answer, `${door}, ${parts}, ${now}`);
   }
 });

@@ -217,6 +217,7 @@ copy = Auf weitere Termine kopieren
 copy-more = Eine Veranstaltung für jeden Termin, mit Saal, Preisen, Texten, Fragen und Aktionscodes dieses Termins (ohne Einmalcodes). Einlass, Ende und Verkaufsende rücken mit.
 date = Termin { $number }
 more-dates = Weitere Termine
+date-exists = Die Produktion hat diesen Termin schon.
 date-twice = Diesen Termin gibt es zweimal.
 copies-open = Wann beginnt ihr Verkauf?
 open-together = Gemeinsam

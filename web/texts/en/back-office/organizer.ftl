@@ -222,6 +222,7 @@ copy = Copy to other dates
 copy-more = Creates an event for each date, with the hall, prices, texts, questions and promo codes of this one (except single-use codes). The times for doors, end and end of sale shift accordingly.
 date = Date { $number }
 more-dates = More dates
+date-exists = The production has this date already.
 date-twice = This date is a duplicate.
 copies-open = When do they go on sale?
 open-together = Together

@@ -36,6 +36,7 @@ use crate::auth::{Caller, Task};
 use crate::halls::Places;
 use crate::office::Contact;
 use crate::orders::origin::disputed_origin;
+use crate::orders::reservation::expired;
 use crate::orders::{FoundOrder, find_visible, status};
 
 fn passed_on(
@@ -120,7 +121,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
                 entry.text = Some(status(found.phase()).to_owned());
             });
             staff::requests(&log, &mut entries);
-            log.has_reserved()
+            log.has_reserved() || expired(context, closed.id)?.is_some()
         }
     };
     let id = found.id();

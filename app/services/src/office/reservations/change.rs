@@ -1,4 +1,4 @@
-//! Extending, moving and changing a reservation.
+//! Extending, moving, changing and renewing a reservation.
 //!
 //! A later deadline changes the order itself. Everything else opens an order with the same number in its place: at the same event in
 //! one log entry, and at another event before the earlier order ends. So the customer has seats at every moment.
@@ -8,24 +8,23 @@ use std::sync::Arc;
 use api_types::problem::{Code, Problem};
 use api_types::reservations::{ReservationChange, ReservationView};
 use catalogue::{EventRecord, text};
-use ledger::command::CloseReason;
-use ledger::limits::{HOLD_EXTENSION_MS_MAX, OFFICE_HOLD_MS_MAX};
+use ledger::limits::HOLD_EXTENSION_MS_MAX;
 use ledger::orders::Order;
-use ledger::{Command, OrderId, Rejection, Timestamp};
+use ledger::{Command, Timestamp};
 
 use super::create::{announce, event_to_reserve};
-use super::find;
+use super::hand_over::hand_over;
 use super::open::{Content, Opening, Source};
 use super::record::Request;
 use super::seats::{self, Wish};
 use super::tickets::{self, Kind};
+use super::{deadline, find};
 use crate::auth::{AuditContext, Caller};
 use crate::idempotency::RequestKey;
-use crate::office::counter::read_until;
-use crate::orders::{FoundOrder, type_name, unknown_order};
+use crate::orders::{FoundOrder, currency, type_name, unknown_order};
 use crate::{Context, rejections};
 
-/// Changes an unpaid reservation.
+/// Changes an unpaid reservation. With `until`, it renews an expired one.
 ///
 /// # Errors
 /// After a refusal the reservation is as it was. After `OUTCOME_UNKNOWN`, the same request completes the change.
@@ -38,7 +37,7 @@ pub async fn change(
     wanted: ReservationChange,
 ) -> Result<ReservationView, Problem> {
     let (found, from) = find::reservation(context, &caller, id).await?;
-    let record = target_event(context, &caller, &from, &wanted)?;
+    let record = target_event(context, &caller, (&found, &from), &wanted)?;
     let request = Request::new(context, audit, key);
     let opening = Opening {
         request: &request,
@@ -46,20 +45,25 @@ pub async fn change(
         buyer: found.buyer(),
         replaces: Some(&found),
     };
-    let order = match opening.repeated().await? {
+    let repeated = opening.repeated().await?;
+    let is_repeated = repeated.is_some();
+    let order = match repeated {
         Some(order) => order,
         None => {
-            let order = find::open(&found)?;
+            let order = match wanted.until {
+                Some(_) => find::open_or_expired(context, &found)?,
+                None => find::open(&found)?,
+            };
             find::require_customer(context, &caller, &from, order.id).await?;
             find::require_unpaid(&order)?;
-            let until = deadline(&order, &wanted, context.backend.now())?;
-            match content((&order, &from), &record, &wanted, until)? {
+            let until = new_deadline(&order, &record, &wanted, context.backend.now())?;
+            match content((&order, &from), &opening, &wanted, until)? {
                 Some(content) => Box::pin(opening.open(&content)).await?,
                 None => extend(&request, &order, until).await?,
             }
         }
     };
-    Box::pin(complete(&opening, &order)).await?;
+    Box::pin(complete(&opening, &order, is_repeated)).await?;
     announce(&request, &record, &order, wanted.send_email)
         .await
         .map_err(find::unfinished)
@@ -69,7 +73,7 @@ pub async fn change(
 fn target_event(
     context: &Context,
     caller: &Caller,
-    from: &EventRecord,
+    (found, from): (&FoundOrder, &EventRecord),
     wanted: &ReservationChange,
 ) -> Result<Arc<EventRecord>, Problem> {
     let same = text::id(from.plan.event.0);
@@ -77,37 +81,45 @@ fn target_event(
     if record.organizer != from.organizer {
         return Err(Problem::field("event_id", "an event of the same house"));
     }
+    if record.plan.rules.currency != from.plan.rules.currency {
+        let detail = format!("an event with prices in {}", currency(from));
+        return Err(Problem::field("event_id", detail));
+    }
     let now = context.backend.now();
+    let has_ended = matches!(found, FoundOrder::Closed(_));
     let is_over = record.details.over_at().is_some_and(|end| end <= now);
-    if is_over && record.plan.event != from.plan.event {
+    if is_over && (has_ended || record.plan.event != from.plan.event) {
         return Err(Problem::new(Code::SALE_CLOSED, "the event is over").at("event_id"));
     }
     Ok(record)
 }
 
-/// An outage can have extended the order beyond the requested time, and beyond the limit.
-fn deadline(
+/// The deadline at `record`. An outage can have extended the order beyond the requested time, and beyond the limit.
+fn new_deadline(
     order: &Order,
+    record: &EventRecord,
     wanted: &ReservationChange,
     now: Timestamp,
 ) -> Result<Timestamp, Problem> {
-    let until = wanted
-        .until
-        .as_deref()
-        .map_or(Ok(order.until), |until| read_until(until, now))?;
-    if until.plus_ms(HOLD_EXTENSION_MS_MAX) < order.until {
+    let present = order.until.min(deadline::latest(record, now));
+    let until = wanted.until.as_deref();
+    let until = until.map_or(Ok(present), |until| {
+        deadline::read_until(until, record, now)
+    })?;
+    if until.plus_ms(HOLD_EXTENSION_MS_MAX) < present {
         return Err(Problem::field("until", "not before the present deadline"));
     }
-    Ok(until.max(order.until).min(now.plus_ms(OFFICE_HOLD_MS_MAX)))
+    Ok(until.max(present))
 }
 
 /// The order after the change; `None` if event, tickets and seats stay.
 fn content<'a>(
     (order, from): (&'a Order, &'a EventRecord),
-    record: &EventRecord,
+    opening: &Opening<'_>,
     wanted: &ReservationChange,
     until: Timestamp,
 ) -> Result<Option<Content<'a>>, Problem> {
+    let record = opening.record;
     let (is_same_event, present) = (order.event == record.plan.event, tickets::of_order(order));
     let lines = wanted
         .tickets
@@ -122,6 +134,7 @@ fn content<'a>(
     let wish = match Wish::read(record, &wanted.seat_ids, &wanted.sections, kinds.len())? {
         Some(wish) => wish,
         None if !is_same_event => Wish::similar(order, from, record),
+        None if opening.is_renewal() => Wish::Again(seats::of_order(order)),
         None if tickets.iter().map(|ticket| &ticket.kind).eq(&present) => return Ok(None),
         None => Wish::Resized(seats::of_order(order)),
     };
@@ -167,16 +180,14 @@ async fn extend(request: &Request<'_>, before: &Order, until: Timestamp) -> Resu
 }
 
 /// Ends what is left of the order that `order` replaces, if it replaces one.
-async fn complete(opening: &Opening<'_>, order: &Order) -> Result<(), Problem> {
+async fn complete(opening: &Opening<'_>, order: &Order, is_repeated: bool) -> Result<(), Problem> {
     let earlier = opening.replaces.map(FoundOrder::id);
     let Some(earlier) = earlier.filter(|id| *id != order.id) else {
         return Ok(());
     };
     let request = opening.request;
-    if opening.instead_of().is_none() && !release(opening, earlier).await? {
-        // The customer has paid for the earlier date meanwhile, and keeps it.
-        release(opening, order.id).await?;
-        return Err(rejections::problem(Rejection::OrderInPayment));
+    if opening.instead_of().is_none() {
+        hand_over(request.context, earlier, order, is_repeated).await?;
     }
     let about = format!("{} into {}", text::id(earlier.0), text::id(order.id.0));
     let recorded = async {
@@ -187,21 +198,4 @@ async fn complete(opening: &Opening<'_>, order: &Order) -> Result<(), Problem> {
             .await
     };
     recorded.await.map_err(find::unfinished)
-}
-
-/// Returns whether the order has ended, now or before. It has not if it is being paid.
-async fn release(opening: &Opening<'_>, order: OrderId) -> Result<bool, Problem> {
-    let command = Command::CloseOrder {
-        order,
-        buyer: opening.buyer,
-        why: CloseReason::Cancelled,
-    };
-    match find::decide(opening.request.context, order, command)
-        .await
-        .map_err(find::unfinished)?
-    {
-        Ok(_) | Err(Rejection::OrderClosed { .. }) => Ok(true),
-        Err(Rejection::OrderInPayment) => Ok(false),
-        Err(why) => Err(find::unfinished(rejections::problem(why))),
-    }
 }

@@ -9,6 +9,7 @@ use catalogue::{EventRecord, text};
 use ledger::orders::Order;
 use ledger::version;
 
+use super::deadline::{fit, read_until};
 use super::open::{Content, Opening, Source};
 use super::record::Request;
 use super::seats::Wish;
@@ -16,7 +17,6 @@ use super::{documents, find, tickets, view};
 use crate::Context;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::idempotency::RequestKey;
-use crate::office::counter::read_until;
 use crate::office::customer::Customer;
 use crate::orders::FoundOrder;
 
@@ -50,7 +50,7 @@ pub async fn create(
         None => {
             let kinds = tickets::read(&record, &wanted.tickets, &[])?;
             let wish = Wish::read(&record, &wanted.seat_ids, &wanted.sections, kinds.len())?;
-            let until = read_until(&wanted.until, context.backend.now())?;
+            let until = read_until(&wanted.until, &record, context.backend.now())?;
             let profile = customer.prepare(context).await?;
             let content = Content {
                 source: Source::Entered { name, profile },
@@ -93,6 +93,8 @@ pub(super) async fn announce(
     order: &Order,
     sends_email: bool,
 ) -> Result<ReservationView, Problem> {
+    // A change of the event's times may have missed an order that was being opened.
+    let order = &fit(request.context, order).await?;
     let found = FoundOrder::Open(Box::new(order.clone()));
     request.context.remind_of(record, &found).await?;
     if sends_email {

@@ -90,7 +90,10 @@ pub async fn pdf(
     query: DocumentQuery,
 ) -> Result<Vec<u8>, Problem> {
     let (found, record) = find::reservation(context, &caller, id).await?;
-    let order = find::open(&found)?;
+    let order = match query.invoice {
+        Some(_) => find::open_or_expired(context, &found)?,
+        None => find::open(&found)?,
+    };
     find::require_customer(context, &caller, &record, order.id).await?;
     let mut invoices = ProForma::all(context, &order)?;
     if let Some(number) = query.invoice {

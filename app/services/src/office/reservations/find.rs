@@ -11,7 +11,7 @@ use ledger::{Command, OrderId, Rejection};
 
 use crate::auth::{Caller, Task};
 use crate::orders::find::read_local;
-use crate::orders::reservation::is_by_clerk;
+use crate::orders::reservation::{expired, is_by_clerk};
 use crate::orders::{FoundOrder, find_visible};
 use crate::{Context, rejections};
 
@@ -42,6 +42,14 @@ pub fn open(found: &FoundOrder) -> Result<Order, Problem> {
         FoundOrder::Closed(closed) => Err(rejections::problem(Rejection::OrderClosed {
             why: closed.why,
         })),
+    }
+}
+
+/// As [`open`], and an expired reservation as it was last held.
+pub fn open_or_expired(context: &Context, found: &FoundOrder) -> Result<Order, Problem> {
+    match found {
+        FoundOrder::Closed(closed) => expired(context, closed.id)?.map_or_else(|| open(found), Ok),
+        FoundOrder::Open(_) => open(found),
     }
 }
 

@@ -3,6 +3,8 @@
 //! | module | contents |
 //! |---|---|
 //! | `create`, `change` | the workflows |
+//! | `deadline` | the latest deadline; shortening after a change of the event |
+//! | `hand_over` | the end of the earlier order after a move to another event |
 //! | `find` | reading a reservation, and the rights for it |
 //! | `tickets` | ticket types, and their assignment to seats |
 //! | `seats`, `together` | the choice of seats; the search for a block of them |
@@ -13,8 +15,10 @@
 
 pub mod change;
 pub mod create;
+pub(crate) mod deadline;
 pub mod documents;
 mod find;
+mod hand_over;
 mod open;
 mod pro_forma;
 mod record;

@@ -25,7 +25,7 @@ use crate::vouchers::{code_of, find_code};
 /// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
 const ATTEMPTS: u8 = 4;
 /// The bits of an id that are its order number ([`order_name`](crate::mails::order_name)).
-const NUMBER_BITS: u128 = 0xff_ffff;
+pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
 
 /// What determines the ids of a request's order.
 pub struct Opening<'a> {
@@ -133,6 +133,11 @@ impl Opening<'_> {
         (earlier.event() == self.record.plan.event).then(|| earlier.id())
     }
 
+    /// Whether the replaced order has expired, and so has no seats.
+    pub fn is_renewal(&self) -> bool {
+        matches!(self.replaces, Some(FoundOrder::Closed(_)))
+    }
+
     fn id(&self, home: ShardId, attempt: u8) -> OrderId {
         let key = format!("{attempt} {}", self.request.key);
         let own = id_of_key("usher reservation 1", self.record.plan.event.0, &key);
@@ -147,16 +152,16 @@ impl Opening<'_> {
             Source::Earlier(order, _) => self.instead_of().map(|_| order),
             Source::Entered { .. } => None,
         };
-        let own = earlier.map_or(Vec::new(), seats::of_order);
+        let before = earlier.map_or(Vec::new(), seats::of_order);
         let search = Search {
             context,
             record,
-            own: &own,
+            own: if self.is_renewal() { &[] } else { &before },
             count: content.tickets.len(),
         };
         let seats = search.choose(&content.wish)?;
         let legs = group_legs(record, &seats)?;
-        let tickets = tickets::seated(record, &content.tickets, &seats, &own)?;
+        let tickets = tickets::seated(record, &content.tickets, &seats, &before)?;
         let office = office_order(&tickets, content.until);
         let voucher = self.voucher(&content.source);
         if voucher.is_some() && office.complimentary != 0 {

@@ -51,7 +51,8 @@ impl ProForma {
         if let Some(latest) = all.last_mut() {
             latest.view.current = latest.event_id == text::id(order.event.0)
                 && latest.tickets == order.seat_count()
-                && latest.view.price.amount == order.amount();
+                && latest.view.price.amount == order.amount()
+                && (order.was_paid() || text::parse_time(&latest.view.due_at) <= Some(order.until));
         }
         Ok(all)
     }

@@ -41,6 +41,8 @@ pub enum Wish {
     Together(BTreeSet<SectionNo>),
     /// These seats, with adjacent ones or without the last ones.
     Resized(Vec<Seat>),
+    /// As `Resized`, for seats that the reservation no longer has. They must be on sale.
+    Again(Vec<Seat>),
     /// As `Resized` if that is possible, and otherwise as `Together` in the same sections.
     Similar(Vec<Seat>),
 }
@@ -119,6 +121,13 @@ impl Search<'_> {
             Wish::Named(seats) => Some(seats.clone()),
             Wish::Together(sections) => self.together(sections)?,
             Wish::Resized(seats) => self.resized(seats)?,
+            Wish::Again(seats) => match self.resized(seats)? {
+                Some(same) if !self.are_available(&same)? => {
+                    let detail = "the seats are no longer available; name others, or sections";
+                    return Err(Problem::new(Code::SEAT_TAKEN, detail));
+                }
+                same => same,
+            },
             Wish::Similar(seats) => match self.resized(seats)? {
                 Some(same) if self.are_available(&same)? => Some(same),
                 _ => self.together(&seats.iter().map(|seat| seat.0).collect())?,
@@ -139,8 +148,7 @@ impl Search<'_> {
             let plan = self.plan(*section);
             (
                 matches!(plan.layout, Layout::Standing { .. }),
-                plan.tier,
-                plan.price,
+                self.record.seat_rank(plan.tier, plan.price),
             )
         };
         sections.sort_by_key(rank);
@@ -186,6 +194,8 @@ impl Search<'_> {
     }
 
     fn are_available(&self, seats: &[Seat]) -> Result<bool, Problem> {
+        let mut seats = seats.to_vec();
+        seats.sort_unstable();
         for part in seats.chunk_by(|one, next| one.0 == next.0) {
             let section = part[0].0;
             let usable = match self.cells(section, part)? {

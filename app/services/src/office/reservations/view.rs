@@ -7,29 +7,36 @@ use api_types::problem::{Code, Problem};
 use api_types::reservations::{ReservationList, ReservationView};
 use catalogue::backend::SYSTEM;
 use catalogue::{EventRecord, text};
+use ledger::command::CloseReason;
 use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
 
 use super::pro_forma::ProForma;
 use super::{find, seats, tickets};
 use crate::auth::{Caller, Task};
 use crate::halls::Places;
 use crate::mails::order_name;
-use crate::orders::reservation::is_by_clerk;
-use crate::orders::status;
+use crate::orders::reservation::{is_by_clerk, is_long};
+use crate::orders::{FoundOrder, status};
 use crate::{Context, blocking};
 
 const LISTED_MAX: usize = 2_000;
-/// A shorter hold without a customer is a sale in progress at the counter.
-const RESERVED_MS_MIN: u64 = 15 * 60_000;
 
-/// A reservation, also after its payment.
+/// A reservation, also after its payment or expiry.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<ReservationView, Problem> {
     let (found, record) = find::reservation(context, &caller, id).await?;
-    let order = find::open(&found)?;
+    let order = find::open_or_expired(context, &found)?;
     let with_customer = context
         .may_hand_out(&caller, Task::People, &record, order.id)
         .await?;
-    of(context, &record, &order, with_customer)
+    let phase = match found {
+        FoundOrder::Open(_) => order.phase(),
+        FoundOrder::Closed(_) => OrderPhase::Closed(CloseReason::Expired),
+    };
+    Ok(ReservationView {
+        status: status(phase).into(),
+        ..of(context, &record, &order, with_customer)?
+    })
 }
 
 /// The unpaid reservations of an event.
@@ -71,8 +78,7 @@ fn unpaid(
     orders.sort_by_key(|order| (order.until, order.id));
     let mut reservations = Vec::new();
     for order in orders.iter().take(LISTED_MAX) {
-        let is_long = order.until.since_ms(order.opened_at()) >= RESERVED_MS_MIN;
-        if is_long || customer(context, record, order)? != (None, None) {
+        if is_long(order) || customer(context, record, order)? != (None, None) {
             reservations.push(of(context, record, order, with_customers)?);
         }
     }

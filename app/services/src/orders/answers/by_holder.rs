@@ -60,6 +60,7 @@ pub async fn change(
             &shared.answers,
         )
         .await?;
+    context.report_correction(shared.order.id).await?;
     shared.view(context)
 }
 

@@ -48,6 +48,8 @@ pub async fn change(
         context.add_audit_entry(entry).await?;
         change.save(context, &record, order).await?;
     }
+    // Also without a difference: this may be a repetition of a request that failed here.
+    context.report_correction(order.id).await?;
     Ok(view(&Places::of(context, &record)?, order, &change.all))
 }
 

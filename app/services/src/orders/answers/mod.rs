@@ -91,6 +91,10 @@ pub async fn change(
     context
         .save_answers(&record, buyer, order.id, &answers)
         .await?;
+    // Answers at the checkout are followed by the facts of the payment.
+    if order.phase() != OrderPhase::Held || order.is_by_office() {
+        context.report_correction(order.id).await?;
+    }
     Ok(view(&Places::of(context, &record)?, order, &answers))
 }
 

@@ -54,7 +54,7 @@ pub async fn change(
     let entry = audit.entry(context, "order.names", text::id(order.id.0));
     context.add_audit_entry(entry).await?;
     write(context, &record, order, named).await?;
-    Ok(())
+    context.report_correction(order.id).await
 }
 
 /// Writes names on the tickets of an order, in the order of its seats.
