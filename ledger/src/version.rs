@@ -111,6 +111,10 @@ pub const TRANSACTIONS: u16 = 5;
 
 /// A correction that takes back nothing gets no number, and so is no document.
 pub const EMPTY_CORRECTIONS_UNNUMBERED: u16 = 6;
+/// Expired reservations are kept and can be renewed. A reservation can be shortened, and is handed over to one other order only.
+pub const RESERVATIONS_RENEWED: u16 = 6;
+/// The feed reports corrections of names, answers and addresses.
+pub const CORRECTIONS_REPORTED: u16 = 6;
 /// A shard can be repaired from a copy that lags.
 pub const REPAIRS: u16 = 6;
 /// Disputes and refunds in the provider's dashboard are posted with the amounts that the provider has moved.

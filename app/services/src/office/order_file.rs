@@ -142,6 +142,7 @@ pub async fn set_mail_to(
     context
         .store_for(found.event(), Some(entry), command)
         .await?;
+    context.report_correction(order).await?;
     Ok(MailToView::new(own, email))
 }
 

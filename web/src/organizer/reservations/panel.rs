@@ -22,6 +22,7 @@ pub struct ReservationPanel {
     a: &'static AnswerTexts,
     line: ReservationLine,
     can_change: bool,
+    can_renew: bool,
     can_mail: bool,
     /// A reservation that costs nothing gets no invoice.
     can_invoice: bool,
@@ -72,6 +73,7 @@ impl ReservationPanel {
             lacks_answers: may_see_people && lacks_answers(shop, visitor, event, &view).await?,
             line: ReservationLine::new(language, event, &view),
             can_change: view.status == "pending" && has_right && super::are_ready(shop),
+            can_renew: view.status == "expired" && has_right,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
             can_invoice: view.price.amount > 0,
             is_invoice_outdated: view.invoices.last().is_some_and(|it| !it.current),
