@@ -179,3 +179,73 @@ async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back(
         "the stranger"
     );
 }
+
+const RITA: &str = "rita@example.org";
+
+async fn redirect(server: &TestServer, clerk: &str, order: &str, email: &str) {
+    let path = format!("{ORDERS}/{}/mail-address", id(order));
+    let changed = server.patch(&path, clerk, json!({ "email": email }));
+    changed.await.expect(200);
+}
+
+async fn mail_address(server: &TestServer, clerk: &str, order: &str) -> Value {
+    let path = format!("{ORDERS}/{}/history", id(order));
+    server.get(&path, clerk).await.expect(200)["mail_to"]["email"].clone()
+}
+
+#[tokio::test]
+async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let event = event(&server, |_| {}).await;
+    let greta = server.sign_in(GRETA).await;
+    let name = json!({"name": "Greta Geheim"});
+    server.patch("/api/v1/me", &greta, name).await.expect(200);
+    let (gretas, _) = buy(&server, &event, &greta, &["A-2-3"]).await;
+    let typed = |name: &str| json!({"name": name, "email": "riat@example.org"});
+    let mistyped = sell(&server, &olga, &event, typed("Rita Rosen")).await;
+    let unrelated = sell(&server, &olga, &event, typed("Riat Other")).await;
+    let walk_in = sell(&server, &olga, &event, json!({"name": "Rita Rosen"})).await;
+    for order in [&mistyped, &walk_in, &gretas] {
+        redirect(&server, &olga, order, "Rita@example.org").await;
+    }
+    let notes = format!("{ORDERS}/{}/notes", id(&mistyped));
+    let noted = server.post(&notes, &olga, json!({"text": "Ms Rosen has called."}));
+    assert!(noted.await.status.is_success());
+
+    let rita = server.sign_in(RITA).await;
+    let data = server.get("/api/v1/me/data", &rita).await.expect(200);
+    assert_eq!(data["customer_records"].as_array().map(Vec::len), Some(3));
+    server.delete("/api/v1/me", &rita).await.expect(204);
+    for order in [&mistyped, &walk_in] {
+        assert_eq!(mail_address(&server, &olga, order).await, Value::Null);
+        never_shows(&server, &olga, (&event, order), "Rosen").await;
+    }
+    assert_eq!(mail_address(&server, &olga, &gretas).await, GRETA);
+    assert_eq!(shown(&server, &olga, &gretas).await[0], "Greta Geheim");
+    assert_eq!(shown(&server, &olga, &unrelated).await[0], "Riat Other");
+}
+
+/// A restore repeats an erasure in the people's store alone, as this test does.
+#[tokio::test]
+async fn a_corrected_address_that_an_erasure_has_left_is_erased_by_the_next_pass() {
+    use catalogue::backend::Backend;
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let event = event(&server, |_| {}).await;
+    let customer = json!({"name": "Rita Rosen", "email": "riat@example.org"});
+    let before = sell(&server, &olga, &event, customer.clone()).await;
+    redirect(&server, &olga, &before, RITA).await;
+    let address = people::address::Address::parse(RITA).expect("an address");
+    let person = server.state.config.people.person_id(&address);
+    let erase = people::PeopleCommand::Erase { person };
+    let deadline = std::time::Duration::from_secs(1);
+    let erased = server.backend.propose_people(None, erase, deadline).await;
+    erased.expect("in this process").outcome.expect("valid");
+    let after = sell(&server, &olga, &event, customer).await;
+    redirect(&server, &olga, &after, RITA).await;
+
+    services::retention::erase_expired(&server.state, Default::default()).await;
+    assert_eq!(mail_address(&server, &olga, &before).await, Value::Null);
+    assert_eq!(mail_address(&server, &olga, &after).await, RITA);
+}

@@ -35,7 +35,7 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
         "order_receipts", "order_refund", "order_show", "order_ticket_types", "reseating", "reseating_apply", "seats_change", "takings",
         "ticket_history", "till_close", "list_debts", "order_payout", "show_statement",
     ]),
-    ("`orders`; for paid tickets also `people`, or own sale", &["order_split"]),
+    ("`orders`; for paid tickets and for seats with names or answers also `people`, or own sale", &["order_split"]),
     ("`orders`; for customers also `people`", &["reservation_create", "reservation_show", "reservations_list"]),
     ("`orders`, and `people` or own sale", &["reservation_change", "reservation_invoice", "reservation_pdf"]),
     ("`people`", &[

@@ -32,11 +32,15 @@ async fn event(server: &TestServer) -> String {
     server.event(change).await
 }
 
-/// Buys two seats, and returns the id of the order.
-async fn buy(server: &TestServer, event: &str, buyer: &str, method: &str) -> String {
-    let want = json!({"event_id": event, "best_available": {"count": 2}});
+async fn reserve(server: &TestServer, event: &str, buyer: &str) -> String {
+    let want = json!({"event_id": event, "best_available": {"count": 1}});
     let order = server.post(RESERVE, buyer, want).await.expect(201);
-    let id = order["order_id"].as_str().expect("an id").to_owned();
+    order["order_id"].as_str().expect("an id").to_owned()
+}
+
+/// Buys a seat, and returns the id of the order.
+async fn buy(server: &TestServer, event: &str, buyer: &str, method: &str) -> String {
+    let id = reserve(server, event, buyer).await;
     let pay = format!("/api/v1/orders/{id}/pay");
     let method = json!({ "payment_method": method });
     let paid = server.post(&pay, buyer, method).await.expect(200);
@@ -44,12 +48,12 @@ async fn buy(server: &TestServer, event: &str, buyer: &str, method: &str) -> Str
     id
 }
 
-/// Three accounts with one card buy tickets, and an honest person does. Returns a token of the first one, and their orders.
+/// Six accounts with one card buy tickets, and an honest person does. Returns a token of the first one, and their orders.
 async fn resellers(server: &TestServer, event: &str) -> (String, Vec<String>) {
     let ann = person(server, "Ann Ost", Language::EN).await;
     buy(server, event, &ann, "pm_card_1").await;
     let (mut tokens, mut orders) = (Vec::new(), Vec::new());
-    for number in 1..=3 {
+    for number in 1..=6 {
         let name = format!("k.brandl0{number} Brandl");
         let token = person(server, &name, Language::EN).await;
         orders.push(buy(server, event, &token, "pm_card_7").await);
@@ -101,10 +105,10 @@ async fn accounts_with_one_card_are_listed_together_until_somebody_releases_them
     let signs: Vec<&str> = reasons
         .filter_map(|reason| reason["sign"].as_str())
         .collect();
-    assert_eq!(signs, ["shared_card", "address_pattern", "at_once", "fast"]);
+    assert_eq!(signs, ["shared_card", "address_pattern", "fast", "at_once"]);
     assert_eq!(
         group["reasons"][1]["names"],
-        json!(["k.brandl01", "k.brandl03"])
+        json!(["k.brandl01", "k.brandl06"])
     );
 
     let path = format!("/api/v1/events/{event}/review");
@@ -115,6 +119,61 @@ async fn accounts_with_one_card_are_listed_together_until_somebody_releases_them
 
     decide(&server, &event, &orders, "release").await;
     assert!(groups(&server, &event).await.is_empty());
+}
+
+#[tokio::test]
+async fn a_ring_with_a_card_for_each_account_is_one_entry_and_a_couple_is_none() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    for name in ["Ann Ost", "Ben Ost"] {
+        let token = person(&server, name, Language::EN).await;
+        for _ in 0..4 {
+            buy(&server, &event, &token, "pm_card_couple").await;
+        }
+    }
+    for number in 1..=12 {
+        let token = person(&server, &format!("k.brandl{number:02}"), Language::EN).await;
+        buy(&server, &event, &token, &format!("pm_card_{number}")).await;
+    }
+    let found = groups(&server, &event).await;
+    let [group] = &found[..] else {
+        panic!("one group: {found:?}");
+    };
+    let reason = &group["reasons"][0];
+    assert_eq!(
+        json!([
+            group["people"],
+            reason["sign"],
+            reason["accounts"],
+            reason["points"]
+        ]),
+        json!([12, "address_pattern", 12, 30])
+    );
+}
+
+#[tokio::test]
+async fn declined_payments_count_for_one_order_and_for_those_that_they_have_ended() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    let ann = person(&server, "Ann Ost", Language::EN).await;
+    let (declined, accepted) = ("pm_decline", "pm_ok");
+    for methods in [[declined; 3], [declined, declined, accepted]] {
+        let order = reserve(&server, &event, &ann).await;
+        for method in methods {
+            let pay = format!("/api/v1/orders/{order}/pay");
+            let paid = server.post(&pay, &ann, json!({ "payment_method": method }));
+            assert_eq!(paid.await.json()["status"] == "paid", method == accepted);
+        }
+    }
+    let olga = server.token("olga", "organizer").await;
+    let rules = format!("/api/v1/events/{event}/review/rules");
+    let change = json!({"revision": 0, "threshold": 10});
+    server.patch(&rules, &olga, change).await.expect(200);
+    let reason = &groups(&server, &event).await[0]["reasons"][0];
+    assert_eq!(
+        json!([reason["sign"], reason["count"]]),
+        json!(["refused_payments", 5])
+    );
 }
 
 #[tokio::test]

@@ -316,3 +316,27 @@ async fn the_role_sale_cannot_send_itself_the_tickets_of_a_buyer() {
         .await
         .refused(403, "ROLE_MISSING");
 }
+
+#[tokio::test]
+async fn the_role_sale_cannot_split_off_the_names_of_a_colleagues_reservation() {
+    const ORDERS: &str = "/api/v1/organizer/orders";
+    let house = Theatre::new().await;
+    let (server, (_, sam)) = (&house.server, house.member("sam@example.org", "sale").await);
+    let (_, bea) = house.member("bea@example.org", "box_office").await;
+    let reserve = async |clerk: &str, seats: [&str; 3]| {
+        let want = json!({"event_id": house.event, "seat_ids": seats, "names": ["Pupil One"], "email": "teacher@example.org"});
+        let order = server.post(ORDERS, clerk, want).await.expect(201);
+        format!("{ORDERS}/{}/split", text_of(&order, "order_id"))
+    };
+    let to_sam = |seats: [bool; 3]| json!({"seats": seats, "email": "sam@example.org"});
+
+    let colleagues = reserve(&bea, ["A-2-1", "A-2-2", "A-2-3"]).await;
+    let refused = server.post(&colleagues, &sam, to_sam([true, true, false]));
+    refused.await.refused(403, "ROLE_MISSING");
+    let unnamed = server.post(&colleagues, &sam, to_sam([false, false, true]));
+    unnamed.await.expect(200);
+
+    let own = reserve(&sam, ["B-2-1", "B-2-2", "B-2-3"]).await;
+    let named = server.post(&own, &sam, to_sam([true, false, false]));
+    named.await.expect(200);
+}

@@ -1,10 +1,14 @@
 //! Input, rights, limits and repeated requests.
 
+use std::sync::Arc;
+
 use catalogue::backend::Backend;
 use catalogue::subscriptions::{QUEUED_MAX, SUBSCRIPTIONS_PER_HOUSE_MAX};
 use serde_json::{Value, json};
 
-use super::{WEBHOOKS, get, olga, post, subscribe, text, url};
+use super::{
+    Leader, Receivers, WEBHOOKS, buy, get, hurry, olga, post, subscribe, text, until, url,
+};
 use crate::houses;
 use crate::support::server::{SHARDS, with_json};
 use crate::support::{LocalBackend, TestServer};
@@ -158,4 +162,73 @@ async fn repeated_requests_act_once_and_limits_hold() {
     assert!(records.contains("webhook.create") && records.contains("webhook.rotate"));
     assert!(records.contains("webhook.secret"));
     assert!(!records.contains("hunter2") && !records.contains("a.example"));
+}
+
+#[tokio::test]
+async fn a_webhook_stops_with_its_admin_until_another_one_takes_it_over() {
+    let server = TestServer::with_config(hurry).await;
+    let (olga, receivers) = (olga(&server).await, Arc::new(Receivers::default()));
+    houses::name(&server, &olga, "Old Theatre").await;
+    let event = server.event(|_| ()).await;
+    let invited = houses::invite(&server, &olga, "eve@example.org", "everything").await;
+    let member = format!("/api/v1/house/members/{}", text(&invited, "member_id"));
+    let eve = houses::organizer(&server, "eve@example.org").await;
+    let paid_only = || json!({"types": ["order_paid"]});
+    let kept = subscribe(&server, "kept", paid_only()).await;
+    // Eve sets one up, redirects another, and only renames the third.
+    let own = json!({"url": url("own"), "types": ["order_paid"]});
+    let own = server.post(WEBHOOKS, &eve, own).await.expect(201);
+    assert_eq!(own["set_up_by"], invited["member_id"]);
+    let own = format!("{WEBHOOKS}/{}", text(&own, "webhook_id"));
+    let redirected = subscribe(&server, "before", paid_only()).await;
+    for (path, name) in [(&redirected, "redirected"), (&kept, "kept")] {
+        let change = json!({"url": url(name), "description": "CRM"});
+        server.patch(path, &eve, change).await.expect(200);
+    }
+    let _leader = Leader::start(&server, &receivers);
+
+    let demoted = server.patch(&member, &olga, json!({"role": "sale"})).await;
+    demoted.expect(200);
+    assert_eq!(get(&server, &own).await["has_lost_admin"], true);
+    server.delete(&member, &olga).await.expect(204);
+    buy(&server, &event).await;
+    until(async || receivers.attempts("kept") == 1).await;
+    for (path, name) in [(&own, "own"), (&redirected, "redirected")] {
+        assert_eq!(receivers.attempts(name), 0, "{name}");
+        let shown = get(&server, path).await;
+        assert_eq!(
+            json!([shown["enabled"], shown["status"], shown["has_lost_admin"]]),
+            json!([false, "disabled", true])
+        );
+    }
+
+    let enabled = server.patch(&own, &olga, json!({"enabled": true})).await;
+    assert_eq!(enabled.expect(200)["status"], "active");
+    until(async || receivers.attempts("own") == 1).await;
+    assert_eq!(receivers.attempts("redirected"), 0);
+}
+
+#[tokio::test]
+async fn urls_are_stored_encrypted_also_those_from_before_the_upgrade() {
+    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 5), hurry).await;
+    let is_readable = || {
+        let parts = catalogue::codec::save(&server.backend.copy().1);
+        let mut parts = parts.iter();
+        parts.any(|part| part.windows(7).any(|bytes| bytes == b"hunter2"))
+    };
+    let earlier = subscribe(&server, "earlier", json!({})).await;
+    assert!(is_readable(), "the earlier release has to read it");
+    server.backend.upgrade(6);
+    let receivers = Arc::new(Receivers::default());
+    let _leader = Leader::start(&server, &receivers);
+    until(async || !is_readable()).await;
+
+    let longest = format!("{:a<2000}", url("later"));
+    let later = post(&server, WEBHOOKS, json!({ "url": longest })).await;
+    assert_eq!(later.expect(201)["url"], longest);
+    assert!(!is_readable());
+    assert_eq!(get(&server, &earlier).await["url"], url("earlier"));
+    let test = post(&server, &format!("{earlier}/test"), Value::Null).await;
+    test.expect(202);
+    until(async || receivers.attempts("earlier") > 0).await;
 }

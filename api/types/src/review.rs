@@ -134,7 +134,7 @@ pub struct ReviewSignHits {
     pub hits: ReviewHits,
 }
 
-/// Orders of one person, or of several people who pay with one card.
+/// Orders of one person, or of accounts that share a card, a pattern of addresses or a recipient of their tickets.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReviewedGroup {
     /// How much the orders look like a reseller's.
@@ -150,7 +150,7 @@ pub struct ReviewedGroup {
     pub price: Price,
     /// By time.
     pub orders: Vec<ReviewedOrder>,
-    /// They add up to the score, unless the result would be below 0.
+    /// They add up to the score, unless the result would be below 0 or above 100.
     pub reasons: Vec<ReviewReason>,
 }
 
@@ -173,7 +173,14 @@ pub struct ReviewedOrder {
 pub struct ReviewReason {
     /// For example `shared_card`. There can be others later.
     pub sign: Cow<'static, str>,
-    /// Negative if it speaks for the buyer.
+    /// Tells the forms of a sign apart, for example `domain` for `address_pattern`. There can be others later.
+    #[serde(default)]
+    pub variant: Option<Cow<'static, str>>,
+    /// How many accounts of the group show the sign.
+    #[serde(default)]
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub accounts: u32,
+    /// The sign's weight, scaled by its strength. Negative if it speaks for the buyer.
     #[schema(minimum = -100, maximum = 100)]
     pub points: i32,
     #[schema(minimum = 0, maximum = 4294967295i64)]

@@ -80,7 +80,7 @@ pub enum SubscriptionStatus {
     Active,
     /// The latest attempt has failed, and is repeated.
     Failing,
-    /// Disabled by a member of the house.
+    /// Disabled by a member of the house, or because of `has_lost_admin`.
     Disabled,
     /// Disabled after three days of failures.
     DisabledAfterFailures,
@@ -99,6 +99,13 @@ pub struct SubscriptionView {
     /// Null: all events of the house.
     pub event_id: Option<String>,
     pub scheme: SignatureScheme,
+    /// `member_id` of the admin who has chosen the URL, or has taken the webhook over. Null for an operator, and below cluster
+    /// version 6.
+    #[serde(default)]
+    pub set_up_by: Option<String>,
+    /// Whether that member is no admin any more. Nothing is sent until an admin enables the webhook, and so takes it over.
+    #[serde(default)]
+    pub has_lost_admin: bool,
     pub enabled: bool,
     pub status: SubscriptionStatus,
     pub created_at: String,

@@ -293,6 +293,12 @@ impl CatalogueCommand {
             Self::BeginRepair { .. } | Self::RecordFindings { .. } | Self::EndRepair => {
                 version::REPAIRS
             }
+            Self::CreateSubscription(new) if new.settings.has_admin_fields() => {
+                version::WEBHOOK_ADMINS
+            }
+            Self::ChangeSubscription { settings, .. } if settings.has_admin_fields() => {
+                version::WEBHOOK_ADMINS
+            }
             Self::CreateSubscription(_)
             | Self::ChangeSubscription { .. }
             | Self::DeleteSubscription { .. }

@@ -5,11 +5,11 @@
 pub enum ReviewSign {
     /// Several accounts have paid with one card.
     SharedCard,
-    /// Several accounts have e-mail addresses that were made after one pattern.
+    /// Several accounts have e-mail addresses that were made after one pattern, one private domain, or one name.
     AddressPattern,
     /// Many tickets belong to other people now.
     PassedOn,
-    /// Several accounts with one card have chosen seats at the same time.
+    /// Several accounts of one group have chosen seats at the same time.
     AtOnce,
     /// Tickets for many coming events.
     ManyEvents,

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
-use ledger::{EventId, Timestamp};
+use bytes::Bytes;
+use ledger::{BuyerId, EventId, Timestamp};
 use people::HouseId;
 
 use super::Catalogue;
@@ -19,6 +20,8 @@ use super::deliveries::{Attempt, FeedPosition, Message, Retry};
 pub const SUBSCRIPTIONS_MAX: usize = 1_000;
 pub const SUBSCRIPTIONS_PER_HOUSE_MAX: usize = 16;
 pub const URL_BYTES_MAX: usize = 2_000;
+/// With nonce and tag.
+const SEALED_URL_BYTES_MAX: usize = URL_BYTES_MAX + 64;
 pub const DESCRIPTION_CHARS_MAX: usize = 200;
 /// Types in a filter.
 pub const TYPES_MAX: usize = 64;
@@ -59,9 +62,22 @@ pub enum State {
     DisabledByReceiver,
 }
 
+/// The member of the house who has chosen a subscription's receiver.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Admin {
+    pub person: BuyerId,
+    /// Whether an operator had made the person an organizer. Keys and the staff of identity providers have no such record.
+    pub is_staff: bool,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
+    /// Empty if there is a `sealed_url`.
     pub url: ReceiverUrl,
+    /// The encrypted URL. From cluster version 6 on.
+    pub sealed_url: Bytes,
+    /// `None`: an operator has chosen the receiver, or the cluster version was below 6.
+    pub admin: Option<Admin>,
     pub description: String,
     /// Empty: the default types.
     pub types: Vec<String>,
@@ -71,8 +87,13 @@ pub struct Settings {
 }
 
 impl Settings {
+    pub(crate) fn has_admin_fields(&self) -> bool {
+        !self.sealed_url.is_empty() || self.admin.is_some()
+    }
+
     pub(crate) fn is_valid(&self) -> bool {
         self.url.0.len() <= URL_BYTES_MAX
+            && self.sealed_url.len() <= SEALED_URL_BYTES_MAX
             && self.description.chars().count() <= DESCRIPTION_CHARS_MAX
             && self.types.len() <= TYPES_MAX
             && self.types.iter().all(|name| name.len() <= NAME_BYTES_MAX)

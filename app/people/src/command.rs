@@ -35,6 +35,8 @@ pub const WALLET_PASSES_VERSION: u16 = 4;
 pub const PASSKEY_SESSIONS_VERSION: u16 = 5;
 /// The cluster version from which on the name and address that a box office enters belong to the order.
 pub const CUSTOMERS_VERSION: u16 = 5;
+/// The cluster version from which on the customer of a single order can be erased.
+pub const CUSTOMERS_ERASED_VERSION: u16 = 6;
 /// The cluster version from which on every erasure is listed, other people cannot undo it, and it locks the memberships that a
 /// passkey has protected.
 pub(crate) const ERASURE_FINAL_VERSION: u16 = 5;
@@ -165,6 +167,13 @@ pub enum PeopleCommand {
         address: Bytes,
         /// As in `AddNote`.
         until: Timestamp,
+    },
+    /// Erases what the box office has entered for an order. Its customer is known only by the address of `SetMailTo`, so an erasure
+    /// of that person does not find it.
+    EraseCustomer {
+        /// The buyer: a mistyped address, or none.
+        person: BuyerId,
+        order: OrderId,
     },
     /// The box office has printed tickets whose codes change on phones. From then on only the paper admits.
     PrintTickets {
@@ -334,6 +343,7 @@ impl PeopleCommand {
                 session: Some(_), ..
             } => PASSKEY_SESSIONS_VERSION,
             Self::SetCustomer { .. } => CUSTOMERS_VERSION,
+            Self::EraseCustomer { .. } => CUSTOMERS_ERASED_VERSION,
             Self::EraseExpired { .. } => RETENTION_VERSION,
             Self::AddPasskey { .. } | Self::RemovePasskey { .. } => PASSKEYS_VERSION,
             Self::SetAnswers { .. } => ANSWERS_VERSION,

@@ -47,6 +47,26 @@ impl People {
         Ok(PeopleReceipt::PersonSaved)
     }
 
+    /// Exchanges and changed reservations copy an entry byte for byte, so orders with an equal one have the same customer.
+    pub(crate) fn erase_customer(&mut self, person: BuyerId, order: OrderId) -> PeopleOutcome {
+        let entered = self.customer(person, order);
+        let copies = self.customers_of(person);
+        let copies = copies.filter(|(_, profile)| Some(*profile) == entered);
+        let orders: Vec<OrderId> = copies.map(|(copy, _)| copy).chain([order]).collect();
+        for order in orders {
+            if let Some(profile) = self.customers.get_mut(&(person, order)) {
+                *profile = Bytes::new();
+            }
+            self.remove_answers(person, order);
+            self.remove_order_file((person, order));
+            let address = self.invoice_address(person, order);
+            if address.is_some_and(|address| !address.is_invoiced) {
+                self.remove_invoice_address(person, order);
+            }
+        }
+        Ok(PeopleReceipt::PersonErased)
+    }
+
     pub(crate) fn forget_customers_of(&mut self, person: BuyerId) {
         for (_, profile) in self.customers.range_mut(all_of(person)) {
             *profile = Bytes::new();

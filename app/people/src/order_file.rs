@@ -61,6 +61,15 @@ impl People {
         files.map(|((_, order), file)| (*order, file))
     }
 
+    /// The files of all orders from this key on.
+    pub fn order_files_from(
+        &self,
+        from: (BuyerId, OrderId),
+    ) -> impl Iterator<Item = ((BuyerId, OrderId), &OrderFile)> {
+        let files = self.order_files.range(from..);
+        files.map(|(key, file)| (*key, file))
+    }
+
     /// The first person from this id on about whose orders the box office keeps something.
     pub fn first_order_file_from(&self, from: BuyerId) -> Option<BuyerId> {
         let mut files = self.order_files.range((from, OrderId(0))..);

@@ -206,6 +206,11 @@ impl People {
         Ok(PeopleReceipt::PersonErased)
     }
 
+    /// The time of a person's latest erasure, while it is listed.
+    pub fn erased_at(&self, person: BuyerId) -> Option<Timestamp> {
+        self.erased.get(&person).copied()
+    }
+
     pub(crate) fn list_erased(&mut self, person: BuyerId, at: Timestamp) {
         let before = self.erased.get(&person).copied();
         let at = before.map_or(at, |before| at.max(before));

@@ -52,6 +52,8 @@ pub enum Purpose {
     ImportedTicket,
     /// The address of a new member of a house.
     Member,
+    /// The receiver of a webhook, whose URL can contain a token.
+    WebhookUrl,
     /// With which a phone with Apple Wallet is reached.
     PushToken,
     /// The link in the email about a ticket transfer.
@@ -76,6 +78,7 @@ impl Purpose {
             Self::GateSetup => b"usher gate setup",
             Self::ImportedTicket => b"usher imported ticket",
             Self::Member => b"usher member",
+            Self::WebhookUrl => b"usher webhook url",
             Self::PushToken => b"usher push token",
             Self::TransferLink => b"usher transfer link",
         })

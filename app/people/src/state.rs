@@ -127,6 +127,7 @@ impl People {
                 order,
                 profile,
             } => self.set_customer((*person, *order), profile),
+            PeopleCommand::EraseCustomer { person, order } => self.erase_customer(*person, *order),
             PeopleCommand::SetRoles {
                 person,
                 roles,

@@ -10,12 +10,12 @@ use crate::scan::Movement;
 use crate::slab::Keyed;
 
 /// Use of an order's valid tickets.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TicketUse {
     /// Tickets that were scanned for entry.
     pub used: u16,
-    /// Tickets that were transferred to another holder.
-    pub passed_on: u16,
+    /// The present holder of each ticket that was transferred.
+    pub recipients: Vec<BuyerId>,
 }
 
 impl Tickets<'_> {
@@ -33,12 +33,12 @@ impl Tickets<'_> {
             }
         }
         let passed_on = table.owners.all().iter();
-        for (ticket, _) in passed_on.filter(|(_, own)| own.holder.is_some()) {
+        for (ticket, holder) in passed_on.filter_map(|(id, own)| Some((id, own.holder?))) {
             let ticket = self.sold(*ticket);
             let ticket = ticket.filter(|ticket| ticket.state == TicketState::Valid);
             if let Some(ticket) = ticket.filter(|known| events.contains(&known.section.event)) {
                 let order = orders.entry(ticket.order).or_default();
-                order.passed_on = order.passed_on.saturating_add(1);
+                order.recipients.push(holder);
             }
         }
         orders

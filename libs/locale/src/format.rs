@@ -64,20 +64,11 @@ pub fn has_number(row: &str) -> bool {
 
 /// A whole number with separators: `20,190`, in German `20.190`.
 pub fn number(language: Language, value: u64) -> String {
-    let separator = FormatTexts::of(language).group_separator;
-    let digits = value.to_string();
-    let mut text = String::with_capacity(digits.len() * 4 / 3);
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push_str(separator);
-        }
-        text.push(digit);
-    }
-    text
+    language.numbers().whole(value)
 }
 
 pub fn decimal_separator(language: Language) -> &'static str {
-    FormatTexts::of(language).decimal_separator
+    &language.numbers().decimal
 }
 
 /// `12.5%`, from hundredths of a percent.
@@ -103,14 +94,15 @@ pub fn amount(language: Language, amount: u64, currency: &str) -> String {
 
 /// The formats with which `web/assets/shop/page.js` writes numbers and prices, as a JSON array.
 pub fn for_scripts(language: Language) -> String {
-    let f = FormatTexts::of(language);
+    let (f, numbers) = (FormatTexts::of(language), language.numbers());
     let (price, with_code) = (f.price.template(), f.price_with_code.template());
     serde_json::json!([
-        f.group_separator,
-        f.decimal_separator,
+        numbers.group,
+        numbers.decimal,
         price,
         with_code,
-        f.free
+        f.free,
+        numbers.has_lakhs
     ])
     .to_string()
 }
@@ -321,6 +313,33 @@ mod tests {
         }
         assert_eq!(ticket_price(Language::EN, 0, "EUR"), "free");
         assert_eq!(ticket_price(Language::DE, 0, "EUR"), "kostenlos");
+    }
+
+    #[test]
+    fn a_region_has_its_own_numbers_where_those_of_the_language_would_be_misread() {
+        for (tag, code, expected) in [
+            ("es", "es", "1.234.567,50"),
+            ("es-ES", "es", "1.234.567,50"),
+            ("es-AR", "es", "1.234.567,50"),
+            ("es-mx", "es-MX", "1,234,567.50"),
+            ("es-419", "es-419", "1,234,567.50"),
+            ("es_US", "es-US", "1,234,567.50"),
+            ("de-AT", "de", "1.234.567,50"),
+            ("de-CH", "de-CH", "1'234'567.50"),
+            ("en-GB", "en", "1,234,567.50"),
+            ("en-US", "en-US", "1,234,567.50"),
+            ("en-IN", "en-IN", "12,34,567.50"),
+            ("fr-CA", "fr", "1\u{a0}234\u{a0}567,50"),
+        ] {
+            let language = Language::parse(tag).expect("a built-in language");
+            assert_eq!(language.code(), code);
+            assert_eq!(code.parse(), Ok(language));
+            assert_eq!(amount(language, 123_456_750, "MXN"), expected, "{tag}");
+        }
+        assert_eq!("de-AT".parse(), Ok(Language::DE));
+        for refused in ["DE", "de-", "de-at", "nl-BE", "en-US-x"] {
+            assert!(refused.parse::<Language>().is_err(), "{refused}");
+        }
     }
 
     #[test]

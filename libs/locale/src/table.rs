@@ -60,6 +60,12 @@ impl Table {
         })
     }
 
+    /// Whether a file of exactly this language has the message.
+    pub(crate) fn defines(&self, language: Language, id: &str) -> bool {
+        let mut files = self.sources(language).map(parse);
+        files.any(|file| file.get(id).is_some_and(|it| self.check(id, it).is_ok()))
+    }
+
     fn built_in(&self, code: &str) -> Option<&'static str> {
         let mut files = self.files.iter();
         files.find_map(|(of, source)| (*of == code).then_some(*source))
@@ -112,7 +118,7 @@ impl<T> TableCache<T> {
         language: Language,
         build: fn(&'static [Translation]) -> T,
     ) -> &T {
-        let cached = &self.0[usize::from(language.0)];
+        let cached = &self.0[language.position()];
         cached.get_or_init(|| Box::new(build(table.translate(language).leak())))
     }
 }

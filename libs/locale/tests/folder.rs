@@ -1,6 +1,6 @@
 //! Goal: an operator's folder adds languages and overrides texts, and a mistake in it is named and breaks no page.
 
-use locale::format::{LocalTime, fill, price};
+use locale::format::{LocalTime, amount, fill, price};
 use locale::{Folder, Language, Message, Table, TableCache};
 use serde::{Deserialize, Serialize};
 
@@ -42,6 +42,16 @@ fn added_languages_have_their_plurals_and_fall_back_for_each_message() {
         ("pl/format.ftl", "language-name = Polski"),
         ("pl/shop/cart.ftl", polish),
         ("pl/shop/._cart.ftl", "\0"),
+        ("es-MX/format.ftl", "language-name = Español (México)"),
+        ("hi/format.ftl", "language-name = हिन्दी"),
+        (
+            "nl/format.ftl",
+            "language-name = Nederlands\ngroup-separator = '",
+        ),
+        ("zh-Hans/format.ftl", "language-name = 简体中文"),
+        ("zh-Hant/format.ftl", "language-name = 繁體中文"),
+        ("zh-Hant/shop/cart.ftl", "title = 購物車"),
+        ("zh-HK/format.ftl", "language-name = 中文（香港）"),
         ("de_at/format.ftl", "language-name = Deutsch (AT)"),
         (
             "en/shop/cart.ftl",
@@ -75,6 +85,17 @@ fn added_languages_have_their_plurals_and_fall_back_for_each_message() {
     assert_eq!(seats("fr", "0"), "0 seats", "English text, English rules");
     assert_eq!([cart("pl").1, cart("en-US").1], ["Basket"; 2]);
     assert_eq!(price(language("de-AT"), 123_450, "EUR"), "1.234,50\u{a0}€");
+    for (code, expected) in [
+        ("pl", "123\u{a0}456,50"),
+        ("es-MX", "123,456.50"),
+        ("hi", "1,23,456.50"),
+        ("nl", "123'456,50"),
+    ] {
+        assert_eq!(amount(language(code), 12_345_650, "EUR"), expected);
+    }
+    let closest = ["zh-TW", "zh-CN", "zh"].map(|tag| Language::parse(tag).map(Language::code));
+    assert_eq!(closest, ["zh-Hant", "zh-Hans", "zh-Hans"].map(Some));
+    assert_eq!(cart("zh-HK").1, "購物車");
 
     let time = LocalTime::new(ledger::Timestamp(1_814_463_000_000), "Europe/Berlin");
     for (code, expected) in [
@@ -98,11 +119,12 @@ fn stored_languages_stay_readable() {
         ("de", r#"{"language":"de"}"#),
         ("fr", r#"{"language":"en","locale":"fr"}"#),
         ("de-AT", r#"{"language":"de","locale":"de-AT"}"#),
+        ("de-CH", r#"{"language":"de","locale":"de-CH"}"#),
     ] {
         assert_eq!(open(json).language.code(), code);
         assert_eq!(serde_json::to_string(&open(json)).expect("JSON"), json);
     }
-    for json in ["{}", r#"{"language":"en","locale":"nl"}"#] {
+    for json in ["{}", r#"{"language":"en","locale":"sv"}"#] {
         assert_eq!(open(json).language, Language::EN);
     }
 }

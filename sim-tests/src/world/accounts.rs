@@ -42,6 +42,16 @@ pub async fn work(world: Arc<World>, event: EventOnSale, history: Arc<History>) 
         };
         person.sign_in().await;
     }
+    if world.scenario.sign_ins > 0 {
+        let entropy = world.scenario.entropy;
+        let client = Client::new(world.clone(), history, entropy, "corrected");
+        let customer = Person {
+            client,
+            event,
+            world,
+        };
+        customer.erase_at_once().await;
+    }
 }
 
 /// Everyone with a valid ticket knows where the event takes place, however often that was changed. No mail is due any more.
@@ -110,6 +120,27 @@ impl Person {
         match self.client.random().percent(40) {
             true => self.guess(&id, &code).await,
             false => self.use_session(&id, &code).await,
+        }
+    }
+
+    /// For the customer to whose address clerks redirect the emails of counter sales.
+    async fn erase_at_once(&self) {
+        let (client, email) = (&self.client, format!("{}@example.org", self.client.name()));
+        let body = json!({ "email": email });
+        let requested = client.call_until_final(TRIES, "POST", CODES, Some("code"), &body);
+        let Reply::Answered(202, answer) = requested.await else {
+            return;
+        };
+        let Some(code) = self.await_code(&email, &answer["sign_in_id"]).await else {
+            return;
+        };
+        let enter = json!({ "sign_in_id": answer["sign_in_id"], "code": code });
+        let started = client.call_until_final(TRIES, "POST", SESSIONS, Some("first"), &enter);
+        if let Reply::Answered(201, session) = started.await {
+            let token = session["token"].as_str().unwrap_or_default();
+            let erased = client.call_as(token, "DELETE", "/api/v1/me", None, &Value::Null);
+            let note = format!("a customer is erased: {}", erased.await.code());
+            client.history().note(&note);
         }
     }
 

@@ -5,7 +5,7 @@ const root = document.documentElement;
 const regional = navigator.languages.find((code) => code.startsWith(`${root.lang}-`) && code !== "en-US");
 const locale = regional ?? (root.lang === "en" ? "en-GB" : root.lang);
 // From `for_scripts` in libs/locale/src/format.rs.
-const [GROUP, DECIMAL, PRICE, PRICE_WITH_CODE, FREE] = JSON.parse(root.dataset.formats);
+const [GROUP, DECIMAL, PRICE, PRICE_WITH_CODE, FREE, HAS_LAKHS] = JSON.parse(root.dataset.formats);
 
 const HOUR_MS = 3_600_000;
 const FORMATS = {
@@ -60,9 +60,9 @@ export function fill(template, ...values) {
   return text.replace(/\{(\d)\}/g, (_, at) => values[at] ?? "");
 }
 
-/** A number with the separators of the page's language, as the server writes it. */
+/** A number with the separators of the visitor's language and region, as the server writes it. */
 export function number(value, options) {
-  return new Intl.NumberFormat("en", options).format(value).replace(/[,.]/g, (sign) => (sign === "," ? GROUP : DECIMAL));
+  return new Intl.NumberFormat(HAS_LAKHS ? "en-IN" : "en", options).format(value).replace(/[,.]/g, (sign) => (sign === "," ? GROUP : DECIMAL));
 }
 
 /**

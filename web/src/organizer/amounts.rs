@@ -30,7 +30,11 @@ pub fn read(typed: &str, currency: &str) -> Option<u64> {
         None => (text, ""),
     };
     let groups: Vec<&str> = whole.split(['.', ',']).collect();
-    let is_grouped = groups[1..].iter().all(|group| group.len() == 3);
+    let has_size = |groups: &[&str], size: usize| groups.iter().all(|group| group.len() == size);
+    // As in India: 1,25,000.
+    let has_lakhs =
+        matches!(&groups[..], [_, middle @ .., last] if last.len() == 3 && has_size(middle, 2));
+    let is_grouped = has_size(&groups[1..], 3) || (has_lakhs && !whole.contains('.'));
     let whole = groups.concat();
     let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if whole.is_empty()
@@ -79,6 +83,7 @@ mod tests {
             ("1 250,50", 125_050),
             ("1'250.50", 125_050),
             ("1.250.000", 125_000_000),
+            ("1,25,000", 12_500_000),
         ] {
             assert_eq!(read(typed, "EUR"), Some(cents), "{typed}");
         }

@@ -13,6 +13,7 @@ use catalogue::{DocumentId, text};
 use charts::Hall;
 use http::StatusCode;
 use ledger::limits::STANDING_CAPACITY_MAX;
+use locale::CURRENCIES;
 use locale::format::fill;
 use serde_json::{Map, Value, json};
 use services::halls::DocumentPin;
@@ -31,10 +32,6 @@ use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
 use crate::texts::{CorrectTexts, OrganizerTexts};
 
-const CURRENCIES: [&str; 14] = [
-    "EUR", "GBP", "USD", "CHF", "BGN", "CZK", "DKK", "HUF", "ISK", "NOK", "PLN", "RON", "SEK",
-    "JPY",
-];
 /// The API's limit.
 const TYPES_MAX: usize = 8;
 /// Columns of a new event.
@@ -265,7 +262,8 @@ impl PricesPage {
                 (0..all).map(line).collect()
             }
         };
-        let mut currencies: Vec<String> = CURRENCIES.map(str::to_owned).into();
+        let mut currencies: Vec<String> = CURRENCIES.iter().map(|it| (*it).to_owned()).collect();
+        // The API takes any three letters, so a program's draft can have another code.
         let known = typed.get("currency").to_owned();
         if !currencies.contains(&known) && known.len() == 3 {
             currencies.push(known);

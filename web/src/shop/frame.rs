@@ -144,8 +144,8 @@ impl Frame {
 
     /// The languages to switch to.
     pub fn other_languages(&self) -> impl Iterator<Item = Language> {
-        let area = Area::of(&self.path);
-        Language::all().filter(move |it| *it != self.language && language::is_offered(*it, area))
+        let (area, own) = (Area::of(&self.path), self.language.without_region());
+        Language::all().filter(move |it| *it != own && language::is_offered(*it, area))
     }
 
     pub fn formats(&self) -> String {

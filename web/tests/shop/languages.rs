@@ -1,5 +1,8 @@
 //! Built-in translations. The lint `dead_code` finds messages that no code uses.
 
+use serde_json::{Value, json};
+
+use crate::browser::Browser;
 use crate::support::TestServer;
 
 #[test]
@@ -25,4 +28,46 @@ async fn the_back_office_offers_only_languages_that_it_has() {
         assert!(html.contains(&format!("<html lang=\"{code}\"")), "{html}");
         assert_eq!(html.contains("Español"), offers_spanish, "{path}");
     }
+}
+
+#[tokio::test]
+async fn prices_have_the_separators_of_the_buyers_region() {
+    let server = TestServer::start().await;
+    let change = |event: &mut Value| {
+        event["currency"] = json!("MXN");
+        event["sections"] = json!([{"name": "Floor", "capacity": 20, "price": 150_050}]);
+    };
+    let event = server.event(change).await;
+    let path = format!("/e/{event}");
+    let mut browser = Browser::new(crate::shop(&server, None));
+    for (accepted, shown) in [("es-ES", "1.500,50"), ("es-MX,es;q=0.9", "1,500.50")] {
+        browser.language = accepted;
+        let page = browser.open(&path).await;
+        page.has(shown);
+        assert!(page.html.contains("<html lang=\"es\""), "{accepted}");
+        assert!(!page.html.contains("Español"), "{accepted}");
+    }
+
+    // A language that is chosen in the footer has the browser's region too, and emails follow it.
+    let ann = server.sign_in("ann@example.org").await;
+    browser.language = "en, es-MX;q=0.5";
+    browser
+        .cookies
+        .insert("usher_session".to_owned(), ann.clone());
+    let english = browser.open(&path).await;
+    let spanish = browser.press(&english, "Español", &[]).await;
+    spanish.has("1,500.50 MXN");
+    let me = server.get("/api/v1/me", &ann).await.expect(200);
+    assert_eq!(me["locale"], "es-MX");
+    let want = json!({"event_id": event, "general_admission": [{"section": "Floor", "count": 1}]});
+    let order = server.post("/api/v1/seats/reserve", &ann, want).await;
+    let order = order.expect(201);
+    let pay = format!(
+        "/api/v1/orders/{}/pay",
+        order["order_id"].as_str().expect("an id")
+    );
+    let card = json!({"payment_method": "pm_ok"});
+    server.post(&pay, &ann, card).await.expect(200);
+    let mails = server.get("/dev/mails", "").await.expect(200).to_string();
+    assert!(mails.contains("1,500.50"), "{mails}");
 }

@@ -259,6 +259,10 @@ async fn two_people_who_edit_a_draft_are_told() {
     // The preview of an old version does not publish the new one.
     let lines = [("section-0", "Hall"), ("places-0", "9"), ("price-0-0", "9")];
     let prices = olga.open(&format!("{path}/prices")).await;
+    for currency in ["AUD", "BRL", "CAD", "INR", "KWD", "MXN", "NZD", "ZAR"] {
+        let option = format!("<option value=\"{currency}\"");
+        assert!(prices.html.contains(&option), "{currency}");
+    }
     let preview = olga.press(&prices, "Next: preview", &lines).await;
     let there = laptop.open(&path).await;
     laptop

@@ -23,12 +23,12 @@ const amounts = [0, 5, 990, 6800, 6850, 123400, 123456700, 64000000000001];
 const nothing = () => null;
 const all = {};
 for (const [lang, preferred] of [["en", "en-IN"], ["en", "en-ZA"], ["en", "fr"], ["de", "de-AT"], ["de", "de-CH"], ["fr", "fr-CH"], ["es", "es-MX"]]) {
-  const page = { documentElement: { lang, dataset: { formats: JSON.parse(process.env.FORMATS)[lang] } }, querySelectorAll: () => [], querySelector: nothing, addEventListener: nothing };
+  const page = { documentElement: { lang, dataset: { formats: JSON.parse(process.env.FORMATS)[preferred === "fr" ? lang : preferred] } }, querySelectorAll: () => [], querySelector: nothing, addEventListener: nothing };
   const globals = { document: page, navigator: { languages: [preferred] }, addEventListener: nothing };
   for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
   const { price, number } = await import(`data:text/javascript,${encodeURIComponent(`${module}\n// ${preferred}`)}`);
   const prices = codes.flatMap((code) => amounts.map((amount) => [code, amount, price(amount, code)]));
-  all[preferred] = { lang, prices, number: number(1234567) };
+  all[preferred] = { lang: preferred === "fr" ? lang : preferred, prices, number: number(1234567) };
 }
 console.log(JSON.stringify(all));
 "#;
@@ -49,7 +49,9 @@ async fn browsers_write_every_price_as_the_server_does() {
     let Some(node) = debian("node", "nodejs") else {
         return;
     };
-    let formats = Language::all().map(|it| (it.code(), locale::format::for_scripts(it)));
+    let tags = ["en", "en-IN", "en-ZA", "de-AT", "de-CH", "fr-CH", "es-MX"].into_iter();
+    let language = |tag: &str| Language::parse(tag).expect("a language");
+    let formats = tags.map(|tag| (tag, locale::format::for_scripts(language(tag))));
     let mut node = Command::new(node)
         .env("FORMATS", formats.collect::<Value>().to_string())
         .args(["--input-type=module", "-e", BROWSER])
@@ -66,10 +68,7 @@ async fn browsers_write_every_price_as_the_server_does() {
     let written = written.as_object().expect("an object");
     assert_eq!(written.len(), 7);
     for (preferred, of_browser) in written {
-        let language = of_browser["lang"]
-            .as_str()
-            .and_then(Language::find)
-            .expect("a language");
+        let language = language(of_browser["lang"].as_str().expect("a tag"));
         let prices = of_browser["prices"].as_array().expect("a list");
         assert!(prices.len() > 8 * 150, "{}", prices.len());
         for known in prices {

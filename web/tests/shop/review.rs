@@ -10,6 +10,9 @@ use crate::{shop, signed_in};
 
 const HOUR_MS: u64 = 3_600_000;
 
+/// More accounts than a household has.
+const RING: [&str; 7] = ["kim1", "kim2", "kim3", "kim4", "kim5", "kim6", "kim7"];
+
 /// An event in six hours.
 async fn event(server: &TestServer) -> String {
     let starts_at = Timestamp(server.now_s() * 1_000 + 6 * HOUR_MS);
@@ -38,7 +41,7 @@ async fn buy(server: &TestServer, event: &str, who: &str) -> String {
 async fn a_refund_to_a_reseller_needs_a_yes() {
     let server = TestServer::start().await;
     let event = event(&server).await;
-    for who in ["kim1", "kim2", "kim3"] {
+    for who in RING {
         buy(&server, &event, who).await;
     }
     let mut olga = Browser::new(shop(&server, None));
@@ -47,11 +50,11 @@ async fn a_refund_to_a_reseller_needs_a_yes() {
     let page = olga
         .open(&format!("/organizer/events/{event}/review"))
         .await;
-    page.has("Yes, void these 6 tickets.");
+    page.has("Yes, void these 14 tickets.");
     let refund = [("action", "refund")];
     let asked = olga.press(&page, "Approve", &refund).await;
     asked.has("Nothing was refunded.");
-    asked.has("6 tickets");
+    asked.has("14 tickets");
     let sure = [("action", "refund"), ("sure", "1")];
     let refunded = olga.press(&asked, "Approve", &sure).await;
     refunded.has("The refund has started.");
@@ -63,7 +66,7 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
     let server = TestServer::start().await;
     let event = event(&server).await;
     let order = buy(&server, &event, "kim1").await;
-    for who in ["kim2", "kim3"] {
+    for who in &RING[1..] {
         buy(&server, &event, who).await;
     }
     let mut kim = signed_in(&server, "kim1").await;
@@ -74,10 +77,11 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let page = olga.open(&format!("/organizer/events/{event}")).await;
     let list = olga.tab(&page, &["Guests", "Fraud review"]).await;
-    list.has("One card paid for 3 people");
-    list.has("and 2 more");
-    list.has("6 tickets");
-    assert_eq!(list.values("order").len(), 3);
+    list.has("One card paid for 7 people");
+    list.has("and 6 more");
+    list.has("14 tickets");
+    list.has("7 accounts");
+    assert_eq!(list.values("order").len(), 7);
     let later = olga.press(&list, "Delay delivery", &[]).await;
     later.has("The tickets will be delivered shortly before the event.");
     later.has_not("Genuine buyers lose nothing.");

@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use serde_json::json;
 use services::Context;
 use services::subscriptions::{
     WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks,
@@ -232,4 +233,37 @@ async fn a_failing_receiver_is_diagnosed_and_gets_its_messages_again() {
     await_text(&mut olga, &path, "event_created Delivered", 3).await;
     assert_eq!(receiver.accepted()[1..], [fact.as_str(); 3]);
     sender.abort();
+}
+
+#[tokio::test]
+async fn the_page_names_the_admin_of_a_webhook_and_why_it_has_stopped() {
+    let server = TestServer::start().await;
+    let token = server.token("olga", "organizer").await;
+    let name = json!({"revision": 0, "face": {"name": "Theatre"}});
+    let named = server.patch("/api/v1/house", &token, name).await;
+    named.expect(200);
+    let invitation = json!({"email": "eve@example.org", "role": "everything"});
+    let invited = server.post("/api/v1/house/members", &token, invitation);
+    let member = invited.await.expect(201)["member_id"].clone();
+    let asked = json!({"email": "eve@example.org"});
+    let asked = server.post("/api/v1/signin/codes", "", asked).await;
+    let id = asked.expect(202)["sign_in_id"].clone();
+    let code = crate::signin::code(&server).await;
+    let entered = json!({"sign_in_id": id, "code": code, "role": "organizer"});
+    let session = server.post("/api/v1/signin/sessions", "", entered).await;
+    let session = session.expect(201);
+    let mut eve = Browser::new(shop(&server, None));
+    let cookie = session["token"].as_str().expect("a token").to_owned();
+    eve.cookies.insert("usher_organizer".to_owned(), cookie);
+    let path = add(&mut eve, &[]).await;
+
+    let mut olga = organizer(&server, "olga").await;
+    olga.open(&path).await.has("eve@example.org");
+    let member = format!("/api/v1/house/members/{}", member.as_str().expect("an id"));
+    server.delete(&member, &token).await.expect(204);
+    let stopped = olga.open(&path).await;
+    stopped.has("the member who set it up is no longer an admin");
+    stopped.has("A former team member");
+    let enabled = olga.press(&stopped, "Enable", &[]).await;
+    enabled.has_not("no longer an admin");
 }

@@ -4,7 +4,7 @@ use crate::deliveries::{
     Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry,
 };
 use crate::subscriptions::{
-    NewSubscription, PreviousSecret, ReceiverUrl, Scheme, Settings, State, Subscription,
+    Admin, NewSubscription, PreviousSecret, ReceiverUrl, Scheme, Settings, State, Subscription,
     SubscriptionId,
 };
 
@@ -19,7 +19,8 @@ numbers! {
 }
 
 messages! {
-    Settings = SubscriptionSettings { url, description, types, event, state }
+    Settings = SubscriptionSettings { url, description, types, event, state, sealed_url, admin }
+    Admin = SubscriptionAdmin { person, is_staff }
     PreviousSecret = PreviousSecret { generation, expires_at: expires_at_ms }
     FeedPosition = FeedPosition { cluster, next }
     Retry = WebhookRetry { since: since_ms, failures, next_at: next_at_ms }

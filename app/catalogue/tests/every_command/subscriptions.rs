@@ -4,10 +4,10 @@ use catalogue::deliveries::{
     Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry,
 };
 use catalogue::subscriptions::{
-    NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId, URL_BYTES_MAX,
+    Admin, NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId, URL_BYTES_MAX,
 };
 use catalogue::{Catalogue, CatalogueCommand as Command, version};
-use ledger::{ShardId, Timestamp};
+use ledger::{BuyerId, ShardId, Timestamp};
 use people::HouseId;
 
 use crate::generator::{Generator, Kind};
@@ -15,6 +15,8 @@ use crate::generator::{Generator, Kind};
 fn settings(url_bytes: usize, state: State) -> Settings {
     Settings {
         url: ReceiverUrl("a".repeat(url_bytes)),
+        sealed_url: Default::default(),
+        admin: None,
         description: "ü".to_owned(),
         types: vec!["order_paid".to_owned()],
         event: None,
@@ -55,7 +57,15 @@ pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> 
         State::Enabled,
         &[State::DisabledByMember, State::DisabledByReceiver],
     );
-    let settings = settings(generator.pick(&[1, 2, 3, 4, URL_BYTES_MAX + 1]), state);
+    let url_bytes = generator.pick(&[1, 2, 3, 4, URL_BYTES_MAX + 1]);
+    let mut settings = settings(url_bytes, state);
+    if url_bytes == 4 {
+        settings.sealed_url = std::mem::take(&mut settings.url.0).into();
+        settings.admin = Some(Admin {
+            person: BuyerId(1),
+            is_staff: true,
+        });
+    }
     let next = vec![1, 1 + generator.below(9), 1 + generator.below(9)];
     let position = FeedPosition {
         cluster: generator.mostly(1, &[2]),

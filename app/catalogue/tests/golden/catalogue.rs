@@ -676,6 +676,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, CatalogueCommand::RecordScannerContact { key, at }));
     commands.push((None, in_production()));
     commands.extend(crate::repairs::commands().map(|command| (None, command)));
+    commands.push((None, subscriptions::with_admin()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

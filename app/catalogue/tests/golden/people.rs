@@ -425,6 +425,10 @@ pub fn command_lines() -> Lines {
     });
     commands.extend(limited_member());
     commands.extend(of_reservations());
+    commands.push(PeopleCommand::EraseCustomer {
+        person: BuyerId(61),
+        order: OrderId(62),
+    });
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,

@@ -6,10 +6,10 @@ use catalogue::deliveries::{
     Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry,
 };
 use catalogue::subscriptions::{
-    NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId,
+    Admin, NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId,
 };
 use catalogue::{Catalogue, CatalogueCommand, version};
-use ledger::{EventId, ShardId, Timestamp};
+use ledger::{BuyerId, EventId, ShardId, Timestamp};
 use people::HouseId;
 
 /// The last one deletes the subscription.
@@ -17,6 +17,8 @@ pub fn commands() -> [CatalogueCommand; 7] {
     let subscription = SubscriptionId(0xc1 << 70);
     let settings = |description: &str| Settings {
         url: ReceiverUrl("https://a.example/b".to_owned()),
+        sealed_url: Bytes::new(),
+        admin: None,
         description: description.to_owned(),
         types: vec!["order_paid".to_owned()],
         event: Some(EventId(401)),
@@ -96,6 +98,26 @@ pub fn commands() -> [CatalogueCommand; 7] {
         },
         CatalogueCommand::DeleteSubscription { subscription },
     ]
+}
+
+/// From cluster version 6 on.
+pub fn with_admin() -> CatalogueCommand {
+    CatalogueCommand::ChangeSubscription {
+        subscription: SubscriptionId(450),
+        expected: 451,
+        settings: Box::new(Settings {
+            url: ReceiverUrl(String::new()),
+            sealed_url: Bytes::from_static(b"sealed"),
+            admin: Some(Admin {
+                person: BuyerId(452),
+                is_staff: true,
+            }),
+            description: String::new(),
+            types: Vec::new(),
+            event: None,
+            state: State::Enabled,
+        }),
+    }
 }
 
 /// The part of a subscription, after those for the shards and the version.

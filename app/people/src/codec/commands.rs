@@ -22,6 +22,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     AddPasskey { person, passkey, session },
     UsePasskey { person, id: passkey, challenge, session },
     SetCustomer { person, order, profile },
+    EraseCustomer { person, order },
     RemovePasskey { person, id: passkey },
     SetAnswers { person, order, answers, until: until_ms },
     AddNote { person, order, note, until: until_ms },

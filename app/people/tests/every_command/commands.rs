@@ -247,6 +247,7 @@ generators! {
     },
     CopyOrderFile => |v| PeopleCommand::CopyOrderFile { person: v.person(), from: v.order(), to: v.order(), until: v.time(), removes_source: v.flag() },
     RemoveNote => |v| PeopleCommand::RemoveNote { person: v.person(), order: v.order(), note: v.id(4) },
+    EraseCustomer => |v| PeopleCommand::EraseCustomer { person: v.person(), order: v.order() },
     SetMailTo => |v| PeopleCommand::SetMailTo { person: v.person(), order: v.order(), address: v.content(), until: v.time() },
     PrintTickets => |v| PeopleCommand::PrintTickets {
         person: v.person(),

@@ -226,6 +226,12 @@ fn check_step(
         }
         (Err(rejection), _) => assert_eq!(*people, idle, "{rejection:?}"),
         (Ok(_), PeopleCommand::Erase { person }) => check_erased(people, *person, version),
+        (Ok(_), &PeopleCommand::EraseCustomer { person, order }) => {
+            assert!(people.customers_of(person).all(|(it, _)| it != order));
+            assert!(people.answers(person, order).is_none());
+            assert_eq!(people.order_file(person, order), None);
+            assert_eq!(people.person(person), idle.person(person));
+        }
         (Ok(_), PeopleCommand::EraseExpired { persons, periods }) => {
             for &person in persons {
                 match idle.expired_account(person, *periods, idle.now()) {

@@ -17,6 +17,7 @@ use super::Profile;
 use crate::Context;
 use crate::auth::rights::role_name;
 use crate::auth::{Caller, Role};
+use crate::office::corrected_addresses;
 use crate::replicas::CURRENT_MS_MAX;
 
 const NAME_CHARS_MAX: usize = 200;
@@ -143,8 +144,16 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
             email: profile.email,
         })
     });
+    let mut customer_records = records.collect::<Result<Vec<_>, Problem>>()?;
+    let corrected = corrected_addresses::all(context).await?;
+    let corrected = corrected.iter().filter(|it| it.owner == caller.person);
+    customer_records.extend(corrected.map(|address| CustomerRecord {
+        order_id: text::id(address.order.0),
+        name: None,
+        email: address.email().to_owned(),
+    }));
     Ok(PersonData {
-        customer_records: records.collect::<Result<_, Problem>>()?,
+        customer_records,
         profile: context.me_view(caller.person, &person)?,
         sessions,
         houses,
@@ -161,6 +170,8 @@ pub async fn erase(context: &Context, caller: Caller) -> Result<(), Problem> {
     caller.require_all_events()?;
     context.require_passkey_if_protected(&caller).await?;
     let person = caller.person;
+    // First, because the erasure ends the session with which a failed request is repeated.
+    corrected_addresses::erase_of(context, person).await?;
     context
         .propose_people(PeopleCommand::Erase { person })
         .await?;

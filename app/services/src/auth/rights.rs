@@ -260,6 +260,17 @@ pub(crate) fn runs_doors(people: &People, house: HouseId, event: EventId, person
     }
 }
 
+/// Whether a person who was an admin of a house still is one. The webhooks that they have set up depend on it.
+///
+/// A house without recorded members has only its founder. `was_staff`: the founder had the role of an organizer from an operator.
+pub(crate) fn is_admin(people: &People, house: HouseId, person: BuyerId, was_staff: bool) -> bool {
+    if people.members(house).next().is_none() {
+        return !was_staff || is_organizer(people, person);
+    }
+    let mut houses = people.houses_of(person);
+    houses.any(|(known, role)| known == house && Task::House.is_of(role))
+}
+
 fn houses(people: &People, caller: &Caller) -> Vec<(HouseId, HouseRole)> {
     let mut houses: Vec<_> = people.houses_of(caller.person).collect();
     if !has_own_house(people, caller) {
@@ -290,7 +301,7 @@ fn has_own_house(people: &People, caller: &Caller) -> bool {
 }
 
 /// Whether an operator has made the person an organizer.
-fn is_organizer(people: &People, person: BuyerId) -> bool {
+pub(crate) fn is_organizer(people: &People, person: BuyerId) -> bool {
     let known = people.person(person);
     known.is_some_and(|person| person.roles.contains(StaffRole::Organizer))
 }

@@ -113,8 +113,9 @@ impl ListOptions {
         let format = one_of("format", &query.format, &["json", "xlsx", "en", "de"])?;
         let state = one_of("state", &query.state, &["paid", "refunded", "open"])?;
         let states = [OrderState::Paid, OrderState::Refunded, OrderState::Open];
-        let codes: Vec<_> = Language::all().map(Language::code).collect();
-        let language = one_of("language", &query.language, &codes)?;
+        let language = query.language.as_deref().filter(|code| !code.is_empty());
+        let language = language.map(str::parse::<Language>).transpose();
+        let language = language.map_err(|known| invalid("language", known))?;
         let is_by_name = one_of("order", &query.order, &["seat", "name"])? == Some(1);
         let checked_in = one_of("checked_in", &query.checked_in, &["no", "yes"])?;
         Ok(Self {
@@ -131,9 +132,7 @@ impl ListOptions {
                 state: state.map(|at| states[at]),
                 words: words(&text("text", &query.text)?.unwrap_or_default()),
                 has_emails: !query.without_email.unwrap_or(false),
-                language: language
-                    .and_then(|at| Language::all().nth(at))
-                    .unwrap_or_default(),
+                language: language.unwrap_or_default(),
             },
             is_by_name,
             kind: format.and_then(|at| Kind::parse(["json", "xlsx", "en", "de"][at])),

@@ -6,6 +6,7 @@
 //! | `people_index`, `people_search` | names and addresses, decrypted in memory |
 //! | `history` | everything that has happened to an order |
 //! | `order_file` | notes about an order, and another address for its mails |
+//! | `corrected_addresses` | erasure of the people to whom such an address belongs |
 //! | `counter`, `pay`, `release` | reserving for a customer, recording the payment, and cancelling a reservation |
 //! | `guest_list` | complimentary tickets for a list of names |
 //! | `customer` | the person who is served |
@@ -23,6 +24,7 @@ pub mod blocking;
 pub(crate) mod booking;
 pub(crate) mod cancelled;
 pub mod closings;
+pub(crate) mod corrected_addresses;
 pub mod counter;
 mod customer;
 pub mod debts;

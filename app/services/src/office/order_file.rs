@@ -32,6 +32,9 @@ pub(super) struct MailTo {
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     language: Language,
+    /// The owner's latest erasure before the address was entered, in ms; 0 if there was none. Earlier releases stored nothing.
+    #[serde(default)]
+    pub after_erasure_ms: Option<u64>,
 }
 
 /// Writes a note about an order, which everybody of the house sees who may find people.
@@ -111,18 +114,24 @@ pub async fn set_mail_to(
     let (buyer, order) = (found.buyer(), found.id());
     let email = request.email.as_deref().map(str::trim).unwrap_or_default();
     let own = order_contact(context, buyer, order).map(|own| own.email);
-    let email = match email {
+    let typed = match email {
         "" => None,
         typed => {
             let address = Address::typed(typed);
             let address = address.map_err(|why| Problem::field("email", why.to_string()))?;
-            Some(address.to_string()).filter(|email| own.as_ref() != Some(email))
+            Some(address).filter(|address| own != Some(address.to_string()))
         }
     };
-    let address = email.as_ref().map_or(Bytes::new(), |email| {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let email = typed.as_ref().map(Address::to_string);
+    let address = typed.map_or(Bytes::new(), |address| {
+        let owner = context.config.people.person_id(&address);
+        let erased_at = read_people(&*context.backend, |people, _| people.erased_at(owner));
         let mail_to = MailTo {
-            email: email.clone(),
+            email: address.to_string(),
             language: request.language,
+            after_erasure_ms: Some(erased_at.map_or(0, |at| at.0)),
         };
         let plain = serde_json::to_vec(&mail_to).expect("an address can be written as JSON");
         let secrets = &context.config.people;

@@ -24,6 +24,7 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::halls::Places;
 use crate::idempotency::RequestKey;
 use crate::input::id_of_key;
+use crate::orders::answers::are_answered;
 use crate::orders::view::order_view;
 use crate::orders::{FoundOrder, find_visible, set_names, split_answers, write_names};
 use crate::{Context, rejections};
@@ -49,20 +50,12 @@ pub async fn create(
         record: &record,
         order,
         customer: Customer::read(context, name, email, request.language)?,
+        caller: &caller,
         audit: &audit,
     };
     let has_them = match (request.ticket_ids.as_slice(), request.seats.as_slice()) {
         ([], seats) => split.reserved(seats, &key).await?,
-        (tickets, []) => {
-            // The email contains the codes, and the caller chooses its address.
-            if !context
-                .may_hand_out(&caller, Task::People, &record, order.id)
-                .await?
-            {
-                context.require(&caller, Task::People, &record)?;
-            }
-            split.paid(tickets).await?
-        }
+        (tickets, []) => split.paid(tickets).await?,
         _ => return Err(Problem::field("seats", "either this or `ticket_ids`")),
     };
     let id = text::id(has_them.0);
@@ -77,10 +70,21 @@ struct Split<'a> {
     record: &'a EventRecord,
     order: &'a Order,
     customer: Customer,
+    caller: &'a Caller,
     audit: &'a AuditContext,
 }
 
 impl Split<'_> {
+    /// The caller chooses the recipient's address, and so can read the codes, names and answers that go there.
+    async fn require_people(&self) -> Result<(), Problem> {
+        let (context, caller, record) = (self.context, self.caller, self.record);
+        let is_own_sale = context.may_hand_out(caller, Task::People, record, self.order.id);
+        match is_own_sale.await? {
+            true => Ok(()),
+            false => context.require(caller, Task::People, record),
+        }
+    }
+
     async fn reserved(&self, seats: &[bool], key: &RequestKey) -> Result<OrderId, Problem> {
         let (state, before) = (self.context, self.order);
         check_count("seats", seats.len())?;
@@ -112,6 +116,9 @@ impl Split<'_> {
                 let detail = format!("the order has {} seats now", before.seat_count());
                 return Err(Problem::new(Code::ORDER_INVALID, detail).at("seats"));
             }
+            if are_answered(state, before, split.places).await? {
+                self.require_people().await?;
+            }
             self.begin(
                 &format!("{} into {}", text::id(before.id.0), text::id(part.0)),
                 part,
@@ -136,6 +143,7 @@ impl Split<'_> {
     }
 
     async fn paid(&self, ids: &[String]) -> Result<OrderId, Problem> {
+        self.require_people().await?;
         let (state, order) = (self.context, self.order);
         let tickets = self.tickets(ids)?;
         let to = self.customer.person();

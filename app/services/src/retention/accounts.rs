@@ -11,6 +11,7 @@ use people::{AccountPeriods, PeopleCommand, PeopleReceipt};
 
 use super::{Erased, claims};
 use crate::Context;
+use crate::office::corrected_addresses;
 use crate::rejections::unexpected_receipt;
 
 /// Accounts that are read under one lock.
@@ -41,6 +42,10 @@ pub(super) async fn erase(
         }
         if batch.is_empty() {
             continue;
+        }
+        // Their erasure would take the customer from an order of the box office.
+        for address in corrected_addresses::all(context).await? {
+            batch.remove(&address.owner);
         }
         claims::remove_claimants(context, &mut batch).await?;
         for persons in Vec::from_iter(batch).chunks(ERASED_PER_COMMAND_MAX) {

@@ -15,6 +15,7 @@ use people::{AccountPeriods, RETENTION_VERSION};
 
 use crate::Context;
 use crate::metrics::Kind;
+use crate::office::corrected_addresses;
 
 const DAY_MS: u64 = 24 * 3_600_000;
 /// Time from an election to the first pass.
@@ -40,12 +41,11 @@ pub struct Erased {
     pub imported_attendees: u64,
 }
 
-/// Runs a pass every hour until it is dropped. Returns at once if no period is set.
+/// Runs a pass every hour until it is dropped.
 pub fn run_retention(context: Context, periods: RetentionPeriods) -> BoxFuture<'static, ()> {
     Box::pin(async move {
-        if periods == RetentionPeriods::default() {
-            return;
-        }
+        // Without a pause, because a restore can have brought some back.
+        erase_corrected_addresses(&context).await;
         tokio::time::sleep(FIRST_PAUSE).await;
         loop {
             erase_expired(&context, periods).await;
@@ -58,6 +58,7 @@ pub fn run_retention(context: Context, periods: RetentionPeriods) -> BoxFuture<'
 pub fn erase_expired(context: &Context, periods: RetentionPeriods) -> BoxFuture<'_, Erased> {
     Box::pin(async move {
         let (backend, mut erased) = (&context.backend, Erased::default());
+        erase_corrected_addresses(context).await;
         // Until it is reconciled, a restored cluster does not have all the money that it owes.
         if backend.version() < RETENTION_VERSION || backend.awaits_reconciliation() {
             return erased;
@@ -80,6 +81,11 @@ pub fn erase_expired(context: &Context, periods: RetentionPeriods) -> BoxFuture<
         }
         erased
     })
+}
+
+async fn erase_corrected_addresses(context: &Context) {
+    let result = corrected_addresses::erase_left_over(context).await;
+    report_failure(context, "corrected addresses", result);
 }
 
 /// One audit record for the whole pass: a record for each command would push all others out of the audit log.

@@ -1,79 +1,111 @@
-//! E-mail addresses that were made after one pattern, such as `k.brandl01@example.org` to `k.brandl05@example.org`.
-//!
-//! Many people have a name with a number, so a pattern needs a long name and several numbers close to each other. Names behind a `+`
-//! lead to the same mailbox, so two of them are enough.
+//! The parts of an email address that reveal how it was made: the name, a number, and the owner of the domain.
 
-use std::collections::BTreeMap;
+/// Providers with many customers, by the name before the ending, so that `yahoo` stands for all its countries. `example` has the
+/// domains for documentation. Other large providers are recognized by how their customers buy.
+const PROVIDERS: &str = "126 163 a1 aim alice aol arcor att bbox bell bellsouth bigpond bk bluewin bol btinternet centrum charter \
+    chello comcast cox daum duck earthlink email example fastmail free freemail freenet gmail gmx googlemail hanmail hetnet hey \
+    hispeed hotmail icloud inbox interia kabelmail kakao kpnmail laposte libero list live mac mail mailbox me msn naver neuf o2 \
+    onet online op optusnet orange outlook planet pm posteo prodigy proton protonmail qq rambler rediffmail rocketmail \
+    rogers sapo sbcglobal seznam sfr shaw sina sky skynet sunrise sympatico t-online talktalk telefonica telenet telia telus terra \
+    tiscali tuta tutamail tutanota ukr uol verizon videotron virgilio virginmedia vodafone wanadoo web wp xs4all xtra yahoo yandex \
+    ymail ziggo zoho zohomail";
 
-use ledger::BuyerId;
+/// Labels that are part of the ending before a country's, as in `co.uk`.
+const SECOND_LEVELS: [&str; 14] = [
+    "ac", "co", "com", "edu", "go", "gob", "gouv", "gov", "gv", "ne", "net", "or", "org", "sch",
+];
 
-/// Letters of a name before its number. Shorter ones belong to many people.
-const NAME_CHARS_MIN: usize = 6;
+/// Labels of universities, schools and authorities, which give addresses to many unrelated people.
+const INSTITUTIONS: [&str; 16] = [
+    "ac", "alumni", "edu", "etu", "fh", "gob", "gouv", "gov", "hs", "k12", "sch", "stud",
+    "student", "students", "tu", "uni",
+];
 
-const NUMBERED_MIN: usize = 3;
+/// Length from which a mix of hexadecimal digits and letters is taken for a random one.
+const RANDOM_CHARS_MIN: usize = 6;
 
-const SAME_MAILBOX_MIN: usize = 2;
-
-/// The numbers of `n` addresses span less than this many times `n`.
-const SPREAD_MAX: u64 = 3;
-
-/// Addresses with one pattern.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pattern {
-    pub count: usize,
-    /// What stands before the `@` of the first and the last one.
-    pub first: String,
-    pub last: String,
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Owner {
+    Provider,
+    Institution,
+    /// A person, a family or a company.
+    Private,
 }
 
-/// An address by its number, with what stands before the `@`.
-type Numbered<'a> = (u64, &'a str, BuyerId);
-
-/// Address without its number, and the number.
-fn numbered(local: &str) -> Option<(&str, u64)> {
-    let name = local.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    let number = local[name.len()..].parse().ok()?;
-    (name.chars().count() >= NAME_CHARS_MIN).then_some((name, number))
+/// In small letters.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Parts {
+    /// The name without dots and without what follows a `+`.
+    pub mailbox: String,
+    /// The letters of the mailbox.
+    pub stem: String,
+    /// The digits of the mailbox.
+    pub digits: String,
+    /// The domain that its owner has registered, or a customer's own subdomain of a provider.
+    pub domain: String,
+    pub owner: Owner,
 }
 
-/// The pattern of each address that has one.
-pub fn patterns(addresses: &[(BuyerId, String)]) -> BTreeMap<BuyerId, Pattern> {
-    // By name, domain, and whether it is one mailbox.
-    let mut alike: BTreeMap<(&str, &str, bool), Vec<Numbered<'_>>> = BTreeMap::new();
-    for (buyer, address) in addresses {
-        let Some((local, domain)) = address.rsplit_once('@') else {
-            continue;
-        };
-        if let Some((mailbox, _)) = local.split_once('+') {
-            let same = alike.entry((mailbox, domain, true)).or_default();
-            same.push((0, local, *buyer));
-        } else if let Some((name, number)) = numbered(local) {
-            let same = alike.entry((name, domain, false)).or_default();
-            same.push((number, local, *buyer));
-        }
+impl Parts {
+    pub fn of(address: &str) -> Option<Self> {
+        let address = address.to_lowercase();
+        let (local, host) = address.rsplit_once('@')?;
+        let name = local.split('+').next().unwrap_or(local);
+        let words = name.split(|letter: char| !letter.is_alphanumeric());
+        let chosen: String = words.filter(|word| !is_random(word)).collect();
+        let (domain, owner) = domain(host);
+        Some(Self {
+            mailbox: name.replace('.', ""),
+            stem: chosen.chars().filter(|it| !it.is_ascii_digit()).collect(),
+            digits: chosen.chars().filter(char::is_ascii_digit).collect(),
+            domain,
+            owner,
+        })
     }
-    let mut found = BTreeMap::new();
-    for ((.., is_mailbox), mut same) in alike {
-        same.sort_unstable();
-        let (Some(first), Some(last)) = (same.first(), same.last()) else {
-            continue;
-        };
-        let is_pattern = match is_mailbox {
-            true => same.len() >= SAME_MAILBOX_MIN,
-            false => {
-                same.len() >= NUMBERED_MIN && last.0 - first.0 < SPREAD_MAX * same.len() as u64
-            }
-        };
-        if is_pattern {
-            let pattern = Pattern {
-                count: same.len(),
-                first: first.1.to_owned(),
-                last: last.1.to_owned(),
-            };
-            found.extend(same.iter().map(|(.., buyer)| (*buyer, pattern.clone())));
-        }
+
+    pub fn number(&self) -> Option<u64> {
+        self.digits.parse().ok()
     }
-    found
+
+    /// Whether the number can be a year of birth, which strangers with the same name have close to each other.
+    pub fn has_year(&self) -> bool {
+        let number = self.number();
+        matches!(
+            (self.digits.len(), number),
+            (2, Some(50..=99)) | (4, Some(1930..=2029))
+        )
+    }
+}
+
+/// Letters before a number, as in `abe012`, are a name.
+fn is_random(word: &str) -> bool {
+    let after_name = word.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
+    let is_mixed = after_name.contains(|letter: char| letter.is_ascii_alphabetic());
+    let is_hex = word.chars().all(|letter| letter.is_ascii_hexdigit());
+    is_hex && is_mixed && word.len() >= RANDOM_CHARS_MIN
+}
+
+fn domain(host: &str) -> (String, Owner) {
+    let labels: Vec<&str> = host.split('.').collect();
+    let ending = match labels[..] {
+        [.., _, second, top] if top.len() == 2 && SECOND_LEVELS.contains(&second) => 2,
+        _ => 1,
+    };
+    let at = labels.len().saturating_sub(ending + 1);
+    let is_provider = |label: &str| PROVIDERS.split(' ').any(|known| known == label);
+    // As in `uni-bonn.de`, `student.ethz.ch` and `ox.ac.uk`. The last label is a country, unless it is one of these two.
+    let (top, names) = labels.split_last().unwrap_or((&"", &[]));
+    let mut words = names.iter().flat_map(|label| label.split('-'));
+    let is_institution = matches!(*top, "edu" | "gov")
+        || words.any(|word| INSTITUTIONS.contains(&word) || word.starts_with("univ"));
+    let is_relay = host == "privaterelay.appleid.com";
+    match at {
+        _ if is_relay => (host.to_owned(), Owner::Provider),
+        0 if is_provider(labels[0]) => (host.to_owned(), Owner::Provider),
+        _ if is_institution => (host.to_owned(), Owner::Institution),
+        _ if is_provider(labels[at]) => (labels[at - 1..].join("."), Owner::Private),
+        _ => (labels[at..].join("."), Owner::Private),
+    }
 }
 
 #[cfg(test)]
@@ -81,35 +113,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_that_many_people_have_are_no_pattern() {
-        let addresses = [
-            "k.brandl01@example.org",
-            "k.brandl02@example.org",
-            "k.brandl05@example.org",
-            "k.brandl04@example.com",
-            // Short names, and numbers far from each other.
-            "anna1@example.org",
-            "anna2@example.org",
-            "anna3@example.org",
-            "katharina1@example.org",
-            "katharina71@example.org",
-            "katharina1988@example.org",
-            "ben+1@example.org",
-            "ben+theatre@example.org",
-            "lena+theatre@example.org",
-            "k.brandl@example.org",
-            "no address",
-        ];
-        let addresses = (0..).zip(addresses);
-        let addresses = addresses.map(|(id, address)| (BuyerId(id), address.to_owned()));
-        let found = patterns(&addresses.collect::<Vec<_>>());
-        let buyers: Vec<u128> = found.keys().map(|buyer| buyer.0).collect();
-        assert_eq!(buyers, [0, 1, 2, 10, 11]);
-        let pattern = Pattern {
-            count: 3,
-            first: "k.brandl01".to_owned(),
-            last: "k.brandl05".to_owned(),
-        };
-        assert_eq!(found[&BuyerId(1)], pattern);
+    fn an_address_has_a_name_a_number_and_an_owner() {
+        use Owner::{Institution, Private, Provider};
+        for (address, expected) in [
+            ("K.Brandl07+x@gmx.de", ("kbrandl", "07", "gmx.de", Provider)),
+            ("12tix@yahoo.co.uk", ("tix", "12", "yahoo.co.uk", Provider)),
+            ("fan3.9f3ac1d2@a.b.test", ("fan", "3", "b.test", Private)),
+            ("abe012@x.shop.co.uk", ("abe", "012", "shop.co.uk", Private)),
+            ("a@kb.fastmail.com", ("a", "", "kb.fastmail.com", Private)),
+            ("s1@uni-bonn.de", ("s", "1", "uni-bonn.de", Institution)),
+            ("b@ox.ac.uk", ("b", "", "ox.ac.uk", Institution)),
+        ] {
+            let it = Parts::of(address).expect("an address");
+            assert_eq!((&*it.stem, &*it.digits, &*it.domain, it.owner), expected);
+        }
+        assert_eq!(Parts::of("no address"), None);
     }
 }

@@ -1,13 +1,19 @@
-//! Orders of an event that belong together: those of one person, and those that were paid with one card.
+//! Orders of an event that belong together: those of one person, of one card, of one pattern of addresses, and those whose tickets
+//! went to one recipient. So a ring of accounts is one entry.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::{BuyerId, Instrument};
 
+use super::growth::HOUSEHOLD;
 use super::paid_orders::PaidOrder;
+use super::patterns::Pattern;
 
-/// The orders of an event in groups, each by time. Two orders are in one group if a chain of people and cards connects them.
-pub fn groups<'a>(orders: impl Iterator<Item = &'a PaidOrder>) -> Vec<Vec<&'a PaidOrder>> {
+/// The orders of an event in groups, each by time. Two orders are in one group if a chain of these links connects them.
+pub fn groups<'a>(
+    orders: impl Iterator<Item = &'a PaidOrder>,
+    patterns: &[Pattern],
+) -> Vec<Vec<&'a PaidOrder>> {
     let orders: Vec<&PaidOrder> = orders.collect();
     let mut sets = Sets((0..orders.len()).collect());
     let mut buyers: BTreeMap<BuyerId, usize> = BTreeMap::new();
@@ -20,6 +26,15 @@ pub fn groups<'a>(orders: impl Iterator<Item = &'a PaidOrder>) -> Vec<Vec<&'a Pa
             sets.join(at, same_card);
         }
     }
+    let collectors = senders(orders.iter().copied()).into_values();
+    let collectors = collectors.filter(|senders| senders.len() > HOUSEHOLD);
+    let linked = patterns.iter().map(|pattern| pattern.buyers.clone());
+    for linked in linked.chain(collectors.map(Vec::from_iter)) {
+        let mut firsts = linked.iter().filter_map(|buyer| buyers.get(buyer));
+        if let Some(first) = firsts.next() {
+            firsts.for_each(|other| sets.join(*first, *other));
+        }
+    }
     let mut groups: BTreeMap<usize, Vec<&PaidOrder>> = BTreeMap::new();
     for (at, order) in orders.into_iter().enumerate() {
         groups.entry(sets.first(at)).or_default().push(order);
@@ -29,6 +44,19 @@ pub fn groups<'a>(orders: impl Iterator<Item = &'a PaidOrder>) -> Vec<Vec<&'a Pa
         group.sort_unstable_by_key(|order| (order.opened_at, order.id));
     }
     groups
+}
+
+/// For each recipient of tickets of these orders, the buyers from whom they are.
+pub fn senders<'a>(
+    orders: impl Iterator<Item = &'a PaidOrder>,
+) -> BTreeMap<BuyerId, BTreeSet<BuyerId>> {
+    let mut senders: BTreeMap<BuyerId, BTreeSet<BuyerId>> = BTreeMap::new();
+    for order in orders {
+        for recipient in order.recipients.iter().filter(|it| **it != order.buyer) {
+            senders.entry(*recipient).or_default().insert(order.buyer);
+        }
+    }
+    senders
 }
 
 /// Disjoint sets of numbers. Each number has an equal or smaller one of its set, and the smallest has itself.
@@ -71,7 +99,7 @@ mod tests {
             with_card(6, 13, 8),
             order(7, 14),
         ];
-        let groups = groups(orders.iter());
+        let groups = groups(orders.iter(), &[]);
         let ids = groups.iter().map(|group| {
             let ids = group.iter().map(|order| order.id.0);
             ids.collect::<Vec<_>>()

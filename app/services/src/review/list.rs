@@ -1,15 +1,10 @@
 //! The list of suspicious orders of an event, with their risk signals.
 
-use std::collections::BTreeMap;
-
 use api_types::problem::Problem;
 use api_types::review::{OrderReviews, ReviewQuery};
 use catalogue::backend::SYSTEM;
 use catalogue::text;
-use ledger::BuyerId;
 
-use super::addresses::{Pattern, patterns};
-use super::paid_orders::PaidOrders;
 use super::read::{events, read};
 use super::rules::present_rules;
 use super::scores::{ReviewCache, scored};
@@ -43,8 +38,7 @@ pub async fn list(
     let events = events(context, &record).await?;
     let calculate = move || {
         let orders = read(&events)?;
-        let patterns = patterns_of(&owned, &orders, 0);
-        Ok(scored(&orders, &patterns, &weights))
+        Ok(scored(&orders, |buyer| contact(&owned, buyer), &weights))
     };
     let scored = cache.get(key, now, (&context.calculations, None), calculate);
     let scored = scored.await?;
@@ -72,15 +66,4 @@ pub async fn list(
         groups: groups.collect(),
         more,
     })
-}
-
-/// The patterns among the addresses of an event's buyers. They are decrypted for it, and forgotten at once.
-pub(super) fn patterns_of(
-    context: &Context,
-    orders: &PaidOrders,
-    event: usize,
-) -> BTreeMap<BuyerId, Pattern> {
-    let buyers = orders.buyers_of(event).into_iter();
-    let addresses = buyers.filter_map(|buyer| Some((buyer, contact(context, buyer)?.email)));
-    patterns(&addresses.collect::<Vec<_>>())
 }

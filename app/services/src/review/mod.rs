@@ -4,9 +4,9 @@
 //! | module | contents |
 //! |---|---|
 //! | `paid_orders`, `read` | the orders of an event, and of the same house's other events, from the ledgers |
-//! | `groups` | orders of one person, or that were paid with one card, belong together |
-//! | `addresses` | e-mail addresses that were made after one pattern |
-//! | `signals` | risk and trust signals |
+//! | `addresses`, `patterns` | accounts whose email addresses or names suggest one owner |
+//! | `groups` | the orders of one person, card, pattern or recipient are one entry |
+//! | `signals`, `growth` | risk and trust signals, and their strength by the size of the group |
 //! | `weights` | how much each signal counts |
 //! | `scores` | the groups with the highest scores |
 //! | `list`, `view` | the orders to look at |
@@ -18,8 +18,10 @@
 mod addresses;
 pub mod decide;
 mod groups;
+mod growth;
 pub mod list;
 mod paid_orders;
+mod patterns;
 mod read;
 pub mod rules;
 mod scores;
@@ -29,3 +31,6 @@ mod view;
 mod weights;
 
 pub use scores::ReviewCache;
+
+#[cfg(test)]
+mod tests;

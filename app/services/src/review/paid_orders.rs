@@ -1,7 +1,5 @@
 //! Snapshot of a house's paid orders for a review.
 
-use std::collections::BTreeSet;
-
 use ledger::{BuyerId, Instrument, OrderId, Timestamp};
 
 /// An event with what its orders are measured by.
@@ -15,8 +13,18 @@ pub struct KnownEvent {
     pub opens_at: Option<Timestamp>,
 }
 
+/// Where fewer seats are the limit, everybody takes as many.
+const SEATS_MAX_MIN: u16 = 4;
+
+impl KnownEvent {
+    /// Whether a buyer with this number of seats has reached a limit that ordinary buyers stay below.
+    pub fn is_at_limit(&self, seats: u32) -> bool {
+        self.seats_max >= SEATS_MAX_MIN && seats >= u32::from(self.seats_max)
+    }
+}
+
 /// An order that was paid online and not refunded.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct PaidOrder {
     pub id: OrderId,
     pub buyer: BuyerId,
@@ -26,19 +34,19 @@ pub struct PaidOrder {
     /// `None` for an order that cost nothing.
     pub paid_at: Option<Timestamp>,
     pub seats: u16,
-    /// Payments that were refused before.
+    /// Payments that were declined before, also for orders that ended because of that.
     pub refused: u8,
     pub card: Option<Instrument>,
     /// Tickets with which somebody has come in.
     pub used: u16,
-    /// Tickets that belong to somebody else now.
-    pub passed_on: u16,
+    /// The present holder of each ticket that was transferred.
+    pub recipients: Vec<BuyerId>,
 }
 
 impl PaidOrder {
     /// Whether the buyer has come, and not only people to whom they have passed tickets on.
     pub fn has_come(&self) -> bool {
-        self.used > self.passed_on
+        usize::from(self.used) > self.recipients.len()
     }
 
     /// How long choosing and paying took.
@@ -69,10 +77,6 @@ impl PaidOrders {
         let from = self.orders.partition_point(|order| order.buyer < buyer);
         let count = self.orders[from..].partition_point(|order| order.buyer == buyer);
         &self.orders[from..from + count]
-    }
-
-    pub fn buyers_of(&self, event: usize) -> BTreeSet<BuyerId> {
-        self.of_event(event).map(|order| order.buyer).collect()
     }
 
     pub fn starts_at(&self, order: &PaidOrder) -> Option<Timestamp> {

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
+use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
 use ledger::seats::TicketUse;
-use ledger::{EventId, OrderId, ShardId};
+use ledger::{BuyerId, EventId, OrderId, ShardId};
 
 use super::paid_orders::{PaidOrder, PaidOrders};
 use crate::Context;
@@ -66,6 +67,7 @@ fn orders_of(
     let ids: BTreeSet<EventId> = numbers.keys().copied().collect();
     let mut orders = Vec::new();
     let mut uses: BTreeMap<OrderId, TicketUse> = BTreeMap::new();
+    let mut declined: BTreeMap<(BuyerId, usize), u8> = BTreeMap::new();
     for shard in context.router()?.shards() {
         let from = orders.len();
         for (&id, &event) in numbers {
@@ -81,7 +83,7 @@ fn orders_of(
                         refused: 0,
                         card: None,
                         used: 0,
-                        passed_on: 0,
+                        recipients: Vec::new(),
                     });
                 }
             })?;
@@ -93,18 +95,30 @@ fn orders_of(
         for slice in orders[from..].chunks_mut(SLICE) {
             add_payments(context, shard, slice)?;
         }
+        // The third declined payment ends an order, and the buyer begins another. A ledger remembers ended orders for an hour.
+        context.read(shard, |ledger, _| {
+            let closed = ledger.closed_orders();
+            for closed in closed.filter(|closed| closed.why == CloseReason::Declined) {
+                if let Some(event) = numbers.get(&closed.event) {
+                    let count = declined.entry((closed.buyer, *event)).or_default();
+                    *count = count.saturating_add(closed.attempts);
+                }
+            }
+        })?;
         let used = context.read(shard, |ledger, _| ledger.tickets().used_by_order(&ids))?;
         // Seats of an order can be in several shards.
         for (order, part) in used {
             let whole = uses.entry(order).or_default();
             whole.used = whole.used.saturating_add(part.used);
-            whole.passed_on = whole.passed_on.saturating_add(part.passed_on);
+            whole.recipients.extend(part.recipients);
         }
     }
     for order in &mut orders {
-        if let Some(tickets) = uses.get(&order.id) {
-            (order.used, order.passed_on) = (tickets.used, tickets.passed_on);
+        if let Some(tickets) = uses.remove(&order.id) {
+            (order.used, order.recipients) = (tickets.used, tickets.recipients);
         }
+        let earlier = declined.remove(&(order.buyer, order.event));
+        order.refused = order.refused.saturating_add(earlier.unwrap_or(0));
     }
     Ok(orders)
 }

@@ -1,4 +1,4 @@
-//! The groups of an event's orders with their scores, the highest first.
+//! The groups of an event's orders with their signals, and those with the highest scores.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -7,11 +7,12 @@ use std::sync::Arc;
 use catalogue::ReviewRules;
 use ledger::{BuyerId, EventId};
 
-use super::addresses::Pattern;
 use super::groups::groups;
 use super::paid_orders::{PaidOrder, PaidOrders};
-use super::signals::{Signal, signals};
+use super::patterns::{Account, Pattern, patterns};
+use super::signals::{Signal, seats, signals};
 use super::weights::score;
+use crate::office::Contact;
 use crate::shared_results::SharedResults;
 
 /// The lists of events, by event and revision of the house, which has the weights.
@@ -30,19 +31,56 @@ pub struct Scored {
     pub orders: Vec<PaidOrder>,
 }
 
+/// All groups of an event with their signals. `contact` decrypts a buyer's name and address, which are forgotten afterwards.
+pub fn assessed(
+    all: &PaidOrders,
+    event: usize,
+    contact: impl Fn(BuyerId) -> Option<Contact>,
+) -> Vec<(Vec<&PaidOrder>, Vec<Signal>)> {
+    // They are sorted by buyer, and then by time.
+    let orders: Vec<&PaidOrder> = all.of_event(event).collect();
+    let mut buyers: Vec<_> = orders
+        .chunk_by(|one, next| one.buyer == next.buyer)
+        .collect();
+    buyers.sort_by_key(|own| own[0].opened_at);
+    let account = |own: &[&PaidOrder]| {
+        let Contact { name, email } = contact(own[0].buyer)?;
+        Some(Account {
+            buyer: own[0].buyer,
+            email,
+            name,
+            seats: seats(own),
+            is_at_limit: all.events[event].is_at_limit(seats(own)),
+        })
+    };
+    let patterns = patterns(&buyers.into_iter().filter_map(account).collect::<Vec<_>>());
+    // All buyers of a pattern are in one group, so its first one finds it.
+    let mut by_buyer: BTreeMap<BuyerId, Vec<&Pattern>> = BTreeMap::new();
+    for pattern in &patterns {
+        by_buyer.entry(pattern.buyers[0]).or_default().push(pattern);
+    }
+    let mut assessed = Vec::new();
+    for group in groups(orders.iter().copied(), &patterns) {
+        let own = group.iter().filter_map(|it| by_buyer.remove(&it.buyer));
+        let found = signals(all, &group, &own.flatten().collect::<Vec<_>>());
+        assessed.push((group, found));
+    }
+    assessed
+}
+
 /// The groups of the first event that reach the threshold.
 pub fn scored(
     all: &PaidOrders,
-    patterns: &BTreeMap<BuyerId, Pattern>,
+    contact: impl Fn(BuyerId) -> Option<Contact>,
     rules: &ReviewRules,
 ) -> Arc<[Scored]> {
-    let scored = groups(all.of_event(0)).into_iter().filter_map(|group| {
-        let found = signals(all, &group, patterns);
+    let groups = assessed(all, 0, contact).into_iter();
+    let scored = groups.filter_map(|(group, found)| {
         let score = score(rules, &found);
         (score >= rules.threshold).then(|| Scored {
             score,
             found,
-            orders: group.into_iter().copied().collect(),
+            orders: group.into_iter().cloned().collect(),
         })
     });
     let mut scored: Vec<Scored> = scored.collect();
@@ -51,7 +89,7 @@ pub fn scored(
             .orders
             .first()
             .map(|order| (order.opened_at, order.id));
-        (Reverse(group.score), first)
+        (Reverse(group.score), Reverse(group.orders.len()), first)
     });
     scored.truncate(GROUPS_MAX);
     scored.into()

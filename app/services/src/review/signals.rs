@@ -1,39 +1,44 @@
 //! Risk and trust signals, derived only from data that all orders have.
 //!
-//! A sign is seldom a proof: families share a card, and fans come to many evenings. So limits are set where honest buyers rarely are,
-//! and `trial` shows how many of those who showed a sign have come to the event.
+//! A sign is seldom a proof: families share a card, and fans come to many evenings. So a signal is weak or absent where honest buyers
+//! are, and grows from there (`growth`). `trial` shows how many of those who showed a sign have come to the event.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalogue::ReviewSign;
-use ledger::{BuyerId, Timestamp};
+use ledger::{BuyerId, Instrument, Timestamp};
 
-use super::addresses::Pattern;
-use super::paid_orders::{PaidOrder, PaidOrders};
-
-/// People who pay with one card. Two can be a couple, unless they have more tickets than one person may have.
-const CARD_PEOPLE_MIN: usize = 3;
-
-const AT_ONCE_PEOPLE_MIN: usize = 3;
+use super::groups::senders;
+use super::growth::{CLOSE_HOUSEHOLD, FULL, HOUSEHOLD, MODEST_HOUSEHOLD, share, strength};
+use super::paid_orders::{KnownEvent, PaidOrder, PaidOrders};
+use super::patterns::{Pattern, Resemblance};
 
 const AT_ONCE_MS: u64 = 60_000;
 
 const COMING_EVENTS_MIN: usize = 5;
 
-const COMING_TICKETS_MIN: u32 = 10;
+const COMING_TICKETS_MIN: usize = 10;
 
-const PASSED_ON_MIN: u32 = 6;
+/// A family's season.
+const COMING_TICKETS_FULL: usize = 40;
 
-const REFUSED_MIN: u32 = 3;
+/// Recipients of one buyer's tickets for one event that count. More are a class or a club.
+const RECIPIENTS_PER_EVENT_MAX: usize = 8;
+
+/// Recipients beyond a household at which the signal has its weight.
+const RECIPIENTS_FULL: usize = 8;
+
+/// Of one buyer. An order has three attempts, so one that is paid has had at most two declined ones.
+const REFUSED_MIN: usize = 2;
+
+/// From this number on, the signal grows.
+const REFUSED_FULL: usize = 4;
 
 /// Between choosing seats and the payment. People need longer, also with the wallet of their phone.
 const FAST_MS: u64 = 10_000;
 
 /// Between the opening of the sale and the payment.
 const FAST_SINCE_OPENING_MS: u64 = 20_000;
-
-/// Where fewer seats are the limit, everybody takes as many.
-const SEATS_MAX_MIN: u16 = 4;
 
 const REGULAR_MS: u64 = 180 * 24 * 3_600_000;
 
@@ -43,17 +48,23 @@ const REGULAR_EVENTS_MIN: usize = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Signal {
     pub sign: ReviewSign,
-    /// How many people, tickets or payments, or seconds.
+    /// In percent of the sign's weight.
+    pub strength: u32,
+    /// As in [`api_types::review::ReviewReason`], and so are the following.
+    pub variant: Option<&'static str>,
+    pub accounts: u32,
     pub count: u32,
     pub events: u32,
-    /// An event to which somebody has come, or the first and the last address.
     pub names: Vec<String>,
 }
 
 impl Signal {
-    fn new(sign: ReviewSign, count: impl TryInto<u32>) -> Self {
+    fn new(sign: ReviewSign, strength: u32, accounts: usize, count: impl TryInto<u32>) -> Self {
         Self {
             sign,
+            strength,
+            variant: None,
+            accounts: u32::try_from(accounts).unwrap_or(u32::MAX),
             count: count.try_into().unwrap_or(u32::MAX),
             events: 0,
             names: Vec::new(),
@@ -73,38 +84,61 @@ impl Signal {
             ..self
         }
     }
+
+    fn with_variant(self, variant: Option<&'static str>) -> Self {
+        Self { variant, ..self }
+    }
 }
 
 /// A group of orders with everything that is known.
 struct Review<'a> {
     all: &'a PaidOrders,
+    event: &'a KnownEvent,
     group: &'a [&'a PaidOrder],
-    buyers: BTreeSet<BuyerId>,
+    /// The orders of the group by buyer, oldest first.
+    buyers: BTreeMap<BuyerId, Vec<&'a PaidOrder>>,
     /// When the first seats were chosen. What happened later does not speak for the buyer.
     from: Timestamp,
+    /// The number of accounts up to which the group is a household.
+    household: usize,
+    /// The strongest one.
+    pattern: Option<&'a Pattern>,
 }
 
-/// The signs of a group, which is not empty.
-pub fn signals(
-    all: &PaidOrders,
-    group: &[&PaidOrder],
-    patterns: &BTreeMap<BuyerId, Pattern>,
-) -> Vec<Signal> {
-    let review = Review {
-        all,
-        group,
-        buyers: group.iter().map(|order| order.buyer).collect(),
-        from: group.first().map_or(Timestamp(0), |order| order.opened_at),
+/// The signs of a group, whose orders are sorted by time. `patterns` are those of its buyers.
+pub fn signals(all: &PaidOrders, group: &[&PaidOrder], patterns: &[&Pattern]) -> Vec<Signal> {
+    let Some(first) = group.first() else {
+        return Vec::new();
     };
-    let pattern = review.buyers.iter().find_map(|buyer| patterns.get(buyer));
-    let pattern = pattern.map(|pattern| {
-        let found = Signal::new(ReviewSign::AddressPattern, pattern.count);
-        found.with_names([&pattern.first, &pattern.last])
-    });
+    let mut review = Review {
+        all,
+        event: &all.events[first.event],
+        group,
+        buyers: BTreeMap::new(),
+        from: first.opened_at,
+        household: HOUSEHOLD,
+        pattern: None,
+    };
+    for order in group {
+        review.buyers.entry(order.buyer).or_default().push(order);
+    }
+    let has_series = patterns.iter().any(|it| it.kind == Resemblance::Series);
+    if seats(group) <= review.event.seats_max.into() {
+        review.household = MODEST_HOUSEHOLD;
+    } else if has_series && review.card_sharers() == (review.buyers.len(), 1) {
+        review.household = CLOSE_HOUSEHOLD;
+    }
+    // Of equally strong ones, the last is taken.
+    let patterns = patterns.iter().rev().copied();
+    review.pattern = patterns.max_by_key(|it| review.pattern_strength(it));
     let found = [
         review.shared_card(),
-        pattern,
-        review.passed_on(),
+        review.address_pattern(),
+        review
+            .passed_on()
+            .into_iter()
+            .chain(review.collected())
+            .max_by_key(|it| it.strength),
         review.at_once(),
         review.many_events(),
         review.refused(),
@@ -113,86 +147,197 @@ pub fn signals(
         review.came_before(),
         review.regular(),
     ];
-    found.into_iter().flatten().collect()
+    let found = found.into_iter().flatten();
+    found.filter(|signal| signal.strength > 0).collect()
+}
+
+pub fn seats(orders: &[&PaidOrder]) -> u32 {
+    orders.iter().map(|order| u32::from(order.seats)).sum()
 }
 
 impl Review<'_> {
     /// All orders of these people, also for other events.
     fn orders(&self) -> impl Iterator<Item = &PaidOrder> {
-        let buyers = self.buyers.iter();
+        let buyers = self.buyers.keys();
         buyers.flat_map(|buyer| self.all.of_buyer(*buyer))
     }
 
-    fn seats_max(&self) -> u16 {
-        let first = self.group.first();
-        first.map_or(u16::MAX, |order| self.all.events[order.event].seats_max)
+    fn pattern_strength(&self, pattern: &Pattern) -> u32 {
+        strength(pattern.buyers.len(), self.household.max(pattern.ordinary))
     }
 
+    /// Of something that only several accounts can show.
+    fn strength(&self, accounts: usize) -> u32 {
+        let of_pattern = self.pattern.map_or(0, |pattern| pattern.ordinary);
+        strength(accounts, self.household.max(of_pattern))
+    }
+
+    /// A signal that has its weight for a single account, and more for a ring. `None` if no account shows it.
+    fn of_each(&self, sign: ReviewSign, accounts: usize, count: u64) -> Option<Signal> {
+        let strength = self.strength(accounts).max(FULL);
+        (accounts > 0).then(|| Signal::new(sign, strength, accounts, count))
+    }
+
+    /// The numbers of accounts that have paid with the card of another one, and of these cards.
+    fn card_sharers(&self) -> (usize, usize) {
+        let mut cards: BTreeMap<Instrument, BTreeSet<BuyerId>> = BTreeMap::new();
+        for order in self.group {
+            if let Some(card) = order.card {
+                cards.entry(card).or_default().insert(order.buyer);
+            }
+        }
+        cards.retain(|_, buyers| buyers.len() > 1);
+        let accounts: BTreeSet<&BuyerId> = cards.values().flatten().collect();
+        (accounts.len(), cards.len())
+    }
+
+    /// Each further card is one more payer, so six couples count as seven accounts.
     fn shared_card(&self) -> Option<Signal> {
-        let people = self.buyers.len();
-        let seats: u32 = self.group.iter().map(|order| u32::from(order.seats)).sum();
-        let has_more = people > 1 && seats > u32::from(self.seats_max());
-        let is_shared = people >= CARD_PEOPLE_MIN || has_more;
-        is_shared.then(|| Signal::new(ReviewSign::SharedCard, people))
+        let (accounts, cards) = self.card_sharers();
+        let counted = accounts.saturating_sub(cards.checked_sub(1)?);
+        let strength = strength(counted, self.household);
+        let signal = Signal::new(ReviewSign::SharedCard, strength, accounts, accounts);
+        Some(signal.with_variant((cards > 1).then_some("several_cards")))
     }
 
+    fn address_pattern(&self) -> Option<Signal> {
+        let pattern = self.pattern?;
+        let (accounts, strength) = (pattern.buyers.len(), self.pattern_strength(pattern));
+        let signal = Signal::new(ReviewSign::AddressPattern, strength, accounts, accounts);
+        let variant = match pattern.kind {
+            Resemblance::Series => None,
+            Resemblance::Domain => Some("domain"),
+            Resemblance::Name => Some("name"),
+        };
+        Some(signal.with_names(&pattern.names).with_variant(variant))
+    }
+
+    /// The most accounts that have chosen seats within a minute.
     fn at_once(&self) -> Option<Signal> {
-        let took = self.group.last()?.opened_at.since_ms(self.from);
-        let is_signal = self.buyers.len() >= AT_ONCE_PEOPLE_MIN && took <= AT_ONCE_MS;
-        is_signal.then(|| Signal::new(ReviewSign::AtOnce, took.div_ceil(1_000)))
+        let firsts = self.buyers.values().map(|orders| orders[0].opened_at);
+        let mut times: Vec<Timestamp> = firsts.collect();
+        times.sort_unstable();
+        let window = |(at, from): (usize, &Timestamp)| {
+            let count = times[at..].partition_point(|it| it.since_ms(*from) <= AT_ONCE_MS);
+            (count, times[at + count - 1].since_ms(*from))
+        };
+        let (accounts, took) = times.iter().enumerate().map(window).max()?;
+        let (strength, seconds) = (self.strength(accounts), took.div_ceil(1_000));
+        Some(Signal::new(ReviewSign::AtOnce, strength, accounts, seconds))
     }
 
+    /// Friends are the same people each time, and a reseller's customers are not. So the recipients count, not the tickets.
     fn passed_on(&self) -> Option<Signal> {
-        let tickets: u32 = self.orders().map(|order| u32::from(order.passed_on)).sum();
-        (tickets >= PASSED_ON_MIN).then(|| Signal::new(ReviewSign::PassedOn, tickets))
+        let mut by_event: BTreeMap<(BuyerId, usize), BTreeSet<BuyerId>> = BTreeMap::new();
+        let mut tickets = 0_usize;
+        for order in self.orders() {
+            let recipients = order.recipients.iter();
+            for recipient in recipients.filter(|it| !self.buyers.contains_key(it)) {
+                let key = (order.buyer, order.event);
+                by_event.entry(key).or_default().insert(*recipient);
+                tickets += 1;
+            }
+        }
+        let accounts: BTreeSet<BuyerId> = by_event.keys().map(|(buyer, _)| *buyer).collect();
+        let counted = by_event.values();
+        let counted = counted.flat_map(|it| it.iter().take(RECIPIENTS_PER_EVENT_MAX));
+        let recipients = counted.collect::<BTreeSet<_>>().len();
+        let strength = share(recipients.checked_sub(HOUSEHOLD)?, RECIPIENTS_FULL);
+        Some(Signal::new(
+            ReviewSign::PassedOn,
+            strength,
+            accounts.len(),
+            tickets,
+        ))
     }
 
+    /// Many accounts have transferred tickets to one recipient.
+    fn collected(&self) -> Option<Signal> {
+        let senders = senders(self.group.iter().copied()).into_iter();
+        let (recipient, senders) = senders.max_by_key(|(_, senders)| senders.len())?;
+        let recipients = self.group.iter().flat_map(|order| &order.recipients);
+        let tickets = recipients.filter(|it| **it == recipient).count();
+        let strength = strength(senders.len(), self.household);
+        let signal = Signal::new(ReviewSign::PassedOn, strength, senders.len(), tickets);
+        Some(signal.with_variant(Some("one_recipient")))
+    }
+
+    /// Of the buyers who each have tickets for many events: together, the members of any large group have.
     fn many_events(&self) -> Option<Signal> {
         let is_coming = |order: &&PaidOrder| {
             let starts_at = self.all.starts_at(order);
             starts_at.is_none_or(|starts_at| starts_at > self.from)
         };
-        let coming: Vec<&PaidOrder> = self.orders().filter(is_coming).collect();
-        let events: BTreeSet<usize> = coming.iter().map(|order| order.event).collect();
-        let tickets: u32 = coming.iter().map(|order| u32::from(order.seats)).sum();
-        let is_signal = events.len() >= COMING_EVENTS_MIN && tickets >= COMING_TICKETS_MIN;
-        is_signal.then(|| Signal::new(ReviewSign::ManyEvents, tickets).at_events(events.len()))
+        let (mut accounts, mut tickets, mut events) = (0, 0, BTreeSet::new());
+        for buyer in self.buyers.keys() {
+            let orders = self.all.of_buyer(*buyer).iter();
+            let coming: Vec<&PaidOrder> = orders.filter(is_coming).collect();
+            let own: BTreeSet<usize> = coming.iter().map(|order| order.event).collect();
+            if own.len() >= COMING_EVENTS_MIN {
+                (accounts, tickets) = (accounts + 1, tickets + seats(&coming) as usize);
+                events.extend(own);
+            }
+        }
+        let strength = share(tickets, COMING_TICKETS_FULL);
+        let signal = Signal::new(ReviewSign::ManyEvents, strength, accounts, tickets);
+        (tickets >= COMING_TICKETS_MIN).then(|| signal.at_events(events.len()))
     }
 
     fn refused(&self) -> Option<Signal> {
-        let refused = self.group.iter().map(|order| u32::from(order.refused));
-        let refused: u32 = refused.sum();
-        (refused >= REFUSED_MIN).then(|| Signal::new(ReviewSign::RefusedPayments, refused))
+        let of_buyer = |orders: &Vec<&PaidOrder>| -> usize {
+            orders.iter().map(|order| usize::from(order.refused)).sum()
+        };
+        let counts = self.buyers.values().map(of_buyer);
+        let counts: Vec<usize> = counts.filter(|count| *count > 0).collect();
+        let (accounts, most) = (counts.len(), *counts.iter().max()?);
+        let strength = match most >= REFUSED_MIN {
+            true => share(most, REFUSED_FULL).max(FULL),
+            false => 0,
+        };
+        let (strength, total) = (
+            strength.max(self.strength(accounts)),
+            counts.iter().sum::<usize>(),
+        );
+        Some(Signal::new(
+            ReviewSign::RefusedPayments,
+            strength,
+            accounts,
+            total,
+        ))
     }
 
     fn fast(&self) -> Option<Signal> {
-        let opens_at = |order: &PaidOrder| {
-            let opens_at = self.all.events[order.event].opens_at?;
-            (opens_at <= order.opened_at).then_some(opens_at)
-        };
-        let is_fast = |order: &&&PaidOrder| {
-            let since_opening = opens_at(order).zip(order.paid_at);
+        let fast_ms = |order: &&PaidOrder| {
+            let took = order.paid_within_ms()?;
+            let opens_at = self.event.opens_at.filter(|at| *at <= order.opened_at);
+            let since_opening = opens_at.zip(order.paid_at);
             let since_opening = since_opening.map(|(opens_at, paid_at)| paid_at.since_ms(opens_at));
-            order.paid_within_ms().is_some_and(|took| took <= FAST_MS)
-                || since_opening.is_some_and(|took| took <= FAST_SINCE_OPENING_MS)
+            let is_early = since_opening.is_some_and(|took| took <= FAST_SINCE_OPENING_MS);
+            (took <= FAST_MS || is_early).then_some(took)
         };
-        let fast = self.group.iter().find(is_fast)?;
-        let took = fast.paid_within_ms()?;
-        Some(Signal::new(ReviewSign::Fast, took.div_ceil(1_000)))
+        let buyers = self.buyers.values();
+        let times: Vec<u64> = buyers
+            .filter_map(|orders| orders.iter().find_map(fast_ms))
+            .collect();
+        let slowest = times.iter().max()?;
+        self.of_each(ReviewSign::Fast, times.len(), slowest.div_ceil(1_000))
     }
 
     fn many_tickets(&self) -> Option<Signal> {
-        let max = self.seats_max();
-        let of_buyer = |buyer: &BuyerId| -> u32 {
-            let own = self.group.iter().filter(|order| order.buyer == *buyer);
-            own.map(|order| u32::from(order.seats)).sum()
-        };
-        let most = self.buyers.iter().map(of_buyer).max()?;
-        let is_signal = max >= SEATS_MAX_MIN && most >= u32::from(max);
-        is_signal.then(|| Signal::new(ReviewSign::ManyTickets, most))
+        let counts = self.buyers.values().map(|orders| seats(orders));
+        let counts: Vec<u32> = counts
+            .filter(|seats| self.event.is_at_limit(*seats))
+            .collect();
+        let most = *counts.iter().max()?;
+        self.of_each(ReviewSign::ManyTickets, counts.len(), most.into())
     }
 
-    /// Whether half of these people have come before. Otherwise one honest account could cover many others.
+    /// A signal for the buyers, if half of them show it. Otherwise one honest account could cover many others.
+    fn of_half(&self, sign: ReviewSign, accounts: usize) -> Option<Signal> {
+        let signal = self.of_each(sign, accounts, accounts as u64)?;
+        (accounts * 2 >= self.buyers.len()).then_some(signal)
+    }
+
     fn came_before(&self) -> Option<Signal> {
         let came = |order: &&PaidOrder| {
             let starts_at = self.all.starts_at(order);
@@ -203,12 +348,11 @@ impl Review<'_> {
         let events: BTreeSet<usize> = came.iter().map(|order| order.event).collect();
         let latest = came.iter().max_by_key(|order| self.all.starts_at(order))?;
         let name = &self.all.events[latest.event].name;
-        let found = Signal::new(ReviewSign::CameBefore, people.len());
-        let is_signal = people.len() * 2 >= self.buyers.len();
-        is_signal.then(|| found.at_events(events.len()).with_names([name]))
+        let found = self.of_half(ReviewSign::CameBefore, people.len())?;
+        Some(found.at_events(events.len()).with_names([name]))
     }
 
-    /// Whether half of these people have had tickets for several events over half a year.
+    /// Tickets for several events over half a year.
     fn regular(&self) -> Option<Signal> {
         let is_regular = |buyer: &&BuyerId| {
             let orders = self.all.of_buyer(**buyer);
@@ -219,22 +363,20 @@ impl Review<'_> {
                 .map(|order| self.from.since_ms(order.opened_at));
             events.len() >= REGULAR_EVENTS_MIN && first.is_some_and(|since| since >= REGULAR_MS)
         };
-        let people = self.buyers.iter().filter(is_regular).count();
-        let is_signal = people > 0 && people * 2 >= self.buyers.len();
-        is_signal.then(|| Signal::new(ReviewSign::Regular, people))
+        let people = self.buyers.keys().filter(is_regular).count();
+        self.of_half(ReviewSign::Regular, people)
     }
 }
 
 #[cfg(test)]
 pub mod tests {
-    use ledger::{Instrument, OrderId};
+    use ledger::OrderId;
 
     use super::*;
-    use crate::review::paid_orders::KnownEvent;
 
     const DAY_MS: u64 = 24 * 3_600_000;
     /// When the reviewed orders are opened.
-    const NOW: u64 = 400 * DAY_MS;
+    pub const NOW: u64 = 400 * DAY_MS;
 
     /// Two tickets for the first event, paid after two minutes.
     pub fn order(id: u128, buyer: u128) -> PaidOrder {
@@ -248,8 +390,13 @@ pub mod tests {
             refused: 0,
             card: None,
             used: 0,
-            passed_on: 0,
+            recipients: Vec::new(),
         }
+    }
+
+    /// As many different people, from the id `first` on.
+    pub fn people(first: u128, count: u128) -> Vec<BuyerId> {
+        (first..first + count).map(BuyerId).collect()
     }
 
     fn at(event: usize, order: PaidOrder) -> PaidOrder {
@@ -257,7 +404,7 @@ pub mod tests {
     }
 
     /// Event 0 is reviewed, 1 to 3 were 300, 200 and 100 days before, and the others are later.
-    fn events() -> Vec<KnownEvent> {
+    pub fn events() -> Vec<KnownEvent> {
         let days = [410, 100, 200, 300, 420, 430, 440, 450];
         let event = |(id, day): (u32, u64)| KnownEvent {
             name: format!("Evening {id}"),
@@ -273,7 +420,7 @@ pub mod tests {
         let all = PaidOrders::new(events(), orders.to_vec());
         let mut group: Vec<&PaidOrder> = all.of_event(0).collect();
         group.sort_unstable_by_key(|order| (order.opened_at, order.id));
-        let found = signals(&all, &group, &BTreeMap::new()).into_iter();
+        let found = signals(&all, &group, &[]).into_iter();
         found
             .map(|found| (found.sign, found.count, found.events))
             .collect()
@@ -289,7 +436,7 @@ pub mod tests {
         };
         assert_eq!(found(&[card(1, 1), card(2, 2)]), []);
         let passed_on = PaidOrder {
-            passed_on: 2,
+            recipients: people(100, 2),
             ..order(1, 1)
         };
         assert_eq!(found(&[passed_on]), []);
@@ -304,16 +451,25 @@ pub mod tests {
             ..order(id, id)
         };
         let expected = [
-            (ReviewSign::SharedCard, 3, 0),
+            (ReviewSign::SharedCard, 5, 0),
             (ReviewSign::AtOnce, 9, 0),
-            (ReviewSign::RefusedPayments, 3, 0),
+            (ReviewSign::RefusedPayments, 5, 0),
         ];
-        assert_eq!(
-            found(&[card(1, 0), card(2, 4_000), card(3, 9_000)]),
-            expected
-        );
-        let slow = found(&[card(1, 0), card(2, 4_000), card(3, 60_001)]);
-        assert_eq!(slow, [expected[0], expected[2]]);
+        let mut orders: Vec<PaidOrder> = (1..=4).map(|id| card(id, 0)).collect();
+        assert_eq!(found(&orders), []);
+        orders.push(card(5, 9_000));
+        assert_eq!(found(&orders), expected);
+        orders[4] = card(5, 60_001);
+        assert_eq!(found(&orders), [expected[0], expected[2]]);
+    }
+
+    #[test]
+    fn the_declined_payments_of_one_order_are_a_sign() {
+        let declined = PaidOrder {
+            refused: ledger::limits::PAYMENT_ATTEMPTS_MAX - 1,
+            ..order(1, 1)
+        };
+        assert_eq!(found(&[declined]), [(ReviewSign::RefusedPayments, 2, 0)]);
     }
 
     #[test]
@@ -331,7 +487,7 @@ pub mod tests {
         let old = |id, event, used, passed_on| PaidOrder {
             opened_at: Timestamp(50 * DAY_MS),
             used,
-            passed_on,
+            recipients: people(100, passed_on),
             ..at(event, order(id, 1))
         };
         let came = [old(1, 1, 2, 0), old(2, 2, 1, 0), order(3, 1)];
@@ -354,11 +510,11 @@ pub mod tests {
         assert_eq!(found(&coming[..4]), []);
         let all = PaidOrder {
             seats: 4,
-            passed_on: 4,
+            recipients: people(100, 4),
             ..order(1, 1)
         };
         let other = PaidOrder {
-            passed_on: 2,
+            recipients: people(104, 2),
             ..at(4, order(2, 1))
         };
         let expected = [

@@ -8,17 +8,16 @@ use api_types::problem::Problem;
 use api_types::review::{ReviewHits, ReviewSignHits, ReviewTrial, ReviewTrialRequest};
 use catalogue::{ReviewRules, ReviewSign};
 
-use super::groups::groups;
-use super::list::patterns_of;
 use super::paid_orders::{PaidOrder, PaidOrders};
 use super::read::{events, read};
 use super::rules::{changed, present_rules};
-use super::signals::signals;
+use super::scores::assessed;
 use super::weights::{name, score};
 use crate::Context;
 use crate::archive::OpenEvent;
 use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
+use crate::office::contact;
 
 /// The latest ones, so that the answer takes a moment and not minutes.
 const EVENTS_MAX: usize = 10;
@@ -60,9 +59,7 @@ fn result(
     let (mut all, mut listed) = (ReviewHits::default(), ReviewHits::default());
     let mut by_sign: BTreeMap<ReviewSign, ReviewHits> = BTreeMap::new();
     for event in &past {
-        let patterns = patterns_of(context, &orders, *event);
-        for group in groups(orders.of_event(*event)) {
-            let found = signals(&orders, &group, &patterns);
+        for (group, found) in assessed(&orders, *event, |buyer| contact(context, buyer)) {
             add_hits(&mut all, &group);
             if score(rules, &found) >= rules.threshold {
                 add_hits(&mut listed, &group);

@@ -28,12 +28,14 @@ pub fn open_orders(context: &Context, group: &Scored) -> Result<Vec<Decided>, Pr
     let review = |order: &PaidOrder| {
         read_people(&*context.backend, |people, _| people.order_review(order.id))
     };
+    let mut reviewed: Vec<_> = group.orders.iter().map(|it| (it, review(it))).collect();
+    reviewed.retain(|(_, review)| review.is_none_or(|review| review.delivery.is_some()));
+    if reviewed.len() > ORDERS_PER_GROUP_MAX {
+        // Delayed orders must not hide those of a large ring that still need a decision.
+        reviewed.sort_by_key(|(_, review)| review.is_some());
+    }
     let mut open = Vec::new();
-    for known in &group.orders {
-        let review = review(known);
-        if review.is_some_and(|review| review.delivery.is_none()) {
-            continue;
-        }
+    for (known, review) in reviewed {
         let order = context.read(known.id.home(), |ledger, _| ledger.order(known.id).cloned())?;
         let order = order.filter(|order| order.phase() == OrderPhase::Paid);
         open.extend(order.map(|order| (order, review)));
@@ -41,6 +43,7 @@ pub fn open_orders(context: &Context, group: &Scored) -> Result<Vec<Decided>, Pr
             break;
         }
     }
+    open.sort_by_key(|(order, _)| (order.opened_at(), order.id));
     Ok(open)
 }
 
@@ -77,7 +80,9 @@ pub(crate) fn reviewed_group(
     };
     let reasons = group.found.iter().map(|found| ReviewReason {
         sign: name(found.sign).into(),
-        points: points(rules, found.sign),
+        variant: found.variant.map(Into::into),
+        points: points(rules, found),
+        accounts: found.accounts,
         count: found.count,
         events: found.events,
         names: found.names.clone(),

@@ -2,14 +2,15 @@
 
 use catalogue::{ReviewRules, ReviewSign, ReviewWeight};
 
+use super::growth::FULL;
 use super::signals::Signal;
 
-/// Highest score, and sum of the signs that speak for a reseller. So the reasons of a high score add up to it.
+/// Highest score, and highest sum of the weights of the signs that speak for a reseller.
 pub const SCORE_MAX: u8 = 100;
 
 const THRESHOLD: u8 = 25;
 
-/// What counts for a house that has chosen nothing. No weak sign is enough by itself.
+/// What counts for a house that has chosen nothing. A weak sign is enough by itself only for a ring of accounts.
 pub fn defaults() -> ReviewRules {
     let points = |sign| match sign {
         ReviewSign::SharedCard => 30,
@@ -30,12 +31,13 @@ pub fn defaults() -> ReviewRules {
     }
 }
 
-/// The points of a sign; negative if it speaks for the buyer.
-pub fn points(rules: &ReviewRules, sign: ReviewSign) -> i32 {
+/// The points of a signal at its strength; negative if it speaks for the buyer.
+pub fn points(rules: &ReviewRules, signal: &Signal) -> i32 {
     let mut weights = rules.weights.iter();
-    let weight = weights.find(|weight| weight.sign == sign);
-    let points = weight.map_or(0, |weight| i32::from(weight.points));
-    match sign.speaks_for_buyer() {
+    let weight = weights.find(|weight| weight.sign == signal.sign);
+    let points = weight.map_or(0, |weight| u32::from(weight.points)) * signal.strength / FULL;
+    let points = points.min(SCORE_MAX.into()).cast_signed();
+    match signal.sign.speaks_for_buyer() {
         true => -points,
         false => points,
     }
@@ -43,7 +45,7 @@ pub fn points(rules: &ReviewRules, sign: ReviewSign) -> i32 {
 
 /// From 0 to [`SCORE_MAX`].
 pub fn score(rules: &ReviewRules, found: &[Signal]) -> u8 {
-    let sum: i32 = found.iter().map(|found| points(rules, found.sign)).sum();
+    let sum: i32 = found.iter().map(|found| points(rules, found)).sum();
     let score = sum.clamp(0, SCORE_MAX.into());
     u8::try_from(score).expect("it is at most 100")
 }
@@ -71,9 +73,8 @@ mod tests {
     #[test]
     fn the_signs_against_a_buyer_add_up_to_the_highest_score() {
         let rules = defaults();
-        let against = ReviewSign::ALL.into_iter();
-        let against = against.filter(|sign| !sign.speaks_for_buyer());
-        let sum: i32 = against.map(|sign| points(&rules, sign)).sum();
-        assert_eq!(sum, i32::from(SCORE_MAX));
+        let against = rules.weights.iter();
+        let against = against.filter(|weight| !weight.sign.speaks_for_buyer());
+        assert_eq!(against.map(|weight| weight.points).sum::<u8>(), SCORE_MAX);
     }
 }

@@ -7,12 +7,14 @@ use api_types::subscriptions::{
     DeliveryLog, NewSubscription, SignatureScheme, SubscriptionChange, SubscriptionList,
     SubscriptionSecret, SubscriptionView,
 };
+use bytes::Bytes;
 use catalogue::backend::SYSTEM;
 use catalogue::subscriptions::{
     self, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId,
 };
 use catalogue::{CatalogueCommand, CatalogueRejection, text, version};
 
+use super::receiver;
 use super::settings::apply_change;
 use super::view::{attempt_view, position_of, secret_view, subscription_view};
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
@@ -32,7 +34,7 @@ pub async fn list(
     own.sort_by_key(|one| one.created_at);
     let webhooks = own.iter().map(|one| subscription_view(context, one));
     Ok(SubscriptionList {
-        webhooks: webhooks.collect(),
+        webhooks: webhooks.collect::<Result<_, _>>()?,
     })
 }
 
@@ -49,6 +51,8 @@ pub async fn create(
     let house = context.rights(&caller).house(chosen, Task::House)?;
     let mut settings = Settings {
         url: ReceiverUrl(String::new()),
+        sealed_url: Bytes::new(),
+        admin: None,
         description: String::new(),
         types: Vec::new(),
         event: None,
@@ -61,7 +65,7 @@ pub async fn create(
         event_id: request.event_id,
         enabled: None,
     };
-    apply_change(context, house, change, &mut settings)?;
+    apply_change(context, &caller, house, change, &mut settings)?;
     if context.backend.version() < version::WEBHOOKS {
         let required = version::WEBHOOKS;
         return Err(rejections::catalogue(CatalogueRejection::VersionTooLow {
@@ -88,7 +92,7 @@ pub async fn create(
         CatalogueCommand::CreateSubscription(Box::new(new)),
     )
     .await?;
-    Ok(subscription_view(context, &*current(context, id).await?))
+    subscription_view(context, &*current(context, id).await?)
 }
 
 pub async fn show(
@@ -96,10 +100,7 @@ pub async fn show(
     caller: Caller,
     id: &str,
 ) -> Result<SubscriptionView, Problem> {
-    Ok(subscription_view(
-        context,
-        &*find(context, &caller, id).await?,
-    ))
+    subscription_view(context, &*find(context, &caller, id).await?)
 }
 
 pub async fn change(
@@ -111,9 +112,17 @@ pub async fn change(
 ) -> Result<SubscriptionView, Problem> {
     let known = find(context, &caller, id).await?;
     let mut settings = known.settings.clone();
-    apply_change(context, known.house, request, &mut settings)?;
+    if receiver::has_lost_its_admin(context, &known) {
+        // It is shown as disabled, and stays so until an admin enables it and thereby takes it over.
+        match request.enabled {
+            Some(true) => settings.admin = receiver::admin(context, &caller),
+            _ if known.is_enabled() => settings.state = State::DisabledByMember,
+            _ => {}
+        }
+    }
+    apply_change(context, &caller, known.house, request, &mut settings)?;
     if settings == known.settings {
-        return Ok(subscription_view(context, &known));
+        return subscription_view(context, &known);
     }
     let command = CatalogueCommand::ChangeSubscription {
         subscription: known.id,
@@ -121,10 +130,7 @@ pub async fn change(
         settings: Box::new(settings),
     };
     update(context, &audit, "webhook.change", &known, command).await?;
-    Ok(subscription_view(
-        context,
-        &*current(context, known.id).await?,
-    ))
+    subscription_view(context, &*current(context, known.id).await?)
 }
 
 pub async fn delete(

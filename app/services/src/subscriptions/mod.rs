@@ -6,15 +6,17 @@
 //! | `sender` | the leader's task: starts workers, and commits their progress |
 //! | `scanner`, `inbox` | one reader of the feed for all subscriptions |
 //! | `worker`, `message`, `retry` | delivery to one receiver |
+//! | `receiver` | the encrypted URL, and the admin who has chosen it |
 //! | `signing` | secrets and signatures |
 //! | `transport`, `destinations` | the port to receivers, and the addresses that it may call |
 //!
-//! URLs can contain tokens, so they appear in no audit record, log message or metric.
+//! URLs can contain tokens, so they are stored encrypted, and appear in no audit record, log message or metric.
 
 mod destinations;
 mod inbox;
 pub mod manage;
 mod message;
+mod receiver;
 pub mod replay;
 mod retry;
 mod scanner;

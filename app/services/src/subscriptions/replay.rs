@@ -45,10 +45,7 @@ pub async fn replay(
         position: position_of(&cursor),
     };
     update(context, &audit, "webhook.replay", &known, command).await?;
-    Ok(subscription_view(
-        context,
-        &*current(context, known.id).await?,
-    ))
+    subscription_view(context, &*current(context, known.id).await?)
 }
 
 /// Queues a kept fact of the subscription's house, whatever the filter is.

@@ -16,6 +16,7 @@ use tokio::time::{Instant, sleep};
 
 use super::WebhookTransport;
 use super::inbox::Channel;
+use super::receiver;
 use super::scanner::Scanner;
 use super::worker::Worker;
 use crate::Context;
@@ -76,7 +77,9 @@ impl Drop for Running {
 impl Workers {
     /// Makes the workers match the catalogue, and returns their channels in the order of ids.
     fn update(&mut self) -> Channels {
-        let subscriptions = self.context.backend.subscriptions();
+        let mut subscriptions = self.context.backend.subscriptions();
+        let total = subscriptions.len();
+        subscriptions.retain(|_, one| !receiver::has_lost_its_admin(&self.context, one));
         self.running.retain(|id, _| subscriptions.contains_key(id));
         for (id, present) in &subscriptions {
             // A repeated request can create a deleted subscription again, with the same id and revision.
@@ -102,7 +105,7 @@ impl Workers {
                 "failing",
                 count(|one| one.is_enabled() && one.retry.is_some()),
             ),
-            ("disabled", count(|one| !one.is_enabled())),
+            ("disabled", total - count(Subscription::is_enabled)),
         ];
         for (kind, count) in counts {
             self.context
@@ -149,6 +152,7 @@ async fn commit_progress(context: &Context, channels: watch::Receiver<Channels>)
     let mut last_reported = None;
     loop {
         sleep(context.config.limits.webhook_scan_pause * SCAN_PAUSES_PER_COMMIT).await;
+        receiver::seal_earlier_url(context).await;
         let mut channels = channels.borrow().clone();
         // In turn, in case that they do not fit into one command.
         let first = channels.partition_point(|one| Some(one.subscription.id) <= last_reported);

@@ -3,14 +3,14 @@
 use api_types::feed::FactType;
 use api_types::problem::{Code, Problem};
 use api_types::subscriptions::{DEFAULT_TYPES, SubscriptionChange};
-use catalogue::subscriptions::{
-    DESCRIPTION_CHARS_MAX, ReceiverUrl, Settings, State, TYPES_MAX, URL_BYTES_MAX,
-};
+use catalogue::subscriptions::{DESCRIPTION_CHARS_MAX, Settings, State, TYPES_MAX, URL_BYTES_MAX};
 use catalogue::text;
 use ledger::EventId;
 use people::HouseId;
 
+use super::receiver;
 use crate::Context;
+use crate::auth::Caller;
 use crate::input::at_most;
 
 /// Checks the given fields and writes them into `settings`.
@@ -19,6 +19,7 @@ use crate::input::at_most;
 /// The first field that is not valid.
 pub(super) fn apply_change(
     context: &Context,
+    caller: &Caller,
     house: HouseId,
     change: SubscriptionChange,
     settings: &mut Settings,
@@ -32,7 +33,11 @@ pub(super) fn apply_change(
         }
         let checked = context.config.webhook_destinations.check_url(&url);
         checked.map_err(|detail| Problem::field("url", detail))?;
-        settings.url = ReceiverUrl(url);
+        // Forms send the URL with every change, and an unchanged one stays with its admin.
+        if !receiver::url(context, settings).is_ok_and(|known| known == url) {
+            receiver::set_url(context, settings, url);
+            settings.admin = receiver::admin(context, caller);
+        }
     }
     if let Some(description) = change.description {
         if description.chars().count() > DESCRIPTION_CHARS_MAX

@@ -1,5 +1,6 @@
 //! Subscriptions as the API shows them, and their positions as cursors.
 
+use api_types::problem::Problem;
 use api_types::subscriptions::{
     DeliveryAttempt, DeliveryOutcome, SignatureScheme, SubscriptionSecret, SubscriptionStatus,
     SubscriptionView,
@@ -8,6 +9,7 @@ use catalogue::deliveries::{Attempt, AttemptOutcome, FeedPosition};
 use catalogue::subscriptions::{Scheme, State, Subscription};
 use catalogue::text;
 
+use super::receiver;
 use super::signing::verification_key;
 use crate::Context;
 use crate::feed::{ClusterMark, Cursor};
@@ -32,19 +34,24 @@ pub(super) fn position_of(cursor: &Cursor) -> FeedPosition {
 pub(super) fn subscription_view(
     context: &Context,
     subscription: &Subscription,
-) -> SubscriptionView {
+) -> Result<SubscriptionView, Problem> {
     let (settings, retry) = (&subscription.settings, subscription.retry);
-    let next_attempt = retry.filter(|_| subscription.is_enabled());
-    SubscriptionView {
+    let has_lost_admin = receiver::has_lost_its_admin(context, subscription);
+    let enabled = subscription.is_enabled() && !has_lost_admin;
+    let next_attempt = retry.filter(|_| enabled);
+    Ok(SubscriptionView {
         webhook_id: text::id(subscription.id.0),
         house_id: text::id(subscription.house.0),
-        url: settings.url.0.clone(),
+        url: receiver::url(context, settings)?,
         description: settings.description.clone(),
         types: settings.types.clone(),
         event_id: settings.event.map(|event| text::id(event.0)),
         scheme: scheme_view(subscription.scheme),
-        enabled: subscription.is_enabled(),
+        set_up_by: settings.admin.map(|admin| text::id(admin.person.0)),
+        has_lost_admin,
+        enabled,
         status: match settings.state {
+            State::Enabled if has_lost_admin => SubscriptionStatus::Disabled,
             State::Enabled if retry.is_some() => SubscriptionStatus::Failing,
             State::Enabled => SubscriptionStatus::Active,
             State::DisabledByMember => SubscriptionStatus::Disabled,
@@ -57,7 +64,7 @@ pub(super) fn subscription_view(
         next_attempt_at: next_attempt.map(|retry| text::time(retry.next_at)),
         previous_secret_expires_at: overlap_end(context, subscription),
         last_delivery: subscription.log.last().map(attempt_view),
-    }
+    })
 }
 
 pub(super) fn secret_view(context: &Context, subscription: &Subscription) -> SubscriptionSecret {

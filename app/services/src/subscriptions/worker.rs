@@ -12,6 +12,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 
 use super::inbox::{Channel, Item};
 use super::message::Payload;
+use super::receiver;
 use super::replay::read_fact;
 use super::retry::{RETRY_PERIOD_MS, pause_ms};
 use super::signing::signatures;
@@ -54,7 +55,7 @@ impl Worker {
         }
     }
 
-    /// Ends when the subscription is deleted or has a new revision.
+    /// Ends when the subscription is deleted, has a new revision, or has lost its admin.
     pub async fn run(mut self) {
         while let Some(subscription) = self.subscription() {
             let queued = &subscription.queued;
@@ -78,11 +79,12 @@ impl Worker {
         }
     }
 
-    /// Read before each request, so that a rotation or a deletion takes effect at once.
+    /// Read before each request, so that a rotation, a deletion or the removal of a member takes effect at once.
     fn subscription(&self) -> Option<Arc<Subscription>> {
         let started = &self.channel.subscription;
         let present = self.context.backend.subscription(started.id);
-        present.filter(|present| present.revision == started.revision)
+        let present = present.filter(|present| present.revision == started.revision);
+        present.filter(|present| !receiver::has_lost_its_admin(&self.context, present))
     }
 
     fn first_item(&self) -> Option<Item> {
@@ -203,15 +205,21 @@ impl Worker {
     ) -> (Attempt, Option<WebhookAnswer>) {
         let (at, started) = (self.context.backend.now(), Instant::now());
         let key = &self.context.config.webhook_key;
+        let url = receiver::url(&self.context, &subscription.settings).ok();
+        let has_url = url.is_some();
         let request = WebhookRequest {
-            url: subscription.settings.url.0.clone(),
+            url: url.unwrap_or_default(),
             timestamp: at.0 / 1_000,
             signature: signatures(key, subscription, &payload.id, at, &payload.body),
             id: payload.id,
             body: payload.body,
         };
         let deadline = self.context.config.limits.webhook_deadline;
-        let answer = timeout(deadline, self.transport.post(&request)).await;
+        let answer = match has_url {
+            true => timeout(deadline, self.transport.post(&request)).await,
+            // The cause was logged.
+            false => Ok(Err(WebhookError::ConnectionFailed)),
+        };
         let answer = answer.unwrap_or(Err(WebhookError::Timeout));
         let (outcome, kind) = match &answer {
             Ok(answer) if (200..300).contains(&answer.status) => {

@@ -2,6 +2,7 @@
 
 # The name of the language in itself, for the footer of the shop.
 language-name = English
+# A language that leaves out these two has the separators and the groups of digits of CLDR.
 # Between groups of three digits.
 group-separator = ,
 decimal-separator = { "." }

@@ -8,7 +8,7 @@ use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use locale::format::known;
 use serde::Deserialize;
 
@@ -21,6 +21,7 @@ use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
+use crate::shop::visitor::language::in_region;
 use crate::shop::visitor::{Failure, Form, Visitor};
 use crate::texts::{CounterTexts, GroupTexts, OrganizerTexts};
 
@@ -91,7 +92,7 @@ pub async fn show(
     let latest = now.plus_ms(USUAL_MS);
     let until = starts_at.unwrap_or(latest).clamp(now, latest);
     typed.set("until", form::day_of(event, &text::time(until)));
-    typed.set("language", visitor.language.code());
+    typed.set("language", visitor.language.without_region().code());
     typed.set("send", "1");
     if !query.rows.is_empty() {
         let seats = EventSeats::load(&shop, visitor.person()?, event).await?;
@@ -107,6 +108,7 @@ pub async fn create(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Extension(form): Extension<Form>,
+    headers: HeaderMap,
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let mut page = ListPage::read(&shop, &visitor, &id).await?;
@@ -114,13 +116,14 @@ pub async fn create(
     let (event, typed) = (&page.event, &mut page.typed);
     let tickets = page.form.tickets(typed);
     let seats = form::seats(&shop, &visitor, event, &tickets, typed).await?;
+    let language = Language::find(typed.get("language")).unwrap_or(visitor.language);
     let request = ReservationRequest {
         tickets,
         seat_ids: seats.ids,
         sections: seats.sections,
         name: typed.text("name").to_owned(),
         email: known(typed.text("email")),
-        language: Language::find(typed.get("language")).unwrap_or(visitor.language),
+        language: in_region(&shop, language, &headers),
         until: form::until(&shop, &visitor, event, typed),
         send_email: typed.is("send", "1"),
     };

@@ -43,21 +43,34 @@ fn describe(t: &ReviewTexts, reason: &ReviewReason) -> (String, String) {
     let (count, events) = (reason.count.to_string(), reason.events.to_string());
     let name = |at: usize| reason.names.get(at).map_or("", String::as_str);
     let counted = |text| (fill(text, &[&count]), String::new());
+    let (accounts, variant) = (reason.accounts.to_string(), reason.variant.as_deref());
+    let in_group = |words: String| match reason.accounts {
+        0 | 1 => (words, String::new()),
+        _ => (words, fill(t.accounts, &[&accounts])),
+    };
     match &*reason.sign {
+        "shared_card" if variant == Some("several_cards") => counted(t.shared_cards),
         "shared_card" => counted(t.shared_card),
-        "address_pattern" => {
-            let from_to = fill(t.from_to, &[name(0), name(1)]);
-            (fill(t.address_pattern, &[&count]), from_to)
+        "address_pattern" => match variant {
+            Some("domain") => (fill(t.same_domain, &[&count]), name(2).to_owned()),
+            Some("name") => (fill(t.same_name, &[&count]), name(2).to_owned()),
+            _ => {
+                let from_to = fill(t.from_to, &[name(0), name(1)]);
+                (fill(t.address_pattern, &[&count]), from_to)
+            }
+        },
+        "passed_on" if variant == Some("one_recipient") => {
+            in_group(fill(t.one_recipient, &[&count]))
         }
-        "passed_on" => counted(t.passed_on),
-        "at_once" => counted(t.at_once),
+        "passed_on" => in_group(fill(t.passed_on, &[&count])),
+        "at_once" => in_group(fill(t.at_once, &[&count])),
         "many_events" => {
             let tickets = fill(t.tickets, &[&count]);
             (fill(t.many_events, &[&events]), tickets)
         }
-        "refused_payments" => counted(t.refused_payments),
-        "fast" => counted(t.fast),
-        "many_tickets" => (t.many_tickets.to_owned(), String::new()),
+        "refused_payments" => in_group(fill(t.refused_payments, &[&count])),
+        "fast" => in_group(fill(t.fast, &[&count])),
+        "many_tickets" => in_group(t.many_tickets.to_owned()),
         "came_before" => (fill(t.came_before, &[name(0)]), String::new()),
         "regular" => (t.regular.to_owned(), String::new()),
         // Of a later release of another node.
@@ -95,6 +108,8 @@ mod tests {
         let line = |sign: &str, points, names: &[&str]| {
             let reason = ReviewReason {
                 sign: sign.to_owned().into(),
+                variant: None,
+                accounts: 5,
                 points,
                 count: 5,
                 events: 1,

@@ -28,7 +28,7 @@ use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
 use crate::texts::{OrganizerTexts, WebhookTexts};
 
 /// A test or a resend waits this long for its result. After that the page offers a link that loads it.
@@ -47,6 +47,8 @@ struct DetailPage {
     event: String,
     types: String,
     scheme: &'static str,
+    /// Empty if no member has set it up.
+    admin: String,
     show_key: &'static str,
     zone: HouseZone,
     deliveries: Vec<Delivery>,
@@ -123,6 +125,10 @@ impl DetailPage {
                 Err(refusal) => return Err(refusal.into()),
             },
         };
+        let admin = match &webhook.set_up_by {
+            Some(member) => member_name(shop, caller, w, (&webhook.house_id, member)).await?,
+            None => String::new(),
+        };
         let (scheme, show_key) = match webhook.scheme {
             SignatureScheme::Hmac => (w.hmac, w.show_secret),
             SignatureScheme::Ed25519 => (w.ed25519, w.show_public_key),
@@ -138,6 +144,7 @@ impl DetailPage {
             event,
             types: fact_types::effective(&webhook.types).join(", "),
             scheme,
+            admin,
             show_key,
             zone,
             deliveries,
@@ -206,6 +213,20 @@ pub async fn act(
         _ => return Err(refusal.into()),
     }
     Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+}
+
+async fn member_name(
+    shop: &Shop,
+    caller: &Caller,
+    w: &WebhookTexts,
+    (house, id): (&str, &str),
+) -> Result<String, Refusal> {
+    let call = calls::members_list().header(HOUSE_HEADER, house);
+    let mut members = shop.api.send(caller, call).await?.members.into_iter();
+    Ok(match members.find(|member| member.member_id == id) {
+        Some(member) => member.email.or(member.name).unwrap_or_default(),
+        None => w.former_member.to_owned(),
+    })
 }
 
 async fn read_log(shop: &Shop, caller: &Caller, id: &str) -> Result<Vec<DeliveryAttempt>, Refusal> {

@@ -70,6 +70,7 @@ impl Summary {
         let w = WebhookTexts::of(language);
         let since = zone.format(webhook.failing_since.as_deref().unwrap_or_default());
         let (status, has_problem) = match webhook.status {
+            _ if webhook.has_lost_admin => (w.lost_admin.to_owned(), true),
             SubscriptionStatus::Active => (w.active.to_owned(), false),
             SubscriptionStatus::Failing => (fill(w.failing, &[&since]), true),
             SubscriptionStatus::Disabled => (w.disabled.to_owned(), false),

@@ -1,8 +1,10 @@
 //! The visitor's language.
 
+use catalogue::version;
 use http::{HeaderMap, header};
 
 use super::session::Area;
+use crate::shop::Shop;
 use crate::shop::cookies::Cookies;
 use crate::shop::texts::Language;
 use crate::texts::OrganizerTexts;
@@ -18,28 +20,44 @@ pub fn is_offered(language: Language, area: Area) -> bool {
 /// The language that the visitor has chosen, or else the one that the browser prefers.
 pub fn read(cookies: Cookies, headers: &HeaderMap, area: Area) -> Language {
     let chosen = cookies.read(headers, COOKIE).and_then(Language::parse);
-    chosen
-        .filter(|it| is_offered(*it, area))
-        .unwrap_or_else(|| {
-            let accepted = headers.get(header::ACCEPT_LANGUAGE);
-            preferred(
-                accepted.and_then(|value| value.to_str().ok()).unwrap_or(""),
-                area,
-            )
-        })
+    let chosen = chosen.filter(|it| is_offered(*it, area));
+    let language = chosen.unwrap_or_else(|| preferred(accepted(headers), area));
+    language.without_region()
 }
 
-/// The known language with the highest weight in `Accept-Language`; English if there is none.
+/// A language with the numbers of the region for which the browser asks in it.
+pub fn in_region(shop: &Shop, language: Language, headers: &HeaderMap) -> Language {
+    let language = language.without_region();
+    let regional = best(accepted(headers), |it| it.without_region() == language);
+    // Pages pass the language to the API, and a node of an earlier release would refuse the region.
+    let is_known = |it: &Language| {
+        *it == language || shop.state.backend.version() >= version::LANGUAGE_REGIONS
+    };
+    regional.filter(is_known).unwrap_or(language)
+}
+
+fn accepted(headers: &HeaderMap) -> &str {
+    let accepted = headers.get(header::ACCEPT_LANGUAGE);
+    accepted.and_then(|value| value.to_str().ok()).unwrap_or("")
+}
+
+/// English if the area has none of the accepted languages.
 fn preferred(accepted: &str, area: Area) -> Language {
-    let mut best = (0.0, Language::EN);
+    best(accepted, |it| is_offered(it, area)).unwrap_or(Language::EN)
+}
+
+/// The fitting language with the highest weight in `Accept-Language`.
+fn best(accepted: &str, fits: impl Fn(Language) -> bool) -> Option<Language> {
+    let mut best = (0.0, None);
     for item in accepted.split(',') {
-        let (code, weight) = item.split_once(";q=").unwrap_or((item, "1"));
-        let weight = weight.trim().parse().unwrap_or(0.0);
-        if let Some(language) = Language::parse(code)
-            && weight > best.0
-            && is_offered(language, area)
+        let (code, weight) = item.split_once(';').unwrap_or((item, "q=1"));
+        let weight = weight.trim().strip_prefix("q=");
+        let weight: f32 = weight.and_then(|it| it.parse().ok()).unwrap_or(0.0);
+        if weight > best.0
+            && let Some(language) = Language::parse(code)
+            && fits(language)
         {
-            best = (weight, language);
+            best = (weight, Some(language));
         }
     }
     best.1
@@ -65,6 +83,8 @@ mod tests {
             ("fr-CA, de;q=0.5", "fr"),
             ("en-us", "en-US"),
             ("en-GB", "en"),
+            ("es-MX,es;q=0.9", "es-MX"),
+            ("it, de; q=0.5", "de"),
             ("frr", "en"),
         ] {
             assert_eq!(preferred(accepted, Area::Shop).code(), expected);

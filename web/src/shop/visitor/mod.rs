@@ -174,7 +174,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         .to_owned();
     let area = Area::of(&path);
     let headers = request.headers();
-    let language = language::read(cookies, headers, area);
+    let language = language::in_region(&shop, language::read(cookies, headers, area), headers);
     let (session, set_cookies) =
         session::read(&shop.api, cookies, &caller, headers, shop.now(), area).await;
     let house = session::house(cookies, headers, area);

@@ -84,5 +84,5 @@ absent-event = Archivierte oder gelöschte Veranstaltung
 no-events = Wählen Sie 1 bis 100 Ihrer Veranstaltungen.
 admin-has-all = Admins haben immer alle Veranstaltungen. Wählen Sie eine andere Rolle oder alle Veranstaltungen.
 back-to-team = Zurück zum Team
-remove-question = { $member } aus dem Team entfernen? Zugriff und Scanner dieser Person enden sofort.
+remove-question = { $member } aus dem Team entfernen? Zugriff und Scanner dieser Person enden sofort. Webhooks, die sie eingerichtet hat, ruhen, bis ein Admin sie aktiviert.
 leave-question = Das Team verlassen? Für eine Rückkehr brauchen Sie eine neue Einladung.

@@ -39,6 +39,31 @@ shared-card =
         [one] Eine Bankkarte hat für { $count } Person bezahlt
        *[other] Eine Bankkarte hat für { $count } Personen bezahlt
     }
+shared-cards =
+    { $count ->
+        [one] { $count } Person teilt eine Bankkarte mit anderen
+       *[other] { $count } Personen teilen sich Bankkarten
+    }
+same-domain =
+    { $count ->
+        [one] { $count } Adresse bei einer privaten Domain
+       *[other] { $count } Adressen bei derselben privaten Domain
+    }
+same-name =
+    { $count ->
+        [one] { $count } Konto mit demselben Namen
+       *[other] { $count } Konten mit demselben Namen
+    }
+accounts =
+    { $count ->
+        [one] { $count } Konto
+       *[other] { $count } Konten
+    }
+one-recipient =
+    { $count ->
+        [one] { $count } Ticket an dieselbe Person weitergegeben
+       *[other] { $count } Tickets an dieselbe Person weitergegeben
+    }
 address-pattern =
     { $count ->
         [one] { $count } Adresse nach einem Muster
@@ -52,8 +77,8 @@ passed-on =
     }
 at-once =
     { $count ->
-        [one] Alle haben binnen { $count } Sekunde gewählt
-       *[other] Alle haben binnen { $count } Sekunden gewählt
+        [one] Plätze binnen { $count } Sekunde gewählt
+       *[other] Plätze binnen { $count } Sekunden gewählt
     }
 many-events =
     { $count ->
@@ -74,7 +99,7 @@ many-tickets = Höchstzahl an Tickets
 came-before = War bei { $event }
 regular = Kunde seit mindestens sechs Monaten
 rules = Bewertungsregeln
-rules-about = Die Risikosignale ergeben zusammen höchstens 100 Punkte. Die Punkte gelten für alle Ihre Veranstaltungen.
+rules-about = Die Risikosignale ergeben zusammen höchstens 100 Punkte. Die Punkte gelten für alle Ihre Veranstaltungen. Ein Signal wächst mit der Größe seiner Gruppe: Gemeinsames zählt bei einem Haushalt nicht und bei zwölf Konten doppelt.
 tried = Getestet an vergangenen Veranstaltungen: { $events }. Ein Signal, das viele Bestellungen markiert, deren Käufer erschienen sind, erzeugt Fehlalarme.
 not-tried = Sie können die Regeln testen, sobald bei einer vergangenen Veranstaltung Tickets gescannt wurden.
 sign = Signal
@@ -90,9 +115,9 @@ not-a-number = Eine Zahl von 0 bis 100.
 too-many-points = Die Risikosignale ergeben zusammen mehr als 100 Punkte. Senken Sie erst eines, bevor Sie ein anderes erhöhen.
 conflict = Jemand anderes hat das Haus inzwischen geändert. Sehen Sie die Punkte an und speichern Sie noch einmal.
 sign-shared-card = Mehrere Personen zahlen mit einer Bankkarte
-sign-address-pattern = E-Mail-Adressen nach einem Muster
-sign-passed-on = Viele Tickets weitergegeben
-sign-at-once = Mehrere Personen mit einer Bankkarte wählen gleichzeitig
+sign-address-pattern = E-Mail-Adressen nach einem Muster oder bei einer privaten Domain, oder derselbe Name
+sign-passed-on = Tickets an viele Personen weitergegeben, oder von vielen an eine
+sign-at-once = Mehrere verbundene Konten wählen gleichzeitig
 sign-many-events = Tickets für viele kommende Veranstaltungen
 sign-refused-payments = Mehrere abgelehnte Zahlungen
 sign-fast = Binnen Sekunden bezahlt

@@ -89,5 +89,5 @@ absent-event = Archived or deleted event
 no-events = Select 1 to 100 of your events.
 admin-has-all = Admins always have all events. Choose another role, or all events.
 back-to-team = Back to the team
-remove-question = Remove { $member } from the team? Their access and their scanners end immediately.
+remove-question = Remove { $member } from the team? Their access and their scanners end immediately. Webhooks that they have set up stop until an admin enables them.
 leave-question = Leave the team? You will need a new invitation to return.

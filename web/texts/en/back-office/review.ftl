@@ -41,6 +41,31 @@ shared-card =
         [one] One card paid for { $count } person
        *[other] One card paid for { $count } people
     }
+shared-cards =
+    { $count ->
+        [one] { $count } person shares a card with others
+       *[other] { $count } people share cards with each other
+    }
+same-domain =
+    { $count ->
+        [one] { $count } email address at one private domain
+       *[other] { $count } email addresses at one private domain
+    }
+same-name =
+    { $count ->
+        [one] { $count } account with the same name
+       *[other] { $count } accounts with the same name
+    }
+accounts =
+    { $count ->
+        [one] { $count } account
+       *[other] { $count } accounts
+    }
+one-recipient =
+    { $count ->
+        [one] { $count } ticket transferred to the same person
+       *[other] { $count } tickets transferred to the same person
+    }
 address-pattern =
     { $count ->
         [one] { $count } email address with the same pattern
@@ -55,8 +80,8 @@ passed-on =
     }
 at-once =
     { $count ->
-        [one] All chose their seats within { $count } second
-       *[other] All chose their seats within { $count } seconds
+        [one] Seats chosen within { $count } second
+       *[other] Seats chosen within { $count } seconds
     }
 many-events =
     { $count ->
@@ -77,7 +102,7 @@ many-tickets = Maximum number of tickets
 came-before = Attended { $event }
 regular = Customer for six months or longer
 rules = Scoring rules
-rules-about = Risk signals can add up to 100 points at most. The points apply to all your events.
+rules-about = The points of the risk signals can add up to 100 at most, and apply to all your events. A signal grows with the size of its group: sharing counts nothing for a household, and twice the points for twelve accounts.
 tried = Tested on past events: { $events }. A signal that flags many orders whose buyers attended is producing false positives.
 not-tried = You can test the rules once tickets have been scanned at a past event.
 sign = Signal
@@ -93,9 +118,9 @@ not-a-number = Enter a number from 0 to 100.
 too-many-points = The risk signals add up to more than 100 points. Lower one before you raise another.
 conflict = Someone else has changed your organization in the meantime. Check the points and save again.
 sign-shared-card = Several people pay with one card
-sign-address-pattern = Email addresses with the same pattern
-sign-passed-on = Many tickets transferred
-sign-at-once = Several people with one card choose at once
+sign-address-pattern = Email addresses with the same pattern or private domain, or the same name
+sign-passed-on = Tickets transferred to many people, or from many to one
+sign-at-once = Several linked accounts choose at once
 sign-many-events = Tickets for many upcoming events
 sign-refused-payments = Several declined payments
 sign-fast = Paid within seconds

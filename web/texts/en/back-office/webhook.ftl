@@ -9,6 +9,7 @@ back = Back to the webhook
 active = Active
 failing = Failing since { $time }
 disabled = Disabled by your team
+lost-admin = Disabled because the member who set it up is no longer an admin. Check that the URL is yours before you enable it.
 disabled-after-failures = Disabled after three days of failures
 disabled-by-receiver = Disabled because your server answered 410 Gone
 # Variables: $time, $result
@@ -40,6 +41,8 @@ group-tickets = Tickets, transfers and resale
 group-seats = Seats
 group-doors = Scans
 of = of
+set-up-by = Set up by
+former-member = A former team member
 signature = Signature
 signature-more = It cannot be changed later.
 hmac = HMAC-SHA256

@@ -127,6 +127,18 @@ fn has_answers(record: &EventRecord, order: &Order) -> bool {
     !record.details.questions.is_empty() || order.is_by_office()
 }
 
+/// Whether one of the seats at `places` of a reservation has a name or an answer.
+pub(crate) async fn are_answered(
+    context: &Context,
+    order: &Order,
+    places: u64,
+) -> Result<bool, Problem> {
+    context.catch_up_with_people().await?;
+    let known = context.answers(order.buyer, order.id)?;
+    let mut chosen = seats(order).filter(|(leg, at)| places >> order.place(*leg, *at) & 1 == 1);
+    Ok(chosen.any(|(leg, at)| known.of_seat(leg, at).is_some()))
+}
+
 /// After a reservation was split: names and answers stay with their seats. `places` of `before` are those of `part` now.
 pub(crate) async fn split_answers(
     context: &Context,
