@@ -701,6 +701,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, in_production()));
     commands.extend(crate::repairs::commands().map(|command| (None, command)));
     commands.extend(for_issued_documents().map(|command| (None, command)));
+    commands.push((None, subscriptions::with_admin()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -38,6 +38,9 @@ pub(super) struct MailTo {
     /// What the order's issued documents state.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     earlier: Superseded<MailTo>,
+    /// The owner's latest erasure before the address was entered, in ms; 0 if there was none. Earlier releases stored nothing.
+    #[serde(default)]
+    pub after_erasure_ms: Option<u64>,
 }
 
 /// Writes a note about an order, which everybody of the house sees who may find people.
@@ -121,16 +124,17 @@ pub async fn set_mail_to(
     let (buyer, order) = (found.buyer(), found.id());
     let email = request.email.as_deref().map(str::trim).unwrap_or_default();
     let own = context.own_address(&found);
-    let email = match email {
+    let typed = match email {
         "" => None,
         typed => {
             let address = Address::typed(typed);
             let address = address.map_err(|why| Problem::field("email", why.to_string()))?;
-            Some(address.to_string()).filter(|email| own.as_ref() != Some(email))
+            Some(address).filter(|address| own != Some(address.to_string()))
         }
     };
+    let email = typed.as_ref().map(Address::to_string);
     let address = context
-        .seal_mail_to(&found, email.as_deref(), request.language)
+        .seal_mail_to(&found, typed.as_ref(), request.language)
         .await?;
     let command = PeopleCommand::SetMailTo {
         person: buyer,
@@ -151,7 +155,7 @@ impl Context {
     async fn seal_mail_to(
         &self,
         found: &FoundOrder,
-        email: Option<&str>,
+        email: Option<&Address>,
         language: Language,
     ) -> Result<Bytes, Problem> {
         let until = match found {
@@ -162,8 +166,11 @@ impl Context {
         };
         let file = self.order_file(found.buyer(), found.id()).await?;
         let mut present = self.stored_mail_to(&file.mail_to)?;
+        let owner = email.map(|address| self.config.people.person_id(address));
+        let erased_at = |owner| read_people(&*self.backend, |people, _| people.erased_at(owner));
         let mut next = MailTo {
-            email: email.unwrap_or_default().to_owned(),
+            email: email.map(Address::to_string).unwrap_or_default(),
+            after_erasure_ms: owner.map(|owner| erased_at(owner).map_or(0, |at| at.0)),
             language: email.map_or(Language::default(), |_| language),
             earlier: std::mem::take(&mut present.earlier),
         };
