@@ -84,6 +84,47 @@ async fn a_ticket_of_another_system_admits_once() {
 }
 
 #[tokio::test]
+async fn a_list_is_refused_only_if_it_would_be_misread() {
+    let evening = Evening::new().await;
+    let matches = "Barcode,Match,Section,Row,Seat\nM-1,Reds v Blues,North,A,1\nM-2,Reds v Blues,North,A,2\nM-3,Reds v Greens,North,A,1\n";
+    let opponents = matches.replace("Reds v ", "");
+    for (list, fault) in [(matches, "several_dates"), (&*opponents, "seats_in_groups")] {
+        let refusal = import(&evening, "", list)
+            .await
+            .refused(422, "TICKET_LIST_INVALID");
+        assert_eq!(refusal["preview"]["faults"][0]["code"], fault);
+    }
+    let chosen = import(&evening, "?valid=2:blues&void=2:greens", &opponents)
+        .await
+        .expect(201);
+    assert_eq!([&chosen["valid"], &chosen["void"]], [2, 1]);
+
+    // `Bär` is a word of headings, and nothing shows that the last column matters.
+    let list = "Reference;Name;Origin\nR-801;Ada Quill;Shop\nR-802;Ben Orr;Shop\nR-803;Urs Bär;Club\nR-804;Cy Dunn;Club\n";
+    let imported = import(&evening, "", list).await.expect(201);
+    assert_eq!(imported["valid"], 4);
+    assert_eq!(
+        imported["preview"]["questions"][0]["code"],
+        "column_unclear"
+    );
+    assert!(
+        text(&imported["notes"][0]).contains("`Origin`"),
+        "{imported}"
+    );
+    let phone = evening.phone("North").await;
+    for (id, code, result) in [
+        (1, "M-1", "admitted"),
+        (2, "M-3", "void"),
+        (3, "R-801", "admitted"),
+    ] {
+        assert_eq!(
+            evening.scan(&phone, id, code, json!({})).await["result"],
+            result
+        );
+    }
+}
+
+#[tokio::test]
 async fn only_the_organizer_imports_tickets_and_sees_who_is_expected() {
     let evening = Evening::new().await;
     let wrong = import(&evening, "", "name\nAda\nBo\n").await;

@@ -19,7 +19,7 @@ pub enum Args {
     },
     /// Checks a plan, and shows the sections and categories that an event in this hall has.
     Check {
-        /// Our own JSON, a seating plan of pretix, a table (CSV, XLSX) or a drawing (SVG).
+        /// Our own JSON, a seating plan of pretix, a table (CSV, XLSX, XLS, ODS) or a drawing (SVG).
         file: PathBuf,
         /// The side of the drawing at which the stage is. Found in the plan by default.
         #[arg(long, value_parser = ["top", "bottom", "left", "right"])]

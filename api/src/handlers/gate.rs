@@ -210,7 +210,7 @@ pub async fn gate_tickets(
     })
 }
 
-/// Lets the doors admit people with tickets of another system. The body is its list of tickets (CSV or XLSX), with a column for the
+/// Lets the doors admit people with tickets of another system. The body is its list of tickets (CSV or a workbook), with a column for the
 /// codes. A list that is imported again replaces what is known of the same codes. The refusal `TICKET_LIST_INVALID` has the
 /// member `preview` as well.
 #[utoipa::path(post, path = "/api/v1/events/{id}/imported-tickets", tag = "gate", params(("id" = String, Path), ImportQuery),

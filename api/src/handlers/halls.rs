@@ -17,7 +17,7 @@ use services::input::FILE_BYTES_MAX;
 use crate::extract::{PathText, Query};
 use crate::{AppState, State, extract, gzip};
 
-/// Stores a hall plan. The body is our own format, a seating plan of pretix, a table (CSV, XLSX) or a drawing (SVG). The refusal of a
+/// Stores a hall plan. The body is our own format, a seating plan of pretix, a table (CSV or a workbook) or a drawing (SVG). The refusal of a
 /// plan with faults lists them in `faults`, and with `plan=true` has the plan as it was understood in `plan`.
 #[utoipa::path(post, path = "/api/v1/charts", tag = "halls",
     params(("format" = Option<String>, Query, pattern = "^(usher|pretix|csv|svg)$", description = "recognised from the body by default"),

@@ -94,6 +94,16 @@ pub fn with_sheets(sheets: &[&str]) -> Vec<u8> {
     )
 }
 
+/// An ODS file with one sheet.
+pub fn open_document(rows: &str) -> Vec<u8> {
+    let content =
+        format!("<office:spreadsheet><table:table>{rows}</table:table></office:spreadsheet>");
+    archive(&[
+        ("mimetype", "application/vnd.oasis.opendocument.spreadsheet"),
+        ("content.xml", &content),
+    ])
+}
+
 /// Tables, for every route that reads one.
 pub fn tables() -> Vec<Hostile> {
     let cell = r#"<row><c><v>1</v></c></row>"#;
@@ -112,10 +122,8 @@ pub fn tables() -> Vec<Hostile> {
         r#"<styleSheet><fonts><font><name val="{long}"/></font></fonts><cellXfs>{formats}</cellXfs></styleSheet>"#
     );
     let repeated = r#"<table:table-row table:number-rows-repeated="1048576"><table:table-cell table:number-columns-repeated="16384" office:value="1"/></table:table-row>"#;
-    let ods = [
-        ("mimetype", "application/vnd.oasis.opendocument.spreadsheet"),
-        ("content.xml", repeated),
-    ];
+    let words = "a ".repeat(750_000);
+    let words = format!(r#"<row><c t="inlineStr"><is><t>{words}</t></is></c></row>"#);
     let xls = [&b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"[..], &[0xff; 1_016]].concat();
     vec![
         (
@@ -148,7 +156,12 @@ pub fn tables() -> Vec<Hostile> {
             workbook(&cell.repeat(3_000), 10, &[]),
             "the same part",
         ),
-        ("repeated.ods", archive(&ods), "workbook"),
+        (
+            "long-cell.xlsx",
+            workbook(&words, 1, &[]),
+            "bytes in one cell",
+        ),
+        ("repeated.ods", open_document(repeated), "in its cells"),
         ("sectors.xls", xls, "save it as .xlsx"),
         (
             "wide.csv",
@@ -189,11 +202,7 @@ pub fn ticket_lists() -> Vec<Hostile> {
         |tickets: Vec<String>| format!(r#"{{"tickets":[{}]}}"#, tickets.join(",")).into_bytes();
     let own_fields = (0..5_000).map(|number| format!(r#"{{"{number}":""}}"#));
     vec![
-        (
-            "own-fields.json",
-            list(own_fields.collect()),
-            "empty ones included",
-        ),
+        ("own-fields.json", list(own_fields.collect()), "500 columns"),
         (
             "empty-tickets.json",
             list(vec!["{}".to_owned(); 200_001]),

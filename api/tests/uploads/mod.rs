@@ -80,6 +80,100 @@ async fn cover_sheets_and_unused_dates_are_skipped_in_every_kind_of_list() {
 }
 
 #[tokio::test]
+async fn ods_xls_and_html_are_read_in_every_kind_of_list() {
+    let server = TestServer::start().await;
+    let event = format!("/api/v1/events/{}", server.event(|_| ()).await);
+    let olga = server.token("olga", "organizer").await;
+    let lines = [
+        ["Barcode", "Name", "Row", "Seat"],
+        ["TK-1", "Ada Quill", "A", "1"],
+        ["TK-2", "Ben Orr", "A", "2"],
+    ];
+    let rows = |row: &str, cell: &str, inner: &str| {
+        let cells = |line: [&str; 4]| {
+            line.map(|text| format!("<{cell}><{inner}>{text}</{inner}></{cell}>"))
+                .concat()
+        };
+        lines
+            .map(|line| format!("<{row}>{}</{row}>", cells(line)))
+            .concat()
+    };
+    // The records of a sheet: its start, a label for each cell, and its end.
+    let mut xls = vec![9, 8, 4, 0, 0, 0, 0x10, 0];
+    for (line, cells) in (0..).zip(lines) {
+        for (column, text) in (0..).zip(cells) {
+            let length = text.len() as u8;
+            xls.extend([4, 2, 8 + length, 0, line, 0, column, 0, 0, 0, length, 0]);
+            xls.extend(text.bytes());
+        }
+    }
+    xls.extend([10, 0, 0, 0]);
+    let ods = files::open_document(&rows("table:table-row", "table:table-cell", "text:p"));
+    let html = format!(
+        "<html><body><table>{}</table></body></html>",
+        rows("tr", "td", "b")
+    );
+    for file in [ods, xls, html.into()] {
+        let send = async |path: &str| upload(&server, path, &olga, file.clone()).await.expect(200);
+        send(&format!("{CHARTS}?check=true&name=Barn")).await;
+        let read = send(&format!("{event}/guest-list/preview")).await;
+        assert_eq!(
+            read["guests"],
+            json!([{"name": "Ada Quill"}, {"name": "Ben Orr"}])
+        );
+        let read = send(&format!("{event}/imported-tickets?check=true")).await;
+        assert_eq!(read["valid"], 2);
+        assert_eq!(read["first"]["code"], "TK-1");
+    }
+    let path = format!("{event}/imported-tickets");
+    let refusal = upload(
+        &server,
+        &path,
+        &olga,
+        b"<html><p>Sign in</p></html>".to_vec(),
+    )
+    .await;
+    assert_eq!(
+        refusal.expect(422)["preview"]["faults"][0]["cause"]["code"],
+        "markup_without_table"
+    );
+}
+
+#[tokio::test]
+async fn a_guest_list_that_would_be_misread_gives_no_guests() {
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    let olga = server.token("olga", "organizer").await;
+    let by_table = files::with_sheets(&["Guest\nTable 1\nAda Quill\nBen Orr\nTable 2\nCy Dunn"]);
+    let replies = b"Name,RSVP,Guests\nAda Quill,Yes,\nBen Orr,Yes,1\nCy Dunn,Yes,2\n".to_vec();
+    let two_sheets = files::with_sheets(&["Name,Tickets\nAda Quill,2", "Name,Tickets\nBen Orr,1"]);
+    for (file, fault, answer, tickets) in [
+        (by_table, "guest_unclear", "void=numbered", 3),
+        (replies, "quantity_unclear", "columns=3:companions", 6),
+        (two_sheets, "sheet_ambiguous", "sheet=2", 1),
+        (
+            b"Ada and Ben Quill".to_vec(),
+            "party_unclear",
+            "tickets=2:ada%20and%20ben%20quill",
+            2,
+        ),
+    ] {
+        let path = format!("/api/v1/events/{event}/guest-list/preview");
+        let read = upload(&server, &path, &olga, file.clone())
+            .await
+            .expect(200);
+        assert_eq!(read["guests"], json!([]));
+        assert_eq!(read["preview"]["faults"][0]["code"], fault);
+        let read = upload(&server, &format!("{path}?{answer}"), &olga, file)
+            .await
+            .expect(200);
+        let guests = read["guests"].as_array().expect("guests").iter();
+        let counts = guests.map(|guest| guest["quantity"].as_u64().unwrap_or(1));
+        assert_eq!(counts.sum::<u64>(), tickets, "{read}");
+    }
+}
+
+#[tokio::test]
 async fn struck_through_tickets_need_a_decision() {
     const STYLES: &str = r#"<styleSheet><fonts><font><strike val="0"/></font><font><strike/></font></fonts>
         <cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1" applyFont="1"/></cellXfs></styleSheet>"#;

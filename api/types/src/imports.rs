@@ -30,6 +30,8 @@ pub struct ImportQuery {
     pub valid: Option<String>,
     /// Void statuses, written as in `valid`.
     pub void: Option<String>,
+    /// Numbers of tickets for the guests in the preview's `parties`, such as `2:ada and ben quill`.
+    pub tickets: Option<String>,
 }
 
 /// The content of a column. `status` has words such as "paid". A yes or a date in `void_if` makes a row void, and so does a no in
@@ -115,6 +117,12 @@ pub struct ListPreview {
     pub notes: Vec<ListFinding>,
     /// The first reasons why the list cannot be used.
     pub faults: Vec<ListFinding>,
+    /// Doubts that do not stop the import. Each is gone once the query answers it.
+    #[serde(default)]
+    pub questions: Vec<ListFinding>,
+    /// Names in a guest list that may stand for several people.
+    #[serde(default)]
+    pub parties: Vec<PreviewParty>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -126,6 +134,9 @@ pub struct PreviewColumn {
     pub meaning: ColumnMeaning,
     /// Whether the query has set `meaning`.
     pub is_chosen: bool,
+    /// Whether a fault or a question asks for `meaning`.
+    #[serde(default)]
+    pub is_unclear: bool,
     /// The distinct values of a column that decides validity, and in any column the remarks and subheadings that need a decision.
     pub statuses: Vec<PreviewStatus>,
 }
@@ -133,7 +144,7 @@ pub struct PreviewColumn {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PreviewStatus {
     /// For `valid` and `void` in the query. All dates share the value `date`, all amounts above zero `amount`, and all
-    /// struck-through cells `struck`.
+    /// struck-through cells `struck`. A single row is `line 7`.
     pub value: String,
     /// The first such cell, shortened.
     pub text: String,
@@ -143,9 +154,23 @@ pub struct PreviewStatus {
     pub is_valid: Option<bool>,
     /// Whether the query has set `is_valid`.
     pub is_chosen: bool,
+    /// Whether a question asks for `is_valid`.
+    #[serde(default)]
+    pub is_assumed: bool,
 }
 
-/// A note or a fault.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PreviewParty {
+    /// For `tickets` in the query.
+    pub value: String,
+    /// The name, shortened.
+    pub text: String,
+    /// Null until the query has set it.
+    #[schema(minimum = 0, maximum = 16)]
+    pub tickets: Option<u8>,
+}
+
+/// A note, a question or a fault.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ListFinding {
     pub code: FindingCode,
@@ -184,6 +209,18 @@ pub enum FindingCode {
     SubheadingUnclear,
     GuestUnclear,
     StruckThrough,
+    HeaderUnclear,
+    LineUnclear,
+    ColumnUnclear,
+    CodeUnclear,
+    CodeEmpty,
+    TypeUnclear,
+    SeatsInGroups,
+    SeatRepeated,
+    GuestRepeated,
+    NameEmpty,
+    QuantityUnclear,
+    PartyUnclear,
     NameMissing,
     NameInvalid,
     EmailInvalid,

@@ -1,8 +1,9 @@
 //! The cells of a text with any separator.
 
 use std::borrow::Cow;
+use std::io::Read;
 
-use crate::limits::{CELLS_MAX, COLUMNS_MAX, LINES_MAX, at_most};
+use crate::limits::{CELLS_MAX, COLUMNS_MAX, ITEM_BYTES_MAX, LINES_MAX, MEMORY_MAX, at_most};
 use crate::{ReadError, Sheet};
 
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -24,14 +25,19 @@ pub(crate) fn sheet(
     let separators = text.bytes().filter(|byte| *byte == separator).count();
     at_most("cells", separators, CELLS_MAX)?;
     let (mut sheet, mut lines, mut counted) = (Sheet::default(), 0, 0);
-    let mut reader = reader(separator).from_reader(text.as_bytes());
-    let mut record = csv::StringRecord::new();
-    while reader
-        .read_record(&mut record)
-        .map_err(|error| ReadError::CsvInvalid {
+    let mut reader = reader(separator).from_reader(text.as_bytes().take(0));
+    let mut record = csv::ByteRecord::new();
+    loop {
+        // The parser takes the limit for the end of the text.
+        reader.get_mut().set_limit(ITEM_BYTES_MAX as u64);
+        let has_record = reader.read_byte_record(&mut record);
+        let has_record = has_record.map_err(|error| ReadError::CsvInvalid {
             error: error.to_string(),
-        })?
-    {
+        })?;
+        let is_cut = reader.get_ref().limit() == 0;
+        if !has_record && !is_cut {
+            return Ok(sheet);
+        }
         lines += 1;
         at_most("lines", lines, LINES_MAX)?;
         at_most("columns", record.len(), COLUMNS_MAX)?;
@@ -45,9 +51,17 @@ pub(crate) fn sheet(
             let error = format!("line {line}: a quotation mark is not closed");
             return Err(ReadError::CsvInvalid { error });
         }
-        sheet.push(line as u32, &record);
+        if is_cut {
+            let error = format!("line {line} has more than {ITEM_BYTES_MAX} bytes");
+            return Err(ReadError::CsvInvalid { error });
+        }
+        // Separators are ASCII, so each cell of a text is a text.
+        let cells = record
+            .iter()
+            .map(|cell| str::from_utf8(cell).unwrap_or_default());
+        sheet.push(line as u32, cells);
+        at_most("bytes in memory", sheet.bytes(), MEMORY_MAX)?;
     }
-    Ok(sheet)
 }
 
 /// Counts LF, CRLF and CR.

@@ -5,6 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 const SAVE_AS: &str = "save the file as UTF-8 (in Excel: CSV UTF-8)";
+const ERROR_CHARS_MAX: usize = 200;
 
 /// Why a file or a cell cannot be read. The API returns the names of variants and fields, so they never change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -18,6 +19,10 @@ pub enum ReadError {
     WorkbookInvalid { error: String },
     #[error("{error}")]
     CsvInvalid { error: String },
+    #[error(
+        "the file is HTML or XML without a table that can be read; open it in a spreadsheet, and save it as .xlsx or CSV UTF-8"
+    )]
+    MarkupWithoutTable,
     #[error("line {line} is not in UTF-8, unlike others; {SAVE_AS}")]
     EncodingMixed { line: usize },
     #[error("the encoding of the file's letters is not known; {SAVE_AS}")]
@@ -32,6 +37,12 @@ pub enum ReadError {
     CellIsDate,
     #[error("a cell has the error {error}")]
     CellHasError { error: String },
+}
+
+pub(crate) fn damaged(error: impl fmt::Display) -> ReadError {
+    // A parser's message can quote the file.
+    let error = error.to_string().chars().take(ERROR_CHARS_MAX).collect();
+    ReadError::WorkbookInvalid { error }
 }
 
 /// Name of an encoding that the file does not declare. It is displayed as a note for the uploader.

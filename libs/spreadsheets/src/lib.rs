@@ -4,17 +4,25 @@
 //! loses its accents. A workbook says what each cell is. CSV has the separators and the mark that the programs of a country expect.
 
 mod archive;
+mod biff;
 mod cells;
 mod csv;
 mod decode;
 mod error;
+mod grid;
+mod html;
 mod limits;
+mod markup;
+mod ods;
 mod sheet;
 mod source;
 mod workbook;
 mod workbook_parts;
 mod writer;
+mod xls;
 mod xlsx;
+mod xlsx_parts;
+mod xml;
 
 pub use self::csv::{with_apostrophe, without_apostrophe};
 pub use self::error::{GuessedEncoding, ReadError};

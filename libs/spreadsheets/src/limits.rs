@@ -7,6 +7,14 @@ pub(crate) const LINES_MAX: usize = 1 << 20;
 pub(crate) const COLUMNS_MAX: usize = 1 << 14;
 /// Cells of a file, empty ones included: 200,000 tickets with 40 columns.
 pub(crate) const CELLS_MAX: usize = 8_000_000;
+/// Sheets among which the list has to be.
+pub(crate) const SHEETS_MAX: usize = 100;
+/// The rest of a longer cell is not kept, so the work that callers do for one cell is bounded.
+pub(crate) const CELL_CHARS_MAX: usize = 1_000;
+/// Bytes of what is parsed as a whole: a line of CSV, or a cell with its markup. Spreadsheets allow 32,767 characters in a cell.
+pub(crate) const ITEM_BYTES_MAX: usize = 1 << 20;
+/// Memory of a file's cells, shared strings and styles together.
+pub(crate) const MEMORY_MAX: usize = 128 << 20;
 /// A grid can have this many cells for each one with content, beside [`SMALL_GRID_CELLS`].
 const CELLS_PER_FILLED: usize = 16;
 const SMALL_GRID_CELLS: usize = 500_000;

@@ -1,74 +1,149 @@
 //! A table that was read, in the same form for workbooks and delimited text.
 //!
-//! All texts share one buffer, so a cell takes four bytes beside its text. Rows without a letter or a digit are not stored.
-
-use std::collections::BTreeMap;
-use std::ops::Range;
+//! Only cells with content are stored, and their texts share buffers. Rows without a letter or a digit are left out.
 
 use crate::ReadError;
+use crate::limits::CELL_CHARS_MAX;
 
 /// Rows above the header, such as a title and the date of an export.
 const TITLE_ROWS_MAX: usize = 30;
+/// Texts are stored in chunks, so that none is copied to a larger buffer.
+const CHUNK_BYTES: usize = 1 << 18;
+/// The bits of [`Stored::length_and_marks`].
+const LENGTH: u16 = (1 << 12) - 1;
+const STRUCK: u16 = 1 << 12;
+const CONVERSION_SHIFT: u16 = 13;
+const _: () = assert!(CELL_CHARS_MAX * 4 <= LENGTH as usize);
 
 /// The reason why a workbook's cell may differ from what was typed.
 #[derive(Clone, Copy)]
 pub(crate) enum Conversion {
-    Rounded,
+    Rounded = 1,
     Date,
     Error,
 }
+
+/// A cell with content.
+#[derive(Clone, Copy)]
+pub(crate) struct Stored {
+    pub line: u32,
+    /// The number of the text's chunk times [`CHUNK_BYTES`], and the offset in it.
+    pub start: u32,
+    pub column: u16,
+    length_and_marks: u16,
+}
+
+#[derive(Clone, Copy)]
+struct StoredRow {
+    /// The index of the first cell.
+    first: u32,
+    filled: u16,
+    width: u16,
+}
+
+/// Memory of a cell beside its text, and of a row.
+pub(crate) const CELL_BYTES: usize = size_of::<Stored>();
+pub(crate) const ROW_BYTES: usize = size_of::<StoredRow>();
 
 #[derive(Default)]
 pub struct Sheet {
     /// Empty for a text file.
     pub name: String,
     pub is_hidden: bool,
-    text: String,
-    /// The end of each cell in `text`. Uploads and unpacked workbooks are far below 4 GiB.
-    ends: Vec<u32>,
-    /// The line number of each row, and its part of `ends`.
-    rows: Vec<(u32, Range<u32>)>,
-    /// Sorted by the index in `ends`.
-    conversions: Vec<(u32, Conversion)>,
-    /// The first struck-through column of each line that has one.
-    pub(crate) struck: BTreeMap<u64, usize>,
+    chunks: Vec<String>,
+    pub(crate) cells: Vec<Stored>,
+    rows: Vec<StoredRow>,
+}
+
+/// The part of a cell that is kept.
+pub(crate) fn kept(text: &str) -> &str {
+    let text = text.trim();
+    match text.len() > CELL_CHARS_MAX {
+        true => text.char_indices().nth(CELL_CHARS_MAX),
+        false => None,
+    }
+    .map_or(text, |(end, _)| &text[..end])
 }
 
 impl Sheet {
-    /// Appends a row. Line numbers have to ascend.
+    /// Appends a row. Line numbers have to ascend. Cells after the 65,535th are left out.
     pub fn push<'a>(&mut self, line: u32, cells: impl IntoIterator<Item = &'a str>) {
-        self.push_converted(line, cells.into_iter().map(|cell| (cell, None)));
+        let (first, mut width) = (self.cells.len(), 0);
+        for (column, text) in (0..u16::MAX).zip(cells) {
+            self.store(line, column, kept(text), None, false);
+            width = column + 1;
+        }
+        self.add_row(first, self.cells.len() - first, width);
     }
 
-    pub(crate) fn push_converted(
+    /// Adds a cell that belongs to no row yet. `text` is the result of [`kept`].
+    pub(crate) fn store(
         &mut self,
         line: u32,
-        cells: impl IntoIterator<Item = (impl AsRef<str>, Option<Conversion>)>,
+        column: u16,
+        text: &str,
+        conversion: Option<Conversion>,
+        is_struck: bool,
     ) {
-        let (start, first) = (self.text.len(), self.ends.len());
-        let converted = self.conversions.len();
-        for (text, conversion) in cells {
-            let index = self.ends.len() as u32;
-            self.conversions
-                .extend(conversion.map(|kind| (index, kind)));
-            self.text.push_str(text.as_ref().trim());
-            self.ends.push(self.text.len() as u32);
+        if text.is_empty() {
+            return;
         }
-        if self.text[start..].contains(char::is_alphanumeric) {
-            self.rows.push((line, first as u32..self.ends.len() as u32));
-        } else {
-            self.text.truncate(start);
-            self.ends.truncate(first);
-            self.conversions.truncate(converted);
+        match self.chunks.last() {
+            None => self.chunks.push(String::new()),
+            Some(last) if last.len() + text.len() > CHUNK_BYTES => {
+                self.chunks.push(String::with_capacity(CHUNK_BYTES))
+            }
+            Some(_) => {}
         }
+        let last = self.chunks.len() - 1;
+        // Doubling would reserve up to twice the memory that the limits count.
+        if self.cells.capacity() == self.cells.len() {
+            self.cells.reserve_exact(1 + self.cells.len() / 4);
+        }
+        let conversion = conversion.map_or(0, |kind| kind as u16) << CONVERSION_SHIFT;
+        self.cells.push(Stored {
+            line,
+            start: (last * CHUNK_BYTES + self.chunks[last].len()) as u32,
+            column,
+            length_and_marks: text.len() as u16 | conversion | if is_struck { STRUCK } else { 0 },
+        });
+        self.chunks[last].push_str(text);
+    }
+
+    /// Makes a row of `filled` consecutive cells, whose columns ascend.
+    pub(crate) fn add_row(&mut self, first: usize, filled: usize, width: u16) {
+        let mut cells = self.cells[first..first + filled].iter();
+        if cells.any(|cell| self.text_of(cell).contains(char::is_alphanumeric)) {
+            self.rows.push(StoredRow {
+                first: first as u32,
+                filled: filled as u16,
+                width,
+            });
+        }
+    }
+
+    fn text_of(&self, cell: &Stored) -> &str {
+        let (chunk, start) = (
+            cell.start as usize / CHUNK_BYTES,
+            cell.start as usize % CHUNK_BYTES,
+        );
+        &self.chunks[chunk][start..start + usize::from(cell.length_and_marks & LENGTH)]
+    }
+
+    /// The memory that the content takes.
+    pub(crate) fn bytes(&self) -> usize {
+        self.chunks.len() * CHUNK_BYTES
+            + self.cells.len() * CELL_BYTES
+            + self.rows.len() * ROW_BYTES
     }
 
     pub fn rows(&self) -> impl ExactSizeIterator<Item = Row<'_>> + Clone {
-        self.rows.iter().map(|(line, cells)| Row {
+        self.rows.iter().map(|row| Row {
             sheet: self,
-            line: u64::from(*line),
-            first: cells.start as usize,
-            width: cells.len(),
+            line: self.cells[row.first as usize].line.into(),
+            first: row.first,
+            filled: row.filled.into(),
+            width: row.width.into(),
         })
     }
 
@@ -83,20 +158,29 @@ pub struct Row<'a> {
     sheet: &'a Sheet,
     /// The number that an editor or a spreadsheet shows, from 1.
     pub line: u64,
-    first: usize,
+    first: u32,
+    filled: u32,
     /// Number of cells, empty ones included.
     pub width: usize,
 }
 
 impl<'a> Row<'a> {
-    /// A cell without surrounding spaces; empty beyond the row's end.
-    pub fn text(self, column: usize) -> &'a str {
-        if column >= self.width {
-            return "";
+    fn stored(self) -> &'a [Stored] {
+        &self.sheet.cells[self.first as usize..(self.first + self.filled) as usize]
+    }
+
+    fn find(self, column: usize) -> Option<&'a Stored> {
+        let (cells, key) = (self.stored(), |cell: &Stored| usize::from(cell.column));
+        match cells.get(column) {
+            Some(cell) if key(cell) == column => Some(cell),
+            _ => Some(&cells[cells.binary_search_by_key(&column, key).ok()?]),
         }
-        let (index, ends) = (self.first + column, &self.sheet.ends);
-        let start = index.checked_sub(1).map_or(0, |before| ends[before]);
-        &self.sheet.text[start as usize..ends[index] as usize]
+    }
+
+    /// A cell without surrounding spaces, up to its 1,000th character; empty beyond the row's end.
+    pub fn text(self, column: usize) -> &'a str {
+        self.find(column)
+            .map_or("", |cell| self.sheet.text_of(cell))
     }
 
     /// As [`Self::text`], for a label or a code.
@@ -104,18 +188,15 @@ impl<'a> Row<'a> {
     /// # Errors
     /// A spreadsheet has turned the cell into a date, a rounded number or an error.
     pub fn exact(self, column: usize) -> Result<&'a str, ReadError> {
-        let (text, conversions) = (self.text(column), &self.sheet.conversions);
-        let found =
-            conversions.binary_search_by_key(&(self.first + column), |(index, _)| *index as usize);
-        match found
-            .ok()
-            .filter(|_| column < self.width)
-            .map(|at| conversions[at].1)
-        {
-            None => Ok(text),
-            Some(Conversion::Rounded) => Err(ReadError::CellRounded),
-            Some(Conversion::Date) => Err(ReadError::CellIsDate),
-            Some(Conversion::Error) => Err(ReadError::CellHasError {
+        let Some(cell) = self.find(column) else {
+            return Ok("");
+        };
+        let text = self.sheet.text_of(cell);
+        match cell.length_and_marks >> CONVERSION_SHIFT {
+            0 => Ok(text),
+            kind if kind == Conversion::Rounded as u16 => Err(ReadError::CellRounded),
+            kind if kind == Conversion::Date as u16 => Err(ReadError::CellIsDate),
+            _ => Err(ReadError::CellHasError {
                 error: text.to_owned(),
             }),
         }
@@ -123,7 +204,9 @@ impl<'a> Row<'a> {
 
     /// The first column whose whole cell is struck through in a workbook.
     pub fn struck_column(self) -> Option<usize> {
-        self.sheet.struck.get(&self.line).copied()
+        let mut cells = self.stored().iter();
+        let struck = cells.find(|cell| cell.length_and_marks & STRUCK != 0);
+        struck.map(|cell| cell.column.into())
     }
 
     pub fn cells(self) -> impl Iterator<Item = &'a str> + Clone {
@@ -131,14 +214,14 @@ impl<'a> Row<'a> {
     }
 
     /// The cells with content.
-    pub fn filled(self) -> impl Iterator<Item = &'a str> + Clone {
-        self.cells().filter(|cell| !cell.is_empty())
+    pub fn filled(self) -> impl ExactSizeIterator<Item = &'a str> + Clone {
+        let cells = self.stored().iter();
+        cells.map(move |cell| self.sheet.text_of(cell))
     }
 
     /// The rows below this header, without the copies of it that printed tables have on each page.
     pub fn body(self) -> impl Iterator<Item = Row<'a>> {
-        let header: Vec<&str> = self.filled().collect();
         let below = self.sheet.rows().filter(move |row| row.line > self.line);
-        below.filter(move |row| !row.filled().eq(header.iter().copied()))
+        below.filter(move |row| !row.filled().eq(self.filled()))
     }
 }

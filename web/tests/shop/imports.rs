@@ -23,6 +23,25 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     let damaged = olga.upload(&page, &[], ("old.xlsx", b"PK\x03\x04")).await;
     damaged.has("The workbook cannot be read");
 
+    // The API would import this list, but the page waits for the answer.
+    let films = b"Barcode,Film\nF-1,Metropolis\nF-2,Metropolis\nF-3,Nosferatu\n";
+    let asked = olga.upload(&page, &[], ("films.csv", films)).await;
+    asked.has("The column “Film” divides the lines into groups.");
+    asked.has_not("Import tickets");
+    olga.press(&asked, "Update preview", &[("column-2", "column:2:ignore")])
+        .await
+        .has("3 valid, 0 void");
+    let asked = olga
+        .press(&asked, "Update preview", &[("column-2", "column:2:status")])
+        .await;
+    let answers = [
+        ("status-2-0", "valid:2:metropolis"),
+        ("status-2-1", "void:2:nosferatu"),
+    ];
+    olga.press(&asked, "Update preview", &answers)
+        .await
+        .has("2 valid, 1 void");
+
     let list = b"Voucher Code,Name,Status\nV-1,<b>Ada,paid\nV-2,Ben,closed\nV-3,Cy,refunded\n";
     let page = olga.upload(&page, &[], ("old.csv", list)).await;
     page.has("Choose “Ticket code” for the column");

@@ -109,6 +109,17 @@ async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
     olga.press(&asked, "Review", &skipped)
         .await
         .has("Issue 1 ticket");
+    let asked = olga
+        .press(&page, "Review", &[("names", "Ada and Ben Quill")])
+        .await;
+    asked.has("“Ada and Ben Quill” may be several people.");
+    let counted = [
+        ("party-0", "tickets:2:ada and ben quill"),
+        ("rows", "Stalls 2: 1-2"),
+    ];
+    olga.press(&asked, "Review", &counted)
+        .await
+        .has("Issue 2 tickets");
     let wrong = [("names", "Noor\nJan, jan@")];
     let refused = olga.press(&page, "Review", &wrong).await;
     refused.has("Line 2: “Jan, jan@” must contain exactly one valid email address.");

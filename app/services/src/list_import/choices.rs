@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use api_types::batches::TICKETS_PER_GUEST_MAX;
 use api_types::imports::{ColumnMeaning, ImportQuery};
 use api_types::problem::Problem;
 
@@ -32,6 +33,8 @@ pub struct Choices {
     pub(super) columns: BTreeMap<usize, ColumnMeaning>,
     /// Validity by column and status. Without a column, it applies to all.
     statuses: BTreeMap<(Option<usize>, String), bool>,
+    /// Numbers of tickets by the key of a guest's name.
+    pub(super) tickets: BTreeMap<String, u8>,
 }
 
 impl Choices {
@@ -54,6 +57,22 @@ impl Choices {
                 }
             }
         }
+        let mut tickets = BTreeMap::new();
+        for item in query
+            .tickets
+            .iter()
+            .flat_map(|list| list.split(','))
+            .filter(|it| !it.is_empty())
+        {
+            let (count, name) = item.split_once(':').unwrap_or_default();
+            let count = count.trim().parse::<u8>().ok();
+            let Some(count) = count.filter(|it| usize::from(*it) <= TICKETS_PER_GUEST_MAX) else {
+                let detail =
+                    format!("a number from 0 to {TICKETS_PER_GUEST_MAX}, a colon, and a name");
+                return Err(Problem::field("tickets", detail));
+            };
+            tickets.insert(exact_key(name), count);
+        }
         Ok(Self {
             kind,
             is_typed: query.typed,
@@ -61,7 +80,17 @@ impl Choices {
             header_line: query.header_line.map(u64::from),
             columns,
             statuses,
+            tickets,
         })
+    }
+
+    /// Whether one of the `values` is listed with the number of this column.
+    pub(super) fn lists_any(&self, column: usize, values: &[String]) -> bool {
+        let is_listed = |value: &String| {
+            self.statuses
+                .contains_key(&(Some(column), exact_key(value)))
+        };
+        self.statuses.keys().any(|(at, _)| *at == Some(column)) && values.iter().any(is_listed)
     }
 
     pub(super) fn validity(&self, column: usize, key: &str) -> Option<bool> {

@@ -7,12 +7,13 @@ use charts::formats::words;
 
 use super::choices::ListKind;
 use super::content::{count, has_digit, is_digits, is_listed, is_negative, tidy};
-use super::dates::{has_date, is_start, is_timestamp};
+use super::dates::{has_date, is_occasion, is_timestamp};
 use super::headings::Rating;
+use super::shape::GROUPS_MAX;
 use super::status_words::{
-    AMOUNT, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no,
+    AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no,
 };
-use super::terms::{Term, Terms};
+use super::terms::{Term, Terms, names_detail};
 use super::validity::of_value;
 
 /// Distinct values by which a column is judged. They are collected from all rows, so a rare status is among them.
@@ -28,6 +29,7 @@ pub struct Column {
     pub heading: String,
     pub terms: Terms,
     pub sample: Vec<String>,
+    pub has_blanks: bool,
     pub meaning: ColumnMeaning,
     /// 0 if the heading does not give the meaning.
     pub rating: Rating,
@@ -40,10 +42,12 @@ impl Column {
         let mut seen = BTreeSet::new();
         let cells = rows.iter().map(|row| row.text(at));
         let distinct = cells.filter(|cell| seen.insert(*cell)).take(SAMPLE_MAX);
+        let sample = distinct.map(tidy).filter(|cell| !cell.is_empty()).collect();
         Self {
             terms: Terms::of(&heading),
             heading,
-            sample: distinct.map(tidy).filter(|cell| !cell.is_empty()).collect(),
+            sample,
+            has_blanks: seen.contains(""),
             meaning: Ignore,
             rating: 0,
             is_chosen: false,
@@ -91,11 +95,81 @@ impl Column {
                 && self.mostly(|cell| has_digit(cell) || has_date(cell))
                 && !self.mostly(is_timestamp)
         } else if self.terms.is_unknown() {
-            !is_order_date && self.sample.iter().all(|cell| is_start(cell))
+            !is_order_date && self.has_occasions()
         } else {
             self.terms.names_event()
         };
         has_events && self.sample.len() > 1
+    }
+
+    fn has_occasions(&self) -> bool {
+        self.sample.iter().all(|cell| is_occasion(cell))
+    }
+
+    /// As a status, whether its values are dates or events, each of which the caller has to decide.
+    pub fn lists_events(&self) -> bool {
+        self.terms.names_event() || self.terms.is_unknown() && self.has_occasions()
+    }
+
+    /// As a status, whether its values are groups of rows, whose dates and numbers must be told apart.
+    pub fn divides(&self) -> bool {
+        self.lists_events()
+            || self.rating == 0 && self.is_unexplained() && self.sample.len() <= GROUPS_MAX
+    }
+
+    /// Whether the heading names something that neither makes a row void nor counts guests.
+    pub fn is_detail(&self) -> bool {
+        use Term as T;
+        let details = [
+            T::Other,
+            T::Address,
+            T::Email,
+            T::Messaging,
+            T::CheckIn,
+            T::Order,
+            T::Buyer,
+            T::Amount,
+            T::Due,
+            T::Note,
+            T::Timestamp,
+            T::Link,
+            T::Section,
+            T::Row,
+            T::Seat,
+            T::Rang,
+            T::Type,
+            T::First,
+            T::Middle,
+            T::Last,
+        ];
+        self.terms.has_any(&details) || names_detail(&self.heading)
+    }
+
+    /// Whether neither the heading nor the cells rule out that the column tells events or statuses apart.
+    pub fn is_unexplained(&self) -> bool {
+        use Term as T;
+        let is_known = self.is_detail()
+            || self.terms.has_any(&[
+                T::Holder,
+                T::Quantity,
+                T::Companion,
+                T::Adult,
+                T::Child,
+                T::Barcode,
+            ])
+            || self.terms.is(T::Name, &[T::Ticket])
+            || self.terms.is(T::Ticket, &[T::Id, T::Number, T::Code])
+            || self.terms.is_bare_date() && self.mostly(has_digit)
+            || self.mostly(|cell| {
+                status_key(cell) == AMOUNT && !has_date(cell) || cell.contains(['€', '$', '£', '@'])
+            });
+        // As in `Order outcome`.
+        let is_about_order = self.terms.is(T::Unknown, &[T::Order])
+            && !names_detail(&self.heading)
+            && !self.mostly(has_digit);
+        let is_about_event =
+            self.terms.has(T::Event) && !self.terms.has_any(&[T::Other, T::CheckIn, T::Address]);
+        !is_known || is_about_event || is_about_order && self.terms.has(T::Order)
     }
 
     /// Whether the column has crosses, or both yes and no, under a heading that is not known.
@@ -103,8 +177,14 @@ impl Column {
         let has = |answer| self.has_status(|key| !is_digits(key) && yes_or_no(key) == Some(answer));
         self.meaning == Ignore
             && self.terms.is_unknown()
+            && !names_detail(&self.heading)
             && self.mostly(|cell| yes_or_no(&status_key(cell)).is_some())
             && (has(true) && has(false) || self.has_status(|key| key == "x"))
+    }
+
+    /// Whether it is a column of notes that the caller has not set to `ignore`.
+    pub fn has_notes(&self) -> bool {
+        self.meaning == Ignore && !self.is_chosen && self.terms.has(Term::Note)
     }
 
     pub fn is_name_part(&self) -> bool {
@@ -162,6 +242,7 @@ impl Column {
         let has = |validity| self.has_status(|key| is_valid(key) == Some(validity));
         let is_payment = kind == ListKind::Tickets && self.terms.is(Term::Payment, &[]);
         let is_status = has_cancellation
+            || self.sample.len() > 1 && self.terms.has(Term::Type) && self.has_status(is_sale)
             || has(false) && (has(true) || is_payment)
             || self.is_unclear_flag(kind);
         is_status

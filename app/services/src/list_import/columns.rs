@@ -13,7 +13,8 @@ use super::dates::{has_date, is_date};
 use super::findings::{Fault, fault, finding};
 use super::headings::{CODE_CERTAIN, CODE_UNLIKELY, Rating, meanings};
 use super::layout::{Layout, is_lone};
-use super::status_words::{is_cancellation, is_valid, status_key, yes_or_no};
+use super::shape::{few_groups, most};
+use super::status_words::{is_cancellation, is_sale, is_valid, status_key, yes_or_no};
 use super::terms::Term;
 use super::validity::of_value;
 
@@ -28,6 +29,20 @@ pub fn title(at: usize, column: &PreviewColumn) -> String {
         true => (at + 1).to_string(),
         false => column.heading.clone(),
     }
+}
+
+/// Whether a column has a few values, and a word such as `paid` in most rows. The other values are then statuses as well.
+fn is_mostly_valid(rows: &[spreadsheets::Row<'_>], at: usize) -> bool {
+    let values = few_groups(rows.iter().copied(), at).unwrap_or_default();
+    let valid: Vec<&str> = values
+        .iter()
+        .copied()
+        .filter(|it| is_valid(&status_key(it)) == Some(true))
+        .collect();
+    let has_others = values
+        .iter()
+        .any(|it| !it.is_empty() && !valid.contains(it));
+    has_others && !valid.is_empty() && most(rows, |row| valid.contains(&row.text(at)))
 }
 
 pub struct Columns {
@@ -62,7 +77,7 @@ impl Columns {
             ListKind::Tickets => columns.assume_codes(),
             ListKind::Guests => columns.assume_guests(),
         }
-        columns.assume_statuses();
+        columns.assume_statuses(rows, choices);
         columns.apply(choices);
         if choices.kind == ListKind::Guests && width == 1 {
             columns.read_as_lines();
@@ -71,18 +86,23 @@ impl Columns {
     }
 
     /// The caller decides about reversals and other events as about statuses.
-    fn assume_statuses(&mut self) {
+    fn assume_statuses(&mut self, rows: &[spreadsheets::Row<'_>], choices: &Choices) {
         let has_event_date = self
             .all
             .iter()
             .any(|it| it.terms.has(Term::Event) && it.terms.names_event() && it.mostly(is_date));
-        for column in &mut self.all {
+        let has_status = self.all.iter().any(|it| it.meaning.decides_validity());
+        for (at, column) in self.all.iter_mut().enumerate() {
             // A bare `Time` can still tell the matinee from the evening.
             let is_order_date = has_event_date && column.mostly(has_date);
             let is_status = match column.meaning {
                 Ignore => {
                     column.has_several_events(is_order_date)
                         || column.has_hidden_statuses(self.kind)
+                        || column.is_unexplained()
+                            && column.remark_test().is_none()
+                            && (choices.lists_any(at, &column.sample)
+                                || !has_status && is_mostly_valid(rows, at))
                 }
                 _ => self.kind == ListKind::Tickets && column.has_reversals(),
             };
@@ -119,6 +139,14 @@ impl Columns {
             .collect()
     }
 
+    pub fn iter(&self) -> impl Iterator<Item = (usize, &Column)> {
+        self.all.iter().enumerate()
+    }
+
+    pub fn get(&self, at: usize) -> &Column {
+        &self.all[at]
+    }
+
     pub fn position(&self, meaning: ColumnMeaning) -> Option<usize> {
         self.all.iter().position(|column| column.meaning == meaning)
     }
@@ -132,8 +160,21 @@ impl Columns {
         }
         // Of two columns for the seat, one can have its whole description.
         let is_wordy = |at: usize, meaning| meaning == Seat && self.all[at].mostly(is_prose);
-        candidates.sort_by_key(|(at, meaning, rating)| {
-            (*meaning != Code, Reverse(*rating), is_wordy(*at, *meaning))
+        // Beside `Name`, a `Guest name` that some rows lack is that of a companion.
+        let has_names = self.kind == ListKind::Guests
+            && self
+                .all
+                .iter()
+                .any(|it| it.terms.is(Term::Name, &[]) && !it.has_blanks);
+        let is_companion =
+            |at: usize, meaning| meaning == Name && has_names && self.all[at].has_blanks;
+        candidates.sort_by_key(|&(at, meaning, rating)| {
+            (
+                meaning != Code,
+                is_companion(at, meaning),
+                Reverse(rating),
+                is_wordy(at, meaning),
+            )
         });
         for (at, meaning, rating) in candidates {
             match self
@@ -190,6 +231,10 @@ impl Columns {
             Status if self.kind == ListKind::Guests => {
                 column.has_status(|key| of_value(Status, key).is_some())
             }
+            // `Attending` can be a number of people.
+            ValidIf if self.kind == ListKind::Guests && column.mostly(is_digits) => {
+                !column.sample.iter().any(|cell| count(cell) > Some(1))
+            }
             // `Paid` can be the price.
             ValidIf => {
                 !column.terms.is(Term::Paid, &[])
@@ -200,7 +245,12 @@ impl Columns {
                 column.mostly(has_digit) && !column.mostly(is_internal_id)
             }
             // `Type` can also tell paid tickets from free ones, or sales from cancellations.
-            TicketType if column.has_status(|key| key == "paid" || is_cancellation(key)) => false,
+            TicketType
+                if column
+                    .has_status(|key| key == "paid" || is_sale(key) || is_cancellation(key)) =>
+            {
+                false
+            }
             Seat | Row | Section | TicketType => !column.mostly(is_internal_id),
             Name => column.mostly(|cell| {
                 cell.contains(char::is_alphabetic)
@@ -328,6 +378,7 @@ impl Columns {
             examples: column.sample.iter().take(EXAMPLES).map(short).collect(),
             meaning: column.meaning,
             is_chosen: column.is_chosen,
+            is_unclear: false,
             statuses: Vec::new(),
         };
         self.all.iter().map(view).collect()

@@ -24,6 +24,29 @@ pub fn has_date(text: &str) -> bool {
     }
 }
 
+/// As in `Reds v Blues`.
+pub fn is_fixture(text: &str) -> bool {
+    [" v ", " vs ", " vs. ", " gegen "]
+        .iter()
+        .any(|sign| text.contains(sign))
+}
+
+/// The part of a text that names an event by its date, its weekday or its teams.
+pub fn event_key(text: &str) -> Option<String> {
+    let mut words = words(text);
+    let has_weekday = words.iter().any(|word| is_listed(WEEKDAYS, word));
+    if !is_fixture(text) {
+        words.retain(|word| is_date_word(word));
+    }
+    (is_fixture(text) || has_weekday || has_date(text)).then(|| words.join(" "))
+}
+
+/// Whether a cell names an event, and cannot be the date of an order.
+pub fn is_occasion(cell: &str) -> bool {
+    let is_bare_date = has_digit(cell) && is_date(cell);
+    is_start(cell) || !is_bare_date && !is_timestamp(cell) && event_key(cell).is_some()
+}
+
 /// Whether a text is a date and nothing else.
 pub fn is_date(text: &str) -> bool {
     words(text).iter().all(|word| is_date_word(word)) && has_date(text)

@@ -1,194 +1,144 @@
-//! Signs outside the status columns that a row may be void: subheadings, remarks and struck-through cells.
+//! Doubts about rows, and the caller's answers to them.
 //!
-//! None of them decides. Each becomes a status of its column in the preview, which the caller lists as valid or void.
+//! No doubt decides. Each becomes a status of its column in the preview, which the caller lists as valid or void. Until then, a
+//! blocking one is a fault, and any other is a question beside which the row counts as valid (ADR 0125).
 
-use api_types::imports::{ColumnMeaning, FindingCode, PreviewColumn, PreviewStatus};
-use spreadsheets::{Row, Sheet};
+use api_types::imports::{FindingCode, ListPreview, PreviewStatus};
+use spreadsheets::Row;
 
-use super::choices::{Choices, ListKind};
-use super::column::RemarkTest;
-use super::columns::{Columns, EXAMPLE_CHARS_MAX, title};
-use super::content::{shortened, tidy};
-use super::dates::has_date;
-use super::findings::{Fault, fault};
-use super::layout::Layout;
-use super::status_words::{exact_key, suggests_void};
-use super::titles::GuestPattern;
-use super::validity::{Question, STATUSES_MAX, Verdict};
-
-/// The status of all struck-through cells.
-const STRUCK: &str = "struck";
-/// A date and a time, or a title and a count.
-const SUBHEADING_CELLS_MAX: usize = 2;
+use super::choices::Choices;
+use super::columns::{EXAMPLE_CHARS_MAX, title};
+use super::content::shortened;
+use super::findings::{Fault, NAMED_MAX, fault, on_line};
+use super::status_words::exact_key;
+use super::validity::{Question, Record, STATUSES_MAX, Verdict};
 
 #[derive(Clone)]
-struct Doubt {
+pub struct Doubt {
     code: FindingCode,
     column: usize,
-    value: String,
+    pub value: String,
     text: String,
+    is_blocking: bool,
+    /// The value that answers all doubts of this kind, and their number.
+    family: Option<(&'static str, usize)>,
 }
 
 impl Doubt {
-    fn new(code: FindingCode, column: usize, text: &str) -> Self {
+    /// A blocking doubt about all rows with this text.
+    pub fn new(code: FindingCode, column: usize, text: &str) -> Self {
         Self {
             code,
             column,
             value: exact_key(text),
             text: shortened(text, EXAMPLE_CHARS_MAX),
+            is_blocking: true,
+            family: None,
+        }
+    }
+
+    /// A doubt about one row, whose text others can share.
+    pub fn of_line(code: FindingCode, column: usize, row: Row<'_>, text: &str) -> Self {
+        Self {
+            value: format!("line {}", row.line),
+            ..Self::new(code, column, text)
+        }
+    }
+
+    pub fn blocking_if(self, is_blocking: bool) -> Self {
+        Self {
+            is_blocking,
+            ..self
+        }
+    }
+
+    /// Makes it blocking, and apart from its family.
+    pub fn on_its_own(self) -> Self {
+        Self {
+            is_blocking: true,
+            family: None,
+            ..self
+        }
+    }
+
+    /// Tells it from another doubt with the same text.
+    pub fn prefix(&mut self, word: &str) {
+        self.value = exact_key(&format!("{word} {}", self.value));
+    }
+
+    /// If `count` is more than the preview names, it asks once for all of them.
+    pub fn among(self, count: usize, family: &'static str) -> Self {
+        Self {
+            family: Some((family, count)),
+            ..self
         }
     }
 }
 
-/// Subheadings with their lines, in order. Each applies until the next.
-#[derive(Default)]
-struct Subheadings(Vec<(u64, Doubt)>);
-
-impl Subheadings {
-    /// Those with dates, if there are several; and all from the first that suggests void rows, because the later ones may be parts of it.
-    fn find(sheet: &Sheet, layout: &Layout<'_>, key: usize) -> [Self; 2] {
-        let (mut dates, mut voids) = (Self::default(), Self::default());
-        let (mut date, mut void) = (None::<String>, None::<String>);
-        let mut records = layout.rows.iter().peekable();
-        let is_header = |row: Row<'_>| {
-            layout
-                .header
-                .is_some_and(|it| it.text(key) == row.text(key) && !it.text(key).is_empty())
-        };
-        for row in sheet.rows() {
-            if records.next_if(|record| record.line == row.line).is_some() {
-                let start = |text: String| {
-                    (
-                        row.line,
-                        Doubt::new(FindingCode::SubheadingUnclear, key, &text),
-                    )
-                };
-                dates.0.extend(date.take().map(start));
-                voids.0.extend(void.take().map(start));
-            } else if row.filled().count() <= SUBHEADING_CELLS_MAX && !is_header(row) {
-                let text = tidy(&row.filled().collect::<Vec<_>>().join(", "));
-                if has_date(&text) {
-                    date = Some(text.clone());
-                }
-                if suggests_void(&text)
-                    || !voids.0.is_empty() && !void.as_deref().is_some_and(suggests_void)
-                {
-                    void = Some(text);
-                }
-            }
-        }
-        if dates
-            .0
-            .windows(2)
-            .all(|pair| pair[0].1.value == pair[1].1.value)
-        {
-            dates.0.clear();
-        }
-        [dates, voids]
-    }
-
-    fn above(&self, row: Row<'_>) -> Option<Doubt> {
-        let count = self.0.partition_point(|(line, _)| *line <= row.line);
-        self.0[..count].last().map(|(_, doubt)| doubt.clone())
-    }
+pub struct Inquiry<'a> {
+    pub preview: &'a mut ListPreview,
+    pub choices: &'a Choices,
 }
 
-pub struct Doubts {
-    key: usize,
-    subheadings: [Subheadings; 2],
-    remark_columns: Vec<(usize, RemarkTest)>,
-    guests: Option<GuestPattern>,
-}
-
-impl Doubts {
-    /// `None` without a column of codes or guests.
-    pub fn new(
-        kind: ListKind,
-        sheet: &Sheet,
-        layout: &Layout<'_>,
-        columns: &Columns,
-    ) -> Option<Self> {
-        let key = columns.key()?;
-        let quantity = columns.position(ColumnMeaning::Quantity);
-        Some(Self {
-            key,
-            subheadings: Subheadings::find(sheet, layout, key),
-            remark_columns: columns.with_remarks(),
-            guests: (kind == ListKind::Guests).then(|| GuestPattern::of(layout, key, quantity)),
-        })
-    }
-
-    fn of_row(&self, row: Row<'_>) -> Vec<Doubt> {
-        let mut doubts: Vec<_> = self
-            .subheadings
-            .iter()
-            .filter_map(|it| it.above(row))
-            .collect();
-        let struck = row.struck_column().filter(|at| !row.text(*at).is_empty());
-        doubts.extend(struck.map(|at| Doubt::new(FindingCode::StruckThrough, at, STRUCK)));
-        let title = self.guests.as_ref().and_then(|it| it.possible_title(row));
-        doubts.extend(title.map(|text| Doubt::new(FindingCode::GuestUnclear, self.key, &text)));
-        for &(at, is_remark) in self
-            .remark_columns
-            .iter()
-            .filter(|(at, _)| !row.text(*at).is_empty())
-        {
-            let text = tidy(row.text(at));
-            if is_remark(&text) {
-                doubts.push(Doubt::new(FindingCode::StatusUnknown, at, &text));
-            }
-        }
-        doubts.dedup_by(|one, other| one.column == other.column && one.value == other.value);
-        doubts
-    }
-
-    /// Adds the doubts about rows that are not void anyway to `columns`, and applies the caller's decisions to `records`.
-    pub fn judge(
-        &self,
-        columns: &mut [PreviewColumn],
-        records: &mut [(Row<'_>, Verdict)],
-        choices: &Choices,
+impl Inquiry<'_> {
+    /// Lists the doubts about the rows that are not void anyway, and applies the caller's answers to `records`.
+    pub fn ask<D: IntoIterator<Item = Doubt>>(
+        &mut self,
+        records: &mut [Record<'_>],
+        doubts: impl Fn(Record<'_>) -> D,
     ) -> Result<(), Fault> {
-        let mut count: usize = columns.iter().map(|it| it.statuses.len()).sum();
-        for (row, verdict) in records.iter_mut().filter(|it| it.1 != Verdict::Void) {
-            for Doubt {
-                code,
-                column,
-                value,
-                text,
-            } in self.of_row(*row)
-            {
-                let statuses = &mut columns[column].statuses;
-                let known = statuses.iter().position(|it| it.value == value);
-                let status = known.unwrap_or(statuses.len());
-                if known.is_none() {
-                    count += 1;
-                    if count > STATUSES_MAX {
-                        return Err(fault(
-                            FindingCode::TooManyStatuses,
-                            title(column, &columns[column]),
-                        ));
-                    }
-                    let is_valid = choices.validity(column, &value);
-                    statuses.push(PreviewStatus {
-                        value,
-                        text,
-                        rows: 0,
-                        is_valid,
-                        is_chosen: is_valid.is_some(),
-                    });
-                }
-                statuses[status].rows += 1;
-                verdict.include(
-                    statuses[status].is_valid,
-                    Question {
-                        code,
-                        column,
-                        status,
-                    },
-                );
+        for record in records.iter_mut().filter(|it| it.1 != Verdict::Void) {
+            for doubt in doubts(*record) {
+                let (is_valid, question) = self.list(record.0, doubt)?;
+                record.1.include(is_valid, question);
             }
         }
         Ok(())
+    }
+
+    /// The caller's answer, also if it was given for the whole family.
+    pub fn answer(&self, doubt: &Doubt) -> Option<bool> {
+        let answer = |value: &str| self.choices.validity(doubt.column, value);
+        answer(&doubt.value).or_else(|| answer(doubt.family?.0))
+    }
+
+    fn list(&mut self, row: Row<'_>, mut doubt: Doubt) -> Result<(Option<bool>, Question), Fault> {
+        let (answer, code, column) = (self.answer(&doubt), doubt.code, doubt.column);
+        if let Some((family, _)) = doubt.family.filter(|(_, count)| *count > NAMED_MAX)
+            && self.choices.validity(column, &doubt.value).is_none()
+        {
+            (doubt.value, doubt.text) = (family.to_owned(), doubt.text + ", …");
+        }
+        let columns = &mut self.preview.columns;
+        let known = &columns[column].statuses;
+        let status = known.iter().position(|it| it.value == doubt.value);
+        let status = status.unwrap_or(known.len());
+        let question = Question {
+            code,
+            column,
+            status,
+        };
+        if status == known.len() {
+            if columns.iter().map(|it| it.statuses.len()).sum::<usize>() >= STATUSES_MAX {
+                return Err(fault(
+                    FindingCode::TooManyStatuses,
+                    title(column, &columns[column]),
+                ));
+            }
+            let is_assumed = answer.is_none() && !doubt.is_blocking;
+            columns[column].statuses.push(PreviewStatus {
+                value: doubt.value,
+                text: doubt.text,
+                rows: 0,
+                is_valid: answer.or(is_assumed.then_some(true)),
+                is_chosen: answer.is_some(),
+                is_assumed,
+            });
+            let asked = is_assumed.then(|| on_line(row.line, *question.fault(columns)));
+            self.preview.questions.extend(asked);
+        }
+        let status = &mut columns[column].statuses[status];
+        status.rows += 1;
+        Ok((status.is_valid, question))
     }
 }

@@ -1,4 +1,4 @@
-//! Notes and faults of a list, with their English sentences.
+//! Notes, questions and faults of a list, with their English sentences.
 
 use api_types::batches::TICKETS_PER_GUEST_MAX;
 use api_types::imports::{FindingCode, ListFinding};
@@ -28,6 +28,14 @@ pub fn finding(code: FindingCode, value: impl ToString) -> ListFinding {
 
 pub fn fault(code: FindingCode, value: impl ToString) -> Fault {
     Box::new(finding(code, value))
+}
+
+pub fn on_line(line: u64, finding: ListFinding) -> ListFinding {
+    ListFinding {
+        line: Some(line),
+        detail: format!("line {line}: {}", finding.detail),
+        ..finding
+    }
 }
 
 pub fn of_file(cause: Cause) -> ListFinding {
@@ -62,7 +70,7 @@ fn sentence(code: FindingCode) -> &'static str {
         Empty => "the list has no tickets",
         TooManyTickets => "more than {} tickets",
         SheetUnknown => "the file has no sheet {}",
-        SheetAmbiguous => "several sheets have tickets ({}); choose one with `sheet`",
+        SheetAmbiguous => "several sheets have a list ({}); choose one with `sheet`",
         HeaderUnknown => "line {} is empty, so it cannot be the header",
         ColumnUnknown => "the list has no column {}",
         MeaningRepeated => "only one of these columns can have that meaning: {}",
@@ -89,6 +97,38 @@ fn sentence(code: FindingCode) -> &'static str {
         SubheadingUnclear => "the lines below `{}` may be void; list it in `valid` or `void`",
         GuestUnclear => "`{}` may be a title and not a guest; list it in `valid` or `void`",
         StruckThrough => "the column `{}` is struck through; list `struck` in `valid` or `void`",
+        HeaderUnclear => {
+            "these lines above the headings look like rows of the list: {}; choose the headings with `header_line`"
+        }
+        LineUnclear => {
+            "the line with `{}` is unlike the others, and may be no ticket; list it in `valid` or `void`"
+        }
+        ColumnUnclear => {
+            "the unused column `{}` divides the lines into groups, which may be dates or cancellations; set it to `status` or `ignore` with `columns`"
+        }
+        CodeUnclear => {
+            "another column than `{}` may have the ticket codes; choose one with `columns`"
+        }
+        CodeEmpty => {
+            "lines with a ticket but no code: {}; add the codes, or list the column's number and a colon in `void`"
+        }
+        TypeUnclear => "`{}` may be a ticket for another date; list it in `valid` or `void`",
+        SeatsInGroups => {
+            "the same seats occur under different values of the column `{}`; list each in `valid` or `void`, or set the column to `section`"
+        }
+        SeatRepeated => {
+            "the ticket {} has the same seat as another; list `line` and its number, or `repeated` for all, in `valid` or `void`"
+        }
+        GuestRepeated => {
+            "`{}` is on several lines; list `line` and its number, or `repeated` for all, in `valid` or `void`"
+        }
+        NameEmpty => {
+            "lines without a name: {}; add the names, or list the column's number and a colon in `void`"
+        }
+        QuantityUnclear => {
+            "the column `{}` may count tickets or companions; set it to `quantity`, `companions` or `ignore` with `columns`"
+        }
+        PartyUnclear => "`{}` may be several people; give their number in `tickets`",
         NameMissing => "no column has names or email addresses; choose one with `columns`",
         NameInvalid => "this name is too long or cannot be printed: {}",
         EmailInvalid => "this is not one valid email address: {}",

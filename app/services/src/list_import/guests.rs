@@ -1,16 +1,20 @@
 //! Guests from the rows of a table, or from lines such as `Noor Haddad +1, noor@example.org`.
 
 use api_types::batches::{GUESTS_MAX, GuestRequest, TICKETS_PER_GUEST_MAX};
-use api_types::imports::{ColumnMeaning, FindingCode, GuestListPreview};
+use api_types::imports::{ColumnMeaning, FindingCode, GuestListPreview, PreviewParty};
 use people::address::Address;
 
 use super::choices::Choices;
-use super::content::{count, is_name};
+use super::columns::EXAMPLE_CHARS_MAX;
+use super::content::{count, shortened, tidy};
 use super::findings::{Fault, fault};
 use super::guest_line::Line;
-use super::status_words::{status_key, yes_or_no};
-use super::table::{self, Record, Table};
+use super::parties::{are_numbers_quantities, may_be_party, split_number};
+use super::shape::is_full_name;
+use super::status_words::{exact_key, status_key, yes_or_no};
+use super::table::{self, Table};
 use super::terms::Term;
+use super::validity::{Record, STATUSES_MAX};
 use crate::events::is_line;
 
 const NAME_CHARS_MAX: usize = 200;
@@ -23,8 +27,11 @@ pub fn read(file: &[u8], choices: &Choices) -> GuestListPreview {
 fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<GuestRequest>, Fault> {
     let (mut guests, mut tickets) = (Vec::new(), 0);
     let (mut skipped, mut repeated) = (Vec::new(), Vec::new());
+    // A cell that cannot be read is reported with its row.
+    let names = records.iter().filter_map(|(row, _)| table.name(*row).ok());
+    let has_quantities = are_numbers_quantities(&names.collect::<Vec<_>>());
     for &(row, verdict) in records {
-        match guest(table, (row, verdict)) {
+        match guest(table, (row, verdict), has_quantities) {
             Err(fault) => table.refuse(row, *fault),
             Ok(None) => skipped.push(row.line),
             Ok(Some(guest)) => {
@@ -42,14 +49,33 @@ fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<GuestRequ
     Ok(guests)
 }
 
-/// `None` if the row gets no ticket.
-fn guest(table: &Table<'_>, record: Record<'_>) -> Result<Option<GuestRequest>, Fault> {
+/// `None` if the row gets no ticket. `has_quantities`: the names of the list end in their quantities.
+fn guest(
+    table: &mut Table<'_>,
+    record: Record<'_>,
+    has_quantities: bool,
+) -> Result<Option<GuestRequest>, Fault> {
     let (row, _) = record;
     let (name, email) = (table.name(row)?, table.cell(row, ColumnMeaning::Email)?);
     if !table.is_valid(record)? {
         return Ok(None);
     }
-    let line = Line::parse(&name);
+    let mut line = Line::parse(&name);
+    let is_counted = [ColumnMeaning::Quantity, ColumnMeaning::Companions]
+        .into_iter()
+        .any(|it| table.cell(row, it).is_ok_and(|cell| !cell.is_empty()));
+    // As in `+1`.
+    let has_note = table
+        .notes
+        .iter()
+        .any(|at| Line::parse(&tidy(row.text(*at))).tickets.is_some());
+    if !is_counted
+        && !table.is_json
+        && line.tickets.is_none()
+        && (has_note || may_be_party(&line.name))
+    {
+        count_party(table, &mut line, has_quantities)?;
+    }
     let quantity = match quantity(table, record, &line)? {
         0 => return Ok(None),
         quantity => Some(quantity).filter(|count| *count > 1),
@@ -75,6 +101,37 @@ fn guest(table: &Table<'_>, record: Record<'_>) -> Result<Option<GuestRequest>, 
         })),
         None => Err(fault(FindingCode::NameInvalid, &name)),
     }
+}
+
+/// Takes the number of tickets from the end of the name, or from the caller.
+fn count_party(
+    table: &mut Table<'_>,
+    line: &mut Line<'_>,
+    has_quantities: bool,
+) -> Result<(), Fault> {
+    let numbered = split_number(&line.name).map(|(name, count)| (name.to_owned(), count));
+    let mut tickets = numbered
+        .as_ref()
+        .map(|(_, count)| *count)
+        .filter(|_| has_quantities);
+    if tickets.is_none() {
+        let (value, parties) = (exact_key(&line.name), &mut table.preview.parties);
+        tickets = table.choices.tickets.get(&value).copied();
+        if parties.len() < STATUSES_MAX && parties.iter().all(|it| it.value != value) {
+            let text = shortened(&line.name, EXAMPLE_CHARS_MAX);
+            parties.push(PreviewParty {
+                value,
+                text,
+                tickets,
+            });
+        }
+    }
+    let tickets = tickets.ok_or_else(|| fault(FindingCode::PartyUnclear, &line.name))?;
+    if let Some((name, _)) = numbered.filter(|(_, count)| *count == tickets) {
+        line.name = name;
+    }
+    line.tickets = Some(tickets.into());
+    Ok(())
 }
 
 /// A quantity includes the companions, unless it counts only adults.
@@ -115,14 +172,6 @@ fn ticket_count(cell: &str) -> Option<u32> {
 
 /// Reads a number, a yes or no, or full names.
 fn companion_count(cell: &str) -> Option<u32> {
-    let is_full_name = |name: &str| {
-        is_name(name)
-            && name
-                .split(' ')
-                .filter(|word| word.starts_with(char::is_uppercase))
-                .count()
-                > 1
-    };
     let names = || {
         let names = cell
             .split([',', ';', '&'])

@@ -153,6 +153,18 @@ fn ticket_type(terms: &Terms) -> Option<Rating> {
     is_type.then_some(1 + Rating::from(terms.has(Ticket)))
 }
 
+/// Whether a heading counts guests, which lists of replies use for companions only. `People` and `Total guests` count everybody.
+pub fn names_guests(heading: &str) -> bool {
+    let (words, terms) = (charts::formats::words(heading), Terms::of(heading));
+    let is_guests = |word: &String| {
+        is_listed(
+            "guests gaste invites invitados ospiti invitati gasten",
+            word,
+        )
+    };
+    words.iter().any(is_guests) && !terms.has_any(&[Ticket, Amount])
+}
+
 fn quantity(kind: ListKind, terms: &Terms, heading: &str) -> Option<(Meaning, Rating)> {
     let beside = [Quantity, Ticket, Holder, Number, Name, Amount];
     let words = charts::formats::words(heading);

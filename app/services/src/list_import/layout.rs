@@ -1,9 +1,9 @@
-//! Detection of the sheet with the list, of its header, and of titles and totals.
+//! Detection of a list's header, and of its titles and totals.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use api_types::imports::{ColumnMeaning, FindingCode};
+use api_types::imports::{ColumnMeaning, FindingCode, ListFinding};
 use charts::formats::is_total;
 use spreadsheets::{Row, Sheet};
 
@@ -11,6 +11,7 @@ use super::choices::{Choices, ListKind};
 use super::content::{has_digit, is_digits, is_internal_id, is_prose};
 use super::findings::{Fault, fault, listing};
 use super::headings::{CODE_UNLIKELY, meanings};
+use super::shape::{have_alike_cells, is_full_name, most};
 use super::terms::{Term, Terms};
 use super::titles::is_guest_heading;
 
@@ -18,22 +19,29 @@ pub const COLUMNS_MAX: usize = 500;
 /// Rows above a list without a clear header that can be taken for its title.
 const TITLE_ROWS_MAX: usize = 3;
 /// The rating of a heading such as `Guest`, which can also be a name in the list.
-const VAGUE: usize = 2;
+pub const VAGUE: usize = 2;
 const TOTAL_BYTES_MAX: usize = 20;
 
 /// Whether a row has one filled cell, as titles and subheadings do.
 pub fn is_lone(row: Row<'_>) -> bool {
-    row.filled().take(2).count() == 1
+    row.filled().len() == 1
 }
 
 /// Evidence that a row is a header, in the order of its weight.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HeaderRating {
     /// A heading names the codes of tickets, or the guests.
-    has_key: bool,
+    pub has_key: bool,
     /// Number of different meanings.
     pub meanings: usize,
-    sum: usize,
+    pub sum: usize,
+}
+
+impl HeaderRating {
+    /// Whether each cell of the rated row has a meaning of its own.
+    fn is_full(self, row: Row<'_>) -> bool {
+        self.meanings == row.filled().len()
+    }
 }
 
 pub fn rate_header<'a>(kind: ListKind, cells: impl Iterator<Item = &'a str>) -> HeaderRating {
@@ -82,92 +90,37 @@ pub fn known_header<'a>(sheet: &'a Sheet, choices: &Choices) -> Option<(Row<'a>,
             _ if choices.is_typed => at == 0 && rating.has_key && rating.sum > VAGUE,
             _ => sheet.head().take(at).all(is_wider) || rating.sum > VAGUE && rating.has_key,
         };
-        (rating.meanings > 1 || rating.meanings == 1 && is_on_top).then_some((row, rating))
+        let has_headings = rating.meanings > 1 || rating.meanings == 1 && is_on_top;
+        (has_headings && !is_like_rows(sheet, at, choices.kind)).then_some((row, rating))
     });
     rated.max_by_key(|(row, rating)| (row.filled().count() > 1, *rating, Reverse(row.line)))
 }
 
-/// The index of the sheet to read, and a fault if the caller has to confirm it.
-pub fn choose_sheet(sheets: &[Sheet], choices: &Choices) -> Result<(usize, Option<Fault>), Fault> {
-    if let Some(number) = choices.sheet {
-        let index = number.checked_sub(1).filter(|index| *index < sheets.len());
-        return Ok((
-            index.ok_or_else(|| fault(FindingCode::SheetUnknown, number))?,
-            None,
-        ));
-    }
-    let ratings: Vec<_> = sheets
+/// Whether a row is one of the list, although some of its words are headings: `R-803, Urs Bär, Block A`.
+fn is_like_rows(sheet: &Sheet, at: usize, kind: ListKind) -> bool {
+    let head: Vec<Row<'_>> = sheet.head().collect();
+    let (above, row, below) = (&head[..at], head[at], &head[at + 1..]);
+    let is_known = |cell: &&str| !has_digit(cell) && !Terms::of(cell).has(Term::Unknown);
+    let cells: Vec<&str> = row.filled().take(COLUMNS_MAX).collect();
+    let has_key = rate_header(kind, cells.iter().copied().filter(is_known)).has_key;
+    let is_plain = most(&cells, is_known) || has_key && kind == ListKind::Tickets;
+    let mut neighbours = above.last().into_iter().chain(below.first());
+    let is_alike = neighbours.any(|other| have_alike_cells(row, *other));
+    let has_peer = above
         .iter()
-        .map(|sheet| (!sheet.is_hidden, rate_sheet(sheet, choices)))
-        .collect();
-    let best = (0..sheets.len()).max_by_key(|at| {
-        let is_headed = ratings[*at].1 == Evidence::Header;
-        (
-            ratings[*at],
-            if is_headed {
-                0
-            } else {
-                sheets[*at].rows().len()
-            },
-            Reverse(*at),
-        )
-    });
-    let best = best.ok_or_else(|| fault(FindingCode::Empty, ""))?;
-    let rivals = sheets
-        .iter()
-        .zip(&ratings)
-        .filter(|(_, rating)| **rating == ratings[best]);
-    let rivals: Vec<&str> = rivals.map(|(sheet, _)| &*sheet.name).collect();
-    // The other sheet can have another date, or the cancellations.
-    let is_open =
-        choices.kind == ListKind::Tickets && rivals.len() > 1 && ratings[best].1 > Evidence::None;
-    let question = listing(FindingCode::SheetAmbiguous, rivals).filter(|_| is_open);
-    Ok((best, question.map(Box::new)))
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Evidence {
-    None,
-    /// A heading that a cover sheet can have as well.
-    Heading,
-    /// Most rows have a code or an email address.
-    Content,
-    Header,
-}
-
-fn rate_sheet(sheet: &Sheet, choices: &Choices) -> Evidence {
-    let has_record = |row: &Row<'_>| match choices.kind {
-        ListKind::Tickets => row.filled().all(|cell| has_digit(cell) && !is_prose(cell)),
-        ListKind::Guests => row.filled().any(|cell| cell.contains('@')),
+        .any(|other| other.filled().len() >= row.filled().len());
+    // A value such as `Guest` recurs in its column, in rows that are no copies of this one.
+    let recurs = || {
+        let mut others = head.iter().filter(|other| !other.filled().eq(row.filled()));
+        let is_same = |(one, other): (&str, &str)| !one.is_empty() && one == other;
+        others.any(|other| {
+            row.cells().zip(other.cells()).any(is_same)
+                && !rate_header(kind, other.filled()).is_full(*other)
+        })
     };
-    let has_records = sheet.head().filter(has_record).count() * 2 > sheet.head().count();
-    let header = known_header(sheet, choices).filter(|(row, _)| row.body().next().is_some());
-    let has_codes = |header: Row<'_>| {
-        let first = header.body().next();
-        choices.kind == ListKind::Tickets
-            && first.is_some_and(|row| {
-                let is_key =
-                    |at: &usize| rate_header(choices.kind, [header.text(*at)].into_iter()).has_key;
-                let code = (0..header.width).find(is_key).map_or("", |at| row.text(at));
-                has_digit(code) && !is_prose(code)
-            })
-    };
-    // `Name, Company` is a header, and `Name, First night` a line of a cover sheet.
-    let has_names = |header: Row<'_>, rating: HeaderRating| {
-        let is_known = |cell| !Terms::of(cell).has(Term::Unknown);
-        choices.kind == ListKind::Guests && rating.sum > VAGUE && header.filled().all(is_known)
-    };
-    match header {
-        Some((row, rating))
-            if rating.has_key
-                && (rating.meanings > 1 || has_codes(row) || has_names(row, rating)) =>
-        {
-            Evidence::Header
-        }
-        Some((_, rating)) if rating.meanings > 1 => Evidence::Content,
-        _ if has_records => Evidence::Content,
-        Some(_) => Evidence::Heading,
-        None => Evidence::None,
+    match has_peer {
+        true => !is_plain && (is_alike || !has_key) || !is_lone(row) && recurs(),
+        false => is_alike && !is_plain && !has_key,
     }
 }
 
@@ -213,6 +166,35 @@ impl<'a> Layout<'a> {
             rows,
             skipped,
         })
+    }
+
+    /// A fault if lines above the detected header look like the rows below it.
+    pub fn check_titles(&self, sheet: &Sheet, choices: &Choices) -> Option<ListFinding> {
+        let header = self.header.filter(|_| choices.header_line.is_none())?;
+        let first = *self.rows.first()?;
+        let is_peer = |row: &Row<'_>| {
+            let label = row.filled().next().unwrap_or_default();
+            row.filled().len() >= header.filled().len().min(first.filled().len())
+                && !label.ends_with(':')
+                && (has_digit(label) || Terms::of(label).has(Term::Unknown))
+        };
+        let peers = sheet
+            .rows()
+            .take_while(|row| row.line < header.line)
+            .filter(is_peer);
+        let is_alike = |row: &Row<'_>| {
+            let mut pairs = row.cells().zip(first.cells());
+            have_alike_cells(*row, first)
+                && pairs.all(|(one, other)| {
+                    one.is_empty() || other.is_empty() || has_digit(one) == has_digit(other)
+                })
+        };
+        let is_guest = |row: &Row<'_>| {
+            choices.kind == ListKind::Guests && row.filled().next().is_some_and(is_full_name)
+        };
+        let has_guests = peers.clone().filter(is_guest).count() >= TITLE_ROWS_MAX;
+        let rows = peers.filter(|row| is_alike(row) || has_guests && is_guest(row));
+        listing(FindingCode::HeaderUnclear, rows.map(|row| row.line))
     }
 }
 
@@ -271,7 +253,7 @@ fn title_rows(sheet: &Sheet, choices: &Choices) -> usize {
 }
 
 /// `Total, 3` is one; the guest `Suma Rao` and the code `SUM-17` are not.
-fn is_total_row(row: &Row<'_>) -> bool {
+pub fn is_total_row(row: &Row<'_>) -> bool {
     let mut cells = row.filled();
     let first = cells.next().unwrap_or_default();
     let (word, rest) = first.split_once(' ').unwrap_or((first, ""));

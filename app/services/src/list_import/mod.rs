@@ -5,14 +5,15 @@
 //! | module | step |
 //! |---|---|
 //! | `choices` | the caller's corrections |
-//! | `source`, `layout`, `titles` | the sheet, its header and its rows |
+//! | `source`, `sheets`, `layout`, `titles` | the sheet, its header and its rows |
 //! | `terms`, `headings` | the possible meanings of a heading |
 //! | `columns`, `column`, `content`, `dates` | one meaning per column, checked against its cells |
 //! | `status_words`, `validity` | valid, void or undecided |
-//! | `doubts` | questions about subheadings, remarks and struck-through cells |
+//! | `questions`, `doubts` | the order of the questions about structure (ADR 0125), and their answers |
+//! | `shape`, `subheadings`, `odd_tickets`, `odd_guests`, `repeats`, `unclear_columns` | what raises them |
 //! | `table` | all of these steps, and access to cells by meaning |
-//! | `tickets`, `guests`, `guest_line` | the two kinds of list |
-//! | `findings` | notes and faults |
+//! | `tickets`, `guests`, `guest_line`, `parties` | the two kinds of list |
+//! | `findings` | notes, questions and faults |
 
 mod choices;
 mod column;
@@ -25,14 +26,23 @@ mod guest_line;
 pub(crate) mod guests;
 mod headings;
 mod layout;
+mod odd_guests;
+mod odd_tickets;
+mod parties;
+mod questions;
+mod repeats;
+mod shape;
+mod sheets;
 mod source;
 mod status_words;
+mod subheadings;
 mod table;
 mod terms;
 #[cfg(test)]
 mod tests;
 pub(crate) mod tickets;
 mod titles;
+mod unclear_columns;
 mod validity;
 
 pub(crate) use self::choices::{Choices, ListKind};

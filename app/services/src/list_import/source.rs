@@ -6,14 +6,21 @@ use api_types::imports::{FindingCode, ListPreview};
 use charts::Cause;
 use ledger::limits::IMPORTED_PER_EVENT_MAX;
 use serde::Deserialize;
+use serde_json::value::RawValue;
 use spreadsheets::{ReadError, Sheet, Source, at_most, check_grid};
 
 use super::choices::{Choices, ListKind};
 use super::columns::EXAMPLE_CHARS_MAX;
 use super::content::shortened;
 use super::findings::{Fault, listing, of_file, unreadable};
-use super::layout::{choose_sheet, known_header, rate_header};
+use super::layout::{COLUMNS_MAX, known_header, rate_header};
+use super::sheets::choose_sheet;
 use crate::input;
+
+/// Bytes of one ticket in JSON, which takes twenty times as much memory while it is parsed.
+const JSON_TICKET_BYTES_MAX: usize = 64 << 10;
+/// Twenty for each ticket of the longest list.
+const JSON_FIELDS_MAX: usize = 20 * IMPORTED_PER_EVENT_MAX;
 
 /// The sheet with the list, and whether the file is JSON.
 pub fn open(
@@ -38,9 +45,8 @@ pub fn open(
         .iter()
         .map(|sheet| shortened(&sheet.name, EXAMPLE_CHARS_MAX))
         .collect();
-    let (at, question) = choose_sheet(&sheets, choices)?;
+    let at = choose_sheet(&sheets, choices, preview)?;
     preview.sheet = at + 1;
-    preview.faults.extend(question.map(|fault| *fault));
     let sheet = sheets.remove(at);
     preview.notes.extend(listing(
         FindingCode::SheetsSkipped,
@@ -86,30 +92,49 @@ fn of_lines(text: &str, divided: &Sheet) -> Sheet {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct JsonList {
-    #[serde(alias = "guests")]
-    tickets: Vec<BTreeMap<String, String>>,
+struct JsonList<'a> {
+    #[serde(alias = "guests", borrow)]
+    tickets: Vec<&'a RawValue>,
 }
 
-/// The names of the fields are the header, in line 0.
+/// The names of the fields are the header, in line 0. Only one ticket is parsed at a time.
 fn of_json(text: &str) -> Result<Sheet, ReadError> {
-    // Each ticket takes 600 bytes of memory, also an almost empty one.
+    let invalid = |error: String| ReadError::CsvInvalid { error };
     let parts = input::objects_and_lists(text.as_bytes()).saturating_sub(2);
     at_most("tickets", parts, IMPORTED_PER_EVENT_MAX)?;
-    let list: JsonList = serde_json::from_str(text).map_err(|error| ReadError::CsvInvalid {
-        error: error.to_string(),
-    })?;
-    let names: BTreeSet<&String> = list.tickets.iter().flat_map(BTreeMap::keys).collect();
-    let filled = list.tickets.iter().map(BTreeMap::len).sum();
+    let commas = text.bytes().filter(|byte| *byte == b',').count();
+    at_most("fields", commas, JSON_FIELDS_MAX)?;
+    let list: JsonList<'_> =
+        serde_json::from_str(text).map_err(|error| invalid(error.to_string()))?;
+    let tickets = (1..).zip(&list.tickets).map(|(line, ticket): (u32, _)| {
+        at_most(
+            "bytes in one ticket",
+            ticket.get().len(),
+            JSON_TICKET_BYTES_MAX,
+        )?;
+        let fields = serde_json::from_str::<BTreeMap<String, String>>(ticket.get());
+        Ok((
+            line,
+            fields.map_err(|error| invalid(format!("ticket {line}: {error}")))?,
+        ))
+    });
+    let (mut names, mut filled) = (BTreeSet::new(), 0);
+    for ticket in tickets.clone() {
+        let (_, fields): (u32, BTreeMap<_, _>) = ticket?;
+        filled += fields.len();
+        names.extend(fields.into_keys());
+        at_most("columns", names.len(), COLUMNS_MAX)?;
+    }
     check_grid(names.len() * list.tickets.len(), filled)?;
     let mut sheet = Sheet::default();
-    sheet.push(0, names.iter().map(|name| name.as_str()));
-    for (line, ticket) in (1..).zip(&list.tickets) {
+    sheet.push(0, names.iter().map(String::as_str));
+    for ticket in tickets {
+        let (line, fields) = ticket?;
         sheet.push(
             line,
             names
                 .iter()
-                .map(|name| ticket.get(*name).map_or("", String::as_str)),
+                .map(|name| fields.get(name).map_or("", String::as_str)),
         );
     }
     Ok(sheet)

@@ -114,6 +114,19 @@ pub fn is_cancellation(word: &str) -> bool {
     VOCABULARY.get(word) == Some(&Word::Cancelled)
 }
 
+/// Reports of transactions have this beside words for returns and exchanges.
+pub fn is_sale(key: &str) -> bool {
+    is_listed("sale verkauf vente venta verkoop vendita", key)
+}
+
+/// As in `can't come`.
+pub fn has_negation(text: &str) -> bool {
+    let is_negation = |word: &String| {
+        VOCABULARY.get(&**word) == Some(&Word::Negation) && word != "be" || word == "cannot"
+    };
+    text.contains("n't") || text.contains("n’t") || words(text).iter().any(is_negation)
+}
+
 pub fn mentions_cancellation(key: &str) -> bool {
     key.split(' ').any(is_cancellation)
 }
@@ -134,8 +147,8 @@ pub fn suggests_void(text: &str) -> bool {
 }
 
 pub fn yes_or_no(key: &str) -> Option<bool> {
-    const YES: &str = "yes y true t 1 x ✓ ✔ ☑ ✅ vero ja j wahr oui vrai si verdadero waar";
-    const NO: &str = "no n false f 0 ✗ ✘ ☐ ❌ none nein falsch non faux falso nee onwaar nej";
+    const YES: &str = "yes y true t 1 x ✓ ✔ ☑ ✅ vero ja j wahr oui vrai si verdadero waar sim tak ano igen kylla evet да はい 是";
+    const NO: &str = "no n false f 0 ✗ ✘ ☐ ❌ none nein falsch non faux falso nee onwaar nej nei nao nie ne nem ei hayır нет いいえ 否";
     let is_in = |list| is_listed(list, key);
     (is_in(YES) || is_in(NO)).then(|| is_in(YES))
 }

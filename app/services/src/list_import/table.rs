@@ -3,29 +3,36 @@
 use std::collections::BTreeMap;
 
 use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, ListPreview};
+use ledger::limits::IMPORTED_PER_EVENT_MAX;
 use spreadsheets::{Row, Sheet, at_most, check_grid};
 
 use super::choices::{Choices, ListKind};
 use super::columns::{Columns, title};
 use super::content::tidy;
-use super::doubts::Doubts;
-use super::findings::{Fault, NAMED_MAX, fault, listing, unreadable};
+use super::doubts::Inquiry;
+use super::findings::{Fault, NAMED_MAX, fault, listing, on_line, unreadable};
 use super::layout::{COLUMNS_MAX, Layout};
+use super::questions;
 use super::source::open;
 use super::terms::Terms;
-use super::titles::{remove_rows_without_code, skip_guest_headings};
-use super::validity::{self, Verdict};
+use super::titles::{is_ticket, remove_rows_without_code, skip_guest_headings};
+use super::validity::{self, Record, Verdict};
 
 /// Lines of a guest list, including those that get no ticket.
 const GUEST_LINES_MAX: usize = 10_000;
+/// Lines of a ticket list, including subheadings and repeated ones.
+const TICKET_LINES_MAX: usize = 2 * IMPORTED_PER_EVENT_MAX;
 
 pub struct Table<'a> {
     pub header: Option<Row<'a>>,
     pub preview: &'a mut ListPreview,
+    pub choices: &'a Choices,
+    /// Programs write JSON, so its structure raises no questions.
+    pub is_json: bool,
+    /// The columns with notes.
+    pub notes: Vec<usize>,
     positions: BTreeMap<ColumnMeaning, usize>,
 }
-
-pub type Record<'a> = (Row<'a>, Verdict);
 
 /// Reads a file, and lets `convert` make items of its rows. There is either an item or a fault, never both.
 pub fn read<T>(
@@ -55,9 +62,6 @@ fn width(layout: &Layout<'_>, choices: &Choices) -> Result<usize, Fault> {
         .max();
     let width = last.map_or(0, |last| last + 1);
     at_most("columns", width, COLUMNS_MAX).map_err(unreadable)?;
-    if choices.kind == ListKind::Guests {
-        at_most("lines", layout.rows.len(), GUEST_LINES_MAX).map_err(unreadable)?;
-    }
     check_grid(width * layout.rows.len(), rows().map(|row| row.width).sum()).map_err(unreadable)?;
     match choices.columns.keys().find(|at| **at >= width) {
         _ if layout.rows.is_empty() => Err(fault(FindingCode::Empty, "")),
@@ -66,33 +70,39 @@ fn width(layout: &Layout<'_>, choices: &Choices) -> Result<usize, Fault> {
     }
 }
 
-/// Leaves only tickets or guests in the layout's rows. Returns a note about lines without a code.
-fn remove_titles(
-    layout: &mut Layout<'_>,
+/// Leaves only tickets or guests in the layout's rows. Returns those that lack their code or name.
+fn remove_titles<'a>(
+    layout: &mut Layout<'a>,
     columns: &Columns,
-    kind: ListKind,
     is_json: bool,
-) -> Option<ListFinding> {
-    use ColumnMeaning::{Email, FirstName, LastName, Name};
-    let key = columns.key()?;
-    if kind == ListKind::Tickets {
-        let lines = remove_rows_without_code(&mut layout.rows, key, is_json);
-        return listing(FindingCode::LinesWithoutCode, lines);
-    }
-    let person = [Name, FirstName, LastName, Email]
-        .into_iter()
-        .filter_map(|it| columns.position(it));
-    skip_guest_headings(layout, &person.collect::<Vec<_>>());
-    None
+    preview: &mut ListPreview,
+) -> Vec<Row<'a>> {
+    let Some(code) = columns.position(ColumnMeaning::Code) else {
+        return columns
+            .key()
+            .map_or(Vec::new(), |_| skip_guest_headings(layout, columns));
+    };
+    let mut removed = remove_rows_without_code(&mut layout.rows, code, is_json);
+    let lines = removed.iter().map(|row| row.line);
+    preview
+        .notes
+        .extend(listing(FindingCode::LinesWithoutCode, lines));
+    removed.retain(|row| is_ticket(*row, columns));
+    removed
 }
 
 impl<'a> Table<'a> {
     fn of(
         sheet: &'a Sheet,
         is_json: bool,
-        choices: &Choices,
+        choices: &'a Choices,
         preview: &'a mut ListPreview,
     ) -> Result<(Self, Vec<Record<'a>>), Fault> {
+        let lines_max = match choices.kind {
+            ListKind::Tickets => TICKET_LINES_MAX,
+            ListKind::Guests => GUEST_LINES_MAX,
+        };
+        at_most("lines", sheet.rows().len().saturating_sub(1), lines_max).map_err(unreadable)?;
         let mut layout = match is_json {
             true => Layout {
                 header: sheet.rows().next(),
@@ -106,15 +116,26 @@ impl<'a> Table<'a> {
         let columns = Columns::detect(&layout, width, choices);
         preview.columns = columns.views();
         let assumption = columns.check(&preview.columns);
-        preview
-            .notes
-            .extend(remove_titles(&mut layout, &columns, choices.kind, is_json));
+        let keyless = remove_titles(&mut layout, &columns, is_json, preview);
+        preview.faults.extend(layout.check_titles(sheet, choices));
         // Also without a column of codes, so that the preview asks all of its questions at once.
-        let verdicts = validity::judge(&mut preview.columns, &layout.rows, choices, is_json)?;
+        let verdicts = validity::judge(
+            &mut preview.columns,
+            &columns,
+            &layout.rows,
+            choices,
+            is_json,
+        )?;
         preview.notes.extend(assumption?);
         let mut records: Vec<_> = layout.rows.iter().copied().zip(verdicts).collect();
-        if !is_json && let Some(doubts) = Doubts::new(choices.kind, sheet, &layout, &columns) {
-            doubts.judge(&mut preview.columns, &mut records, choices)?;
+        if !is_json {
+            let mut inquiry = Inquiry { preview, choices };
+            questions::ask(
+                &mut inquiry,
+                (sheet, &layout, &columns),
+                &mut records,
+                &keyless,
+            )?;
         }
         preview.notes.extend(validity::notes(&preview.columns));
         preview
@@ -131,6 +152,13 @@ impl<'a> Table<'a> {
         let table = Self {
             header: layout.header,
             preview,
+            choices,
+            is_json,
+            notes: columns
+                .iter()
+                .filter(|(_, it)| it.has_notes())
+                .map(|(at, _)| at)
+                .collect(),
             positions,
         };
         Ok((table, records))
@@ -188,12 +216,7 @@ impl<'a> Table<'a> {
         let faults = &mut self.preview.faults;
         let is_same = |known: &ListFinding| known.code == fault.code && known.value == fault.value;
         if faults.len() < NAMED_MAX && !faults.iter().any(is_same) {
-            let detail = format!("line {}: {}", row.line, fault.detail);
-            faults.push(ListFinding {
-                line: Some(row.line),
-                detail,
-                ..fault
-            });
+            faults.push(on_line(row.line, fault));
         }
     }
 

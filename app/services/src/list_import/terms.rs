@@ -125,7 +125,7 @@ const WORDS: &[(Term, &str)] = &[
     (Term::Label, "label title titel bezeichnung libelle"),
     (Term::List, "list liste lista lijst"),
     (Term::CheckIn, "check checkin checked scan scanned einlass eintritt entry toegang incheck compostage arrived arrival attended used \
-        printed eingecheckt gescannt composte ingecheckt"),
+        printed eingecheckt gescannt composte ingecheckt gescand"),
     (Term::Messaging, "newsletter marketing subscription membership member marital civil delivery shipping print sms versand druck \
         livraison envio verzend"),
     (Term::Event, "event show performance occasion start veranstaltung vorstellung termin beginn evenement seance representation \
@@ -146,12 +146,29 @@ const WORDS: &[(Term, &str)] = &[
         van het en je uw volledige di dell della"),
 ];
 
+/// Words for a part of the audience.
+pub const GROUP_WORDS: &str =
+    "table tisch mesa tafel tavolo group gruppe groupe grupo groep gruppo bus";
+/// Subjects of columns that neither make a row void nor count guests. They only spare questions, so none has to be here.
+const DETAIL_WORDS: &str = "channel kanal canal canale kanaal method methode mode moyen forma modalita provider source seller agent \
+    verkaufsstelle gate entrance eingang door puerta porte ingang varco gender geschlecht age alter birth meal menu diet dietary essen \
+    allergies shirt wheelchair rollstuhl role rolle funktion fonction cargo position department abteilung outlet publication medium \
+    affiliation institution host variation locale kaufdatum season saison vip vente vertriebsweg pk concession ermaßigung reduction riduzione";
+
 static TERMS: LazyLock<BTreeMap<&str, Term>> = LazyLock::new(|| {
     let lists = WORDS.iter();
     lists
         .flat_map(|(term, words)| words.split(' ').map(|word| (word, *term)))
         .collect()
 });
+
+/// Whether a heading has one of [`DETAIL_WORDS`] or [`GROUP_WORDS`], also at the end of a compound.
+pub fn names_detail(heading: &str) -> bool {
+    let known = || DETAIL_WORDS.split(' ').chain(GROUP_WORDS.split(' '));
+    let is_known =
+        |word: &String| known().any(|it| word == it || it.len() > 4 && word.ends_with(it));
+    column_words(heading).iter().any(is_known)
+}
 
 /// The terms of a heading, without filler words.
 pub struct Terms(Vec<Term>);

@@ -1,9 +1,10 @@
 //! Goal: no list is misread silently, and no ordinary one is refused.
 //!
 //! Method: the files in `cases/` have lists with their results. `## ` starts a case, `? ` gives its query as JSON, `= ` is a ticket, a
-//! guest or a fault, and `! ` is a part of a note. Each list is also read as Windows and Excel save it.
+//! guest, a fault, or a question that does not stop the import (with a `?`), and `! ` is a part of a note. Tickets and guests can be
+//! given as a count. Each list is also read as Windows and Excel save it.
 
-use api_types::imports::{ImportQuery, ListPreview};
+use api_types::imports::{ImportQuery, ListFinding, ListPreview};
 
 use super::{Choices, ListKind, guests, tickets};
 
@@ -31,6 +32,17 @@ fn read(kind: ListKind, query: &ImportQuery, file: &[u8]) -> (Vec<String>, ListP
     (tickets.collect(), preview)
 }
 
+/// Of the valid tickets.
+fn count(kind: ListKind, found: &[String]) -> String {
+    let tickets = found
+        .iter()
+        .map(|item| match (kind, item.rsplit_once('|')) {
+            (ListKind::Guests, Some((_, count))) => count.parse().expect("a number"),
+            _ => usize::from(item.starts_with("valid")),
+        });
+    format!("count {}", tickets.sum::<usize>())
+}
+
 fn difference(kind: ListKind, case: &str) -> Option<String> {
     let (name, case) = case.split_once('\n').expect("a name");
     let marked = |mark| {
@@ -46,12 +58,17 @@ fn difference(kind: ListKind, case: &str) -> Option<String> {
         .into_iter()
         .find_map(|file| {
             let (mut found, preview) = read(kind, &query, file);
-            found.extend(
-                preview
-                    .faults
-                    .iter()
-                    .map(|it| format!("{:?} {}", it.code, it.line.unwrap_or(0))),
-            );
+            if marked("= ")
+                .next()
+                .is_some_and(|first| first.starts_with("count "))
+            {
+                found = vec![count(kind, &found)];
+            }
+            for (findings, mark) in [(&preview.faults, ""), (&preview.questions, "?")] {
+                let named =
+                    |it: &ListFinding| format!("{:?}{mark} {}", it.code, it.line.unwrap_or(0));
+                found.extend(findings.iter().map(named));
+            }
             let notes: Vec<_> = preview.notes.iter().map(|note| &note.detail).collect();
             let has_notes = marked("! ").all(|part| notes.iter().any(|note| note.contains(part)));
             (!found.iter().eq(marked("= ")) || !has_notes)
@@ -85,4 +102,17 @@ fn ticket_lists_are_read_or_refused_with_the_reason() {
 #[test]
 fn guest_lists_are_read_as_clerks_write_them() {
     check(ListKind::Guests, include_str!("cases/guests.txt"));
+}
+
+#[test]
+fn the_structure_of_a_ticket_list_raises_questions_in_any_language() {
+    check(
+        ListKind::Tickets,
+        include_str!("cases/ticket-structure.txt"),
+    );
+}
+
+#[test]
+fn the_structure_of_a_guest_list_raises_questions_in_any_language() {
+    check(ListKind::Guests, include_str!("cases/guest-structure.txt"));
 }

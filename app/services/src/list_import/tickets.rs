@@ -11,7 +11,8 @@ use spreadsheets::Row;
 use super::choices::Choices;
 use super::content::{count, is_digits, shortened};
 use super::findings::{Fault, fault, finding};
-use super::table::{self, Record, Table};
+use super::table::{self, Table};
+use super::validity::Record;
 use crate::tickets::code::ShortCode;
 
 const CODE_CHARS_MAX: usize = 200;
@@ -64,7 +65,7 @@ fn tickets(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<PreviewT
         .preview
         .columns
         .iter()
-        .any(|column| !column.statuses.is_empty())
+        .any(|column| column.statuses.iter().any(|status| !status.is_assumed))
     {
         table.preview.notes.push(finding(FindingCode::AllValid, ""));
     }

@@ -1,43 +1,88 @@
-//! Detection of titles, subheadings and footers among the rows of a list.
+//! Removal of the titles, subheadings and footers among the rows of a list.
 
-use charts::formats::words;
+use api_types::imports::ColumnMeaning::{Email, FirstName, LastName, Name, Seat};
+use charts::formats::{SeatColumn, words};
 use spreadsheets::Row;
 
+use super::columns::Columns;
 use super::content::{has_digit, is_listed, is_prose, tidy};
-use super::dates::{has_date, is_date};
-use super::guest_line::{Line, without_bullet};
+use super::dates::{has_date, is_date, is_fixture};
+use super::guest_line::Line;
 use super::layout::{Layout, is_lone};
+use super::odd_tickets::CodeForm;
+use super::shape::{is_full_name, most};
 use super::status_words::{DATE, is_void_phrase, status_key};
-use super::terms::{Term, Terms};
+use super::terms::{GROUP_WORDS, Term, Terms};
 
 /// Words for occasions and for groups of guests.
-const TITLE_WORDS: &str = "premiere opening night gala concert matinee press media sponsors partners vip vips staff crew cast artists \
+pub const TITLE_WORDS: &str = "premiere opening night gala concert matinee press media sponsors partners vip vips staff crew cast artists \
     friends board guests comps list konzert vorstellung presse sponsoren ehrengaste gaste mitarbeiter ensemble freunde freikarten liste \
     invites invitations partenaires mecenes estreno prensa patrocinadores invitados invitaciones lista pers gasten genodigden \
     vrijkaarten stampa ospiti invitati";
-/// A longer text may be a remark.
-const NAME_WORDS_MAX: usize = 5;
 
-/// Returns their lines. Subheadings and footers are among them, even if their text is in the column of the codes.
-pub fn remove_rows_without_code(rows: &mut Vec<Row<'_>>, column: usize, is_json: bool) -> Vec<u64> {
-    let is_usual = |test: &dyn Fn(&Row<'_>) -> bool| {
-        is_json || rows.iter().filter(|row| test(row)).count() * 2 > rows.len()
+/// As in `Table 4`, `Top table` and `Row C`.
+pub fn names_group(text: &str) -> bool {
+    let words = words(text);
+    let is_label = |word: &String| has_digit(word) || word.len() == 1;
+    let stem = |word: &str| {
+        word.trim_end_matches(|it: char| it.is_ascii_digit())
+            .to_owned()
     };
+    match &words[..] {
+        [first, ..] if is_listed(GROUP_WORDS, &stem(first)) => true,
+        [_, last] if is_listed("table tisch", last) => true,
+        [first, label] => {
+            SeatColumn::of(first).is_some() && is_label(label) && !text.ends_with('.')
+        }
+        _ => false,
+    }
+}
+
+/// Whether a subheading only says who the people below it are or where they sit, or is a letter of the alphabet.
+pub fn names_audience(text: &str) -> bool {
+    let is_known =
+        |word: &String| is_listed(TITLE_WORDS, word) || word.len() == 1 && !has_digit(word);
+    names_group(text) || words(text).iter().all(is_known)
+}
+
+/// Removes the rows without a code, also subheadings and footers whose text is in the column of the codes.
+pub fn remove_rows_without_code<'a>(
+    rows: &mut Vec<Row<'a>>,
+    column: usize,
+    is_json: bool,
+) -> Vec<Row<'a>> {
+    let form = CodeForm::of(rows, column);
     let is_sentence = |row: &Row<'_>| {
-        let (text, cells) = (row.text(column), row.filled().count());
+        let (text, cells) = (row.text(column), row.filled().len());
         cells <= 2 && is_prose(text) || cells == 1 && row.width > 1 && is_date(text)
     };
-    let is_word = |row: &Row<'_>| is_lone(*row) && !has_digit(row.text(column));
-    let skips_sentences = !is_usual(&is_sentence);
-    let skips_words = !is_usual(&|row| is_lone(*row) || !has_digit(row.text(column)));
+    let skips_sentences = !is_json && !most(rows, is_sentence);
+    // In a list with one column, a word can be a code as well.
+    let has_details = !most(rows, |row| is_lone(*row) && has_digit(row.text(column)))
+        && rows.iter().any(|row| !is_lone(*row));
+    let is_title = |row: &Row<'_>| {
+        let text = row.text(column);
+        !is_json && is_lone(*row) && form.is_word(text) && (has_details || is_guest_heading(text))
+    };
     let lacks_code = |row: &mut Row<'_>| {
         !tidy(row.text(column)).contains(char::is_alphanumeric)
             || skips_sentences && is_sentence(row)
-            || skips_words && is_word(row)
+            || is_title(row)
     };
-    rows.extract_if(.., lacks_code)
-        .map(|row| row.line)
-        .collect()
+    rows.extract_if(.., lacks_code).collect()
+}
+
+/// Whether a row without a code has a holder or a seat, as a ticket does.
+pub fn is_ticket(row: Row<'_>, columns: &Columns) -> bool {
+    let cell = |meaning| columns.position(meaning).map_or("", |at| row.text(at));
+    let is_holder = |text: &str| is_full_name(text) && !has_digit(text) && !is_fixture(text);
+    match row.filled().len() {
+        1 => is_holder(cell(Name)),
+        2 => is_holder(cell(Name)) || [FirstName, LastName].iter().all(|it| !cell(*it).is_empty()),
+        _ => [Name, FirstName, LastName, Seat]
+            .iter()
+            .any(|it| !cell(*it).is_empty()),
+    }
 }
 
 /// Whether a line of a guest list is certainly not a guest: `Press:`, `== Press ==`, `Guest list`, `Declined` or a date.
@@ -55,12 +100,18 @@ pub fn is_guest_heading(cell: &str) -> bool {
             || is_dated)
 }
 
-/// Moves the subheadings and footers of a guest list to its skipped lines. `person` are the columns of names and email addresses.
-pub fn skip_guest_headings(layout: &mut Layout<'_>, person: &[usize]) {
+/// Moves the subheadings and footers of a guest list to its skipped lines. Returns those that lack nothing but a name.
+pub fn skip_guest_headings<'a>(layout: &mut Layout<'a>, columns: &Columns) -> Vec<Row<'a>> {
+    let person = [Name, FirstName, LastName, Email].map(|it| columns.position(it));
     let footer = layout.header.and(layout.rows.last()).map(|row| row.line);
-    let is_heading = |row: &mut Row<'_>| {
-        let mut cells = person.iter().map(|at| tidy(row.text(*at)));
+    let mut nameless = Vec::new();
+    let is_heading = |row: &mut Row<'a>| {
+        let mut cells = person.iter().flatten().map(|at| tidy(row.text(*at)));
         let Some(text) = cells.find(|cell| !cell.is_empty()) else {
+            let has_text = row
+                .filled()
+                .any(|cell| cell.starts_with(char::is_alphabetic));
+            nameless.extend((has_text && !is_lone(*row)).then_some(*row));
             return true;
         };
         // As in `Exported on 2 Nov 2026`.
@@ -79,85 +130,5 @@ pub fn skip_guest_headings(layout: &mut Layout<'_>, person: &[usize]) {
         .skipped
         .extend(layout.rows.extract_if(.., is_heading).map(|row| row.line));
     layout.skipped.sort_unstable();
-}
-
-/// The features that the rows of a guest list usually have. A bare text without them may be a title.
-pub struct GuestPattern {
-    has_lower_case: bool,
-    /// Bullets, quantities or three cells.
-    has_details: bool,
-    /// Sorted lines whose position is that of a title.
-    odd_lines: Vec<u64>,
-}
-
-impl GuestPattern {
-    pub fn of(layout: &Layout<'_>, key: usize, quantity: Option<usize>) -> Self {
-        let is_usual = |test: &dyn Fn(&Row<'_>) -> bool| {
-            layout.rows.iter().filter(|row| test(row)).count() * 2 >= layout.rows.len()
-        };
-        let has_words = |row: &Row<'_>| row.text(key).contains(' ');
-        let has_full_names = is_usual(&has_words);
-        let after_gaps = layout
-            .rows
-            .windows(2)
-            .filter(|pair| pair[1].line > pair[0].line + 1)
-            .map(|pair| pair[1]);
-        let single_words = after_gaps
-            .filter(|row| has_full_names && !has_words(row))
-            .map(|row| row.line);
-        let mut odd_lines: Vec<u64> = single_words.collect();
-        // If later groups start with a single word, the first one may do so too.
-        let first = layout
-            .rows
-            .first()
-            .filter(|row| is_first_row_odd(layout) || !odd_lines.is_empty() && !has_words(row));
-        odd_lines.extend(first.map(|row| row.line));
-        odd_lines.sort_unstable();
-        Self {
-            has_lower_case: is_usual(&|row| row.text(key).contains(char::is_lowercase)),
-            has_details: is_usual(&|row| {
-                has_bullet(row.text(key))
-                    || quantity.is_some_and(|at| !row.text(at).is_empty())
-                    || row.filled().count() > 2
-            }),
-            odd_lines,
-        }
-    }
-
-    /// The text of a row that can be a title as well as a guest.
-    pub fn possible_title(&self, row: Row<'_>) -> Option<String> {
-        let text = tidy(row.filled().next().filter(|_| is_lone(row))?);
-        let line = Line::parse(&text);
-        if !line.emails.is_empty() || line.tickets.is_some() || has_bullet(&text) && !is_date(&text)
-        {
-            return None;
-        }
-        // In `Ada Quill (press)`, the word describes a guest.
-        let name = line.name.split(['(', ',']).next().unwrap_or_default();
-        let is_capitals = name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
-        let is_odd = self.has_details
-            || self.odd_lines.binary_search(&row.line).is_ok()
-            || self.has_lower_case && is_capitals
-            || name.split_whitespace().count() > NAME_WORDS_MAX
-            || is_date(&text)
-            || has_date(&line.name)
-            || words(name).iter().any(|word| is_listed(TITLE_WORDS, word));
-        is_odd.then_some(text)
-    }
-}
-
-/// Whether the list's first line is set apart, or is the only one without an email address.
-fn is_first_row_odd(layout: &Layout<'_>) -> bool {
-    let [first, second, third, ..] = layout.rows[..] else {
-        return false;
-    };
-    let is_on_top = layout.header.is_none() && layout.skipped.iter().all(|line| *line > first.line);
-    // With an empty line after each guest, none is set apart.
-    let is_set_apart = second.line > first.line + 1 && third.line == second.line + 1;
-    let has_email = |row: &Row<'_>| row.filled().any(|cell| cell.contains('@'));
-    is_on_top && (is_set_apart || layout.rows[1..].iter().all(has_email))
-}
-
-fn has_bullet(text: &str) -> bool {
-    without_bullet(text) != text
+    nameless
 }

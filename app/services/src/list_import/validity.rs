@@ -4,9 +4,8 @@ use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, PreviewColumn,
 use spreadsheets::Row;
 
 use super::choices::Choices;
-use super::columns::{EXAMPLE_CHARS_MAX, title};
+use super::columns::{Columns, EXAMPLE_CHARS_MAX, title};
 use super::content::{shortened, tidy};
-use super::dates::is_start;
 use super::findings::{Fault, fault, listing};
 use super::status_words::{
     DATE, exact_key, is_valid, mentions_cancellation, status_key, yes_or_no,
@@ -21,6 +20,15 @@ pub enum Verdict {
     Valid,
     Void,
     Undecided(Question),
+}
+
+pub type Record<'a> = (Row<'a>, Verdict);
+
+pub fn valid_rows<'a>(records: &[Record<'a>]) -> impl Iterator<Item = Row<'a>> {
+    let valid = records
+        .iter()
+        .filter(|(_, verdict)| *verdict == Verdict::Valid);
+    valid.map(|(row, _)| *row)
 }
 
 impl Verdict {
@@ -47,9 +55,10 @@ impl Question {
         let column = &columns[self.column];
         match (self.code, &*column.statuses[self.status].text) {
             (_, "") => fault(FindingCode::StatusEmpty, title(self.column, column)),
-            (FindingCode::SeveralDates | FindingCode::StruckThrough, _) => {
-                fault(self.code, title(self.column, column))
-            }
+            (
+                FindingCode::SeveralDates | FindingCode::SeatsInGroups | FindingCode::StruckThrough,
+                _,
+            ) => fault(self.code, title(self.column, column)),
             (code, text) => fault(code, text),
         }
     }
@@ -60,6 +69,7 @@ impl Question {
 /// `is_status_optional`: in JSON, a ticket without a status is valid.
 pub fn judge(
     columns: &mut [PreviewColumn],
+    detected: &Columns,
     rows: &[Row<'_>],
     choices: &Choices,
     is_status_optional: bool,
@@ -70,12 +80,11 @@ pub fn judge(
         if !column.meaning.decides_validity() {
             continue;
         }
-        let terms = Terms::of(&column.heading);
-        let has_starts = terms.is_unknown() && column.examples.iter().all(|cell| is_start(cell));
-        let has_events =
-            column.meaning == ColumnMeaning::Status && (terms.names_event() || has_starts);
-        let (key, code): (fn(&str) -> String, _) = match has_events {
-            true => (exact_key, FindingCode::SeveralDates),
+        let is_status = column.meaning == ColumnMeaning::Status;
+        let has_events = is_status && detected.get(at).lists_events();
+        let (key, code): (fn(&str) -> String, _) = match is_status && detected.get(at).divides() {
+            true if has_events => (exact_key, FindingCode::SeveralDates),
+            true => (exact_key, FindingCode::StatusUnknown),
             false => (status_key, FindingCode::StatusUnknown),
         };
         let too_many = || fault(FindingCode::TooManyStatuses, title(at, column));
@@ -88,7 +97,13 @@ pub fn judge(
             _ => look_up(column, is_status_optional),
         }
         for status in &mut column.statuses {
-            let chosen = choices.validity(at, &status.value);
+            // `date` and `amount` stand for all of them, also where they are told apart.
+            let of_all = || {
+                choices
+                    .validity(at, &status_key(&status.text))
+                    .filter(|_| !has_events)
+            };
+            let chosen = choices.validity(at, &status.value).or_else(of_all);
             (status.is_chosen, status.is_valid) = (chosen.is_some(), chosen.or(status.is_valid));
         }
         for (verdict, status) in verdicts.iter_mut().zip(of_rows) {
@@ -154,6 +169,7 @@ fn distinct(
                 rows: 0,
                 is_valid: None,
                 is_chosen: false,
+                is_assumed: false,
             });
         }
         statuses[index].rows += run.len() as u64;
@@ -198,7 +214,11 @@ fn of_empty(meaning: ColumnMeaning, statuses: &[PreviewStatus]) -> Option<bool> 
 pub fn notes(columns: &[PreviewColumn]) -> impl Iterator<Item = ListFinding> + use<> {
     let (mut void, mut empty) = (Vec::new(), Vec::new());
     for (at, column) in columns.iter().enumerate() {
-        for status in column.statuses.iter().filter(|status| !status.is_chosen) {
+        for status in column
+            .statuses
+            .iter()
+            .filter(|status| !status.is_chosen && !status.is_assumed)
+        {
             let is_missing = status.value.is_empty() && column.meaning == ColumnMeaning::Status;
             match status.is_valid {
                 Some(false) => void.push(format!("{} = \"{}\"", title(at, column), status.text)),

@@ -30,7 +30,7 @@ pub enum Format {
     Usher,
     /// The seating plan of pretix, in JSON.
     Pretix,
-    /// A table with one chair a line, as text or as a workbook.
+    /// A table with one chair a line, as text, HTML or a workbook.
     Csv,
     /// A drawing in SVG.
     Svg,
@@ -127,10 +127,11 @@ impl Draft {
             is_own_format: false,
         };
         let source = spreadsheets::Source::open(file)?;
-        let Some(text) = source.text() else {
-            return Ok(of(table::read(&source)?.chart(options)?));
+        let (format, text) = match source.text() {
+            Some(text) => (options.format.unwrap_or_else(|| Format::guess(text)), text),
+            None => (Format::Csv, ""),
         };
-        let drawing = match options.format.unwrap_or_else(|| Format::guess(text)) {
+        let drawing = match format {
             Format::Usher => {
                 return Ok(Self {
                     chart: Chart::parse(text.as_bytes())?,

@@ -1,11 +1,18 @@
-//! Notes and faults of a list in the visitor's language.
+//! Notes, questions and faults of a list in the visitor's language.
 
-use api_types::imports::{FindingCode, ListFinding};
+use api_types::imports::{FindingCode, ListFinding, ListPreview};
 use locale::format::fill;
 
 use crate::organizer::causes::plan_note;
 use crate::shop::texts::Language;
 use crate::texts::ImportTexts;
+
+/// The faults and the questions. The API imports a list with open questions, but the pages do not.
+pub fn obstacles(language: Language, preview: &ListPreview) -> Vec<String> {
+    [&preview.faults, &preview.questions]
+        .map(|it| sentences(language, it))
+        .concat()
+}
 
 pub fn sentences(language: Language, findings: &[ListFinding]) -> Vec<String> {
     let with_line = |finding: &ListFinding| {
@@ -42,6 +49,18 @@ fn sentence(language: Language, finding: &ListFinding) -> String {
         SubheadingUnclear => i.subheading_unclear,
         GuestUnclear => i.guest_unclear,
         StruckThrough => i.struck_through,
+        HeaderUnclear => i.header_unclear,
+        LineUnclear => i.line_unclear,
+        ColumnUnclear => i.column_unclear,
+        CodeUnclear => i.code_unclear,
+        CodeEmpty => i.code_empty,
+        TypeUnclear => i.type_unclear,
+        SeatsInGroups => i.seats_in_groups,
+        SeatRepeated => i.seat_repeated,
+        GuestRepeated => i.guest_repeated,
+        NameEmpty => i.name_empty,
+        QuantityUnclear => i.quantity_unclear,
+        PartyUnclear => i.party_unclear,
         NameMissing => return i.name_missing.to_owned(),
         NameInvalid => i.name_invalid,
         EmailInvalid => i.email_invalid,

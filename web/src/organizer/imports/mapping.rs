@@ -1,7 +1,9 @@
 //! The fields of a list's preview. A detected option has an empty value, so that the form sends only corrections.
 
+use api_types::batches::TICKETS_PER_GUEST_MAX;
 use api_types::imports::{
-    ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewStatus,
+    ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewParty,
+    PreviewStatus,
 };
 use locale::format::{fill, number};
 
@@ -16,6 +18,10 @@ pub struct Mapping {
     pub header_line: u64,
     /// The sheet and the header.
     pub source: Vec<Select>,
+    /// Columns whose meaning the visitor has to choose.
+    pub unclear: Vec<Select>,
+    /// Numbers of tickets for names that may be several people.
+    pub parties: Vec<Select>,
     pub used: Vec<Select>,
     pub unused: Vec<Select>,
     /// Whether the visitor has to pick one of `unused`.
@@ -85,6 +91,13 @@ impl Mapping {
                 .into_iter()
                 .chain([header(i, query, preview)])
                 .collect(),
+            unclear: Vec::new(),
+            parties: preview
+                .parties
+                .iter()
+                .enumerate()
+                .map(|(at, it)| party(at, it))
+                .collect(),
             used: Vec::new(),
             unused: Vec::new(),
             lacks_column: faults
@@ -99,6 +112,7 @@ impl Mapping {
                     .push(status(language, &select.label, (at, index), value));
             }
             match of_list.meaning == ColumnMeaning::Ignore && !of_list.is_chosen {
+                _ if of_list.is_unclear => mapping.unclear.push(select),
                 true if of_list.examples.is_empty() => {}
                 true => mapping.unused.push(select),
                 false => mapping.used.push(select),
@@ -108,11 +122,13 @@ impl Mapping {
     }
 }
 
+fn asks(preview: &ListPreview, code: FindingCode) -> bool {
+    let mut findings = preview.faults.iter().chain(&preview.questions);
+    findings.any(|it| it.code == code)
+}
+
 fn sheet(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Option<Select> {
-    let is_open = preview
-        .faults
-        .iter()
-        .any(|it| it.code == FindingCode::SheetAmbiguous);
+    let is_open = asks(preview, FindingCode::SheetAmbiguous);
     let option = |(at, name): (usize, &String)| {
         (
             at.to_string(),
@@ -134,12 +150,13 @@ fn sheet(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Option<
 fn header(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Select {
     let present = query.header_line.map_or(preview.header_line, u64::from);
     let lines = (0..=HEADER_LINES).chain((present > HEADER_LINES).then_some(present));
+    let is_open = asks(preview, FindingCode::HeaderUnclear);
     let options = lines.map(|line| {
         let label = match line {
             0 => i.no_header.to_owned(),
             _ => fill(i.line, &[&line.to_string()]),
         };
-        (line.to_string(), label, line == present)
+        (line.to_string(), label, line == present && !is_open)
     });
     Select::new(
         "header_line".into(),
@@ -164,7 +181,7 @@ fn column(
         (
             value,
             meaning_name(i, *meaning).to_owned(),
-            *meaning == column.meaning,
+            *meaning == column.meaning && !column.is_unclear,
         )
     });
     Select {
@@ -180,7 +197,16 @@ fn status(
     status: &PreviewStatus,
 ) -> Select {
     let i = ImportTexts::of(language);
+    // The API puts these words before a value, unless they are part of the cell.
+    let after = |word| {
+        status
+            .value
+            .strip_prefix(word)
+            .filter(|_| !status.text.to_lowercase().starts_with(word))
+    };
+    let (line, below) = (after("line "), fill(i.below, &[&status.text]));
     let text = match &*status.value {
+        _ if after("below ").is_some() => &*below,
         "" => i.empty_cell,
         "date" => i.any_date,
         "amount" => i.any_amount,
@@ -190,16 +216,35 @@ fn status(
     let options =
         [("valid", i.valid, true), ("void", i.void, false)].map(|(list, label, is_valid)| {
             let value = format!("{list}:{column}:{}", status.value);
-            (value, label.to_owned(), status.is_valid == Some(is_valid))
+            (
+                value,
+                label.to_owned(),
+                status.is_valid == Some(is_valid) && !status.is_assumed,
+            )
         });
     let (name, label) = (
         format!("status-{column}-{index}"),
         format!("{heading}: {text}"),
     );
     Select {
-        hint: fill(i.lines, &[&number(language, status.rows)]),
+        hint: match line {
+            Some(line) => fill(i.line, &[line]),
+            None => fill(i.lines, &[&number(language, status.rows)]),
+        },
         ..Select::new(name, label, status.is_chosen, options)
     }
+}
+
+fn party(index: usize, party: &PreviewParty) -> Select {
+    let options = (0..=TICKETS_PER_GUEST_MAX).map(|count| {
+        let value = format!("tickets:{count}:{}", party.value);
+        (
+            value,
+            count.to_string(),
+            party.tickets.map(usize::from) == Some(count),
+        )
+    });
+    Select::new(format!("party-{index}"), party.text.clone(), true, options)
 }
 
 fn meaning_name(i: &ImportTexts, meaning: ColumnMeaning) -> &'static str {

@@ -4,8 +4,8 @@
 //! |---|---|
 //! | `tickets` | the page that imports tickets of another system |
 //! | `upload` | a form that carries its file and the corrections from one request to the next |
-//! | `mapping` | fields for the sheet, the columns and the statuses |
-//! | `findings` | translations of notes and faults |
+//! | `mapping` | fields for the sheet, the columns, the statuses and the questions |
+//! | `findings` | translations of notes, questions and faults |
 
 pub(super) mod findings;
 pub(super) mod mapping;

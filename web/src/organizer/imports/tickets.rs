@@ -12,7 +12,7 @@ use bytes::Bytes;
 use http::StatusCode;
 use locale::format::{fill, number};
 
-use super::findings::sentences;
+use super::findings::{obstacles, sentences};
 use super::mapping::Mapping;
 use super::upload::{Upload, corrections, has_changed};
 use crate::organizer::form_state::FormState;
@@ -81,7 +81,7 @@ impl ImportPage {
     fn show_preview(&mut self, language: Language, query: &ImportQuery, preview: &ListPreview) {
         self.mapping = Mapping::of(language, ColumnMeaning::OF_TICKETS, query, preview);
         self.notes = sentences(language, &preview.notes);
-        self.faults = sentences(language, &preview.faults);
+        self.faults = obstacles(language, preview);
         if self.mapping.is_none() {
             self.typed.refuse("file", self.faults.join(" "));
         }
@@ -102,6 +102,9 @@ impl ImportPage {
         };
         self.show_preview(language, &query, &answer.preview);
         let has_changed = has_changed(&mut self.typed, &answer);
+        if !self.faults.is_empty() {
+            return Ok(());
+        }
         self.counts = counts(language, &answer);
         self.examples = answer.examples;
         if !self.typed.is("action", "import") {

@@ -94,9 +94,11 @@ pub fn corrections(typed: &FormState) -> ImportQuery {
         return query;
     }
     let list = |prefix: &str| {
-        let selects = typed
-            .fields()
-            .filter(|name| name.starts_with("column-") || name.starts_with("status-"));
+        let selects = typed.fields().filter(|name| {
+            ["column-", "status-", "party-"]
+                .iter()
+                .any(|start| name.starts_with(start))
+        });
         let items: Vec<&str> = selects
             .filter_map(|name| typed.get(name).strip_prefix(prefix))
             .collect();
@@ -106,6 +108,7 @@ pub fn corrections(typed: &FormState) -> ImportQuery {
         columns: list("column:"),
         valid: list("valid:"),
         void: list("void:"),
+        tickets: list("tickets:"),
         ..query
     }
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use locale::format::fill;
 
 use crate::organizer::form_state::FormState;
-use crate::organizer::imports::findings::sentences;
+use crate::organizer::imports::findings::{obstacles, sentences};
 use crate::organizer::imports::mapping::Mapping;
 use crate::organizer::imports::upload::{corrections, forget_file};
 use crate::shop::Shop;
@@ -51,6 +51,7 @@ impl GuestList {
             let statuses = || preview.columns.iter().flat_map(|column| &column.statuses);
             let is_plain = is_typed
                 && statuses().next().is_none()
+                && preview.parties.is_empty()
                 && preview.columns.len() <= 1
                 && preview.notes.is_empty()
                 && preview.header_line == 0
@@ -58,9 +59,13 @@ impl GuestList {
             if is_mapped && !is_plain {
                 list.mapping = Mapping::of(language, ColumnMeaning::OF_GUESTS, &query, preview);
             }
-            if !preview.faults.is_empty() {
-                let mut faults = sentences(language, &preview.faults).join(" ");
-                if !is_mapped && statuses().any(|status| status.is_valid.is_none()) {
+            let mut faults = obstacles(language, preview).join(" ");
+            if !faults.is_empty() {
+                let needs_answer = statuses().any(|status| status.is_valid.is_none())
+                    || preview.columns.iter().any(|column| column.is_unclear)
+                    || !preview.questions.is_empty()
+                    || !preview.parties.is_empty();
+                if !is_mapped && needs_answer {
                     faults = format!("{faults} {}", ImportTexts::of(language).names_first);
                 }
                 let of_file = format!("{}: {faults}", typed.get("kept_name"));

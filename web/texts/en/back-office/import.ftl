@@ -2,7 +2,7 @@
 
 title = Imported tickets
 lead = Upload the tickets that another system has sold for this date, so that your scanners admit them. You see a preview first.
-file = Ticket list (XLSX or CSV, up to 16 MB)
+file = Ticket list (XLSX, XLS, ODS or CSV, up to 16 MB)
 no-file = Choose a file.
 too-large = The file is larger than { $max } MB.
 other-file = Choose another file
@@ -30,6 +30,7 @@ line = Line { $number }
 lines = Lines: { $count }
 column = Column { $number }
 columns = Columns
+unclear = What do these columns mean?
 unused = Columns that are not used
 statuses = Statuses
 statuses-more = A line counts only if all of its statuses are valid.
@@ -38,6 +39,7 @@ valid = Valid
 void = Void
 empty-cell = (empty)
 struck-cell = (struck through)
+below = the lines below “{ $text }”
 any-date = (a date)
 any-amount = (an amount)
 
@@ -60,12 +62,12 @@ status = Status
 void-if = Cancelled (yes or no)
 valid-if = Paid or confirmed (yes or no)
 
-## Faults and notes
+## Faults, questions and notes
 
 empty = The list has no tickets.
 too-many-tickets = A list is limited to { $value } tickets.
 sheet-unknown = The file has no sheet { $value }.
-sheet-ambiguous = Several sheets have tickets: { $value }. Choose one.
+sheet-ambiguous = Several sheets have a list: { $value }. Choose one.
 header-unknown = Line { $value } is empty. Choose the line with the column headings.
 column-unknown = The list has no column { $value }.
 meaning-repeated = These columns cannot have the same meaning: { $value }.
@@ -100,4 +102,16 @@ several-dates = The column “{ $value }” has several dates or events. Choose 
 subheading-unclear = Choose whether the lines below “{ $value }” are valid.
 guest-unclear = Is “{ $value }” a guest? Choose “Valid” to issue a ticket, or “Void” to skip the line.
 struck-through = Choose whether lines that are struck through under “{ $value }” are valid.
+header-unclear = These lines above the headings look like part of the list: { $value }. Choose the line with the column headings.
+line-unclear = The line with “{ $value }” is unlike the others. Choose “Valid” if it is a ticket, or “Void” if it is not.
+column-unclear = The column “{ $value }” divides the lines into groups. If they are dates, events or statuses, choose “Status”, and then which are valid. Otherwise choose “Not used”.
+code-unclear = Does the column “{ $value }” have the content of the QR code or barcode? Compare it with a real ticket, and choose “Ticket code” for the right column.
+code-empty = These lines have a ticket but no code: { $value }. Add the codes to the file, or choose “Void” for the empty cell to skip them.
+type-unclear = Choose whether “{ $value }” is valid for this date.
+seats-in-groups = The same seats occur under different values of the column “{ $value }”. Choose which are valid for this date. If they are parts of the hall, set the column to “Section”.
+seat-repeated = The ticket { $value } has the same seat as another one. Choose whether it is valid.
+guest-repeated = “{ $value }” is on several lines. Choose whether this line is valid.
+name-empty = These lines have no name: { $value }. Add the names to the list, or choose “Void” for the empty cell to skip them.
+quantity-unclear = Does the column “{ $value }” count people? Choose “Number of tickets” if it includes the guest, “Number of companions” if it does not, or “Not used”.
+party-unclear = “{ $value }” may be several people. Choose the number of tickets.
 names-first = To choose, remove the file, and upload it after these tickets are issued.

@@ -71,7 +71,12 @@ pub async fn create(
         valid: those(false).count() as u64,
         void: those(true).count() as u64,
         first: first.details.clone(),
-        notes: [sentences(&preview.notes), vec![BARCODE_NOTE.to_owned()]].concat(),
+        notes: [
+            sentences(&preview.questions),
+            sentences(&preview.notes),
+            vec![BARCODE_NOTE.to_owned()],
+        ]
+        .concat(),
         examples: those(false)
             .take(EXAMPLES)
             .chain(those(true).take(EXAMPLES))

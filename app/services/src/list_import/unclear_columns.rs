@@ -1,0 +1,294 @@
+//! Columns whose cells suggest another meaning than their heading gives them. The caller answers by choosing a meaning.
+//!
+//! The cells raise a question, and a known heading can only spare it. So a list in an unknown language gets more questions, and no
+//! more mistakes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::batches::TICKETS_PER_GUEST_MAX;
+use api_types::imports::ColumnMeaning::*;
+use api_types::imports::FindingCode;
+use spreadsheets::Row;
+
+use super::choices::ListKind;
+use super::column::Column;
+use super::columns::{Columns, title};
+use super::content::{count, has_digit, tidy};
+use super::dates::{event_key, is_timestamp};
+use super::doubts::{Doubt, Inquiry};
+use super::findings::{Fault, NAMED_MAX, finding};
+use super::headings::{CODE_CERTAIN, names_guests};
+use super::shape::{few_groups, is_full_name, most};
+use super::status_words::{exact_key, has_negation, status_key, yes_or_no};
+use super::terms::{Term, names_detail};
+use super::titles::names_group;
+use super::validity::{Record, valid_rows};
+
+/// Shorter values are running numbers rather than ticket codes.
+const CODE_BYTES_MIN: usize = 6;
+
+/// The valid rows of a list.
+struct Rows<'a> {
+    columns: &'a Columns,
+    rows: Vec<Row<'a>>,
+}
+
+/// A question's code, and whether it is a fault.
+type Unclear = (FindingCode, bool);
+
+pub fn ask(
+    inquiry: &mut Inquiry<'_>,
+    columns: &Columns,
+    records: &mut [Record<'_>],
+) -> Result<(), Fault> {
+    ask_about_ticket_types(inquiry, columns, records)?;
+    ask_about_notes(inquiry, columns, records)?;
+    let list = Rows {
+        columns,
+        rows: valid_rows(records).collect(),
+    };
+    for (at, column) in columns
+        .iter()
+        .filter(|(_, it)| !it.is_chosen && !it.sample.is_empty())
+    {
+        let view = &mut inquiry.preview.columns[at];
+        let unclear = match (column.meaning, inquiry.choices.kind) {
+            (Code, _) => list
+                .has_other_codes(column)
+                .then_some((FindingCode::CodeUnclear, false)),
+            (Quantity, ListKind::Guests) => list.may_leave_out_guest(at, column),
+            (Ignore, _) if !view.statuses.is_empty() => None,
+            (Ignore, ListKind::Guests) => list
+                .may_add_guests(at, column)
+                .or_else(|| list.divides(at, column)),
+            (Ignore, ListKind::Tickets) => list.divides(at, column),
+            _ => None,
+        };
+        let Some((code, is_blocking)) = unclear else {
+            continue;
+        };
+        view.is_unclear = true;
+        let finding = finding(code, title(at, view));
+        match is_blocking {
+            true if inquiry.preview.faults.len() < NAMED_MAX => {
+                inquiry.preview.faults.push(finding)
+            }
+            _ => inquiry.preview.questions.push(finding),
+        }
+    }
+    Ok(())
+}
+
+/// As with `Friday pass` and `Saturday pass`.
+fn ask_about_ticket_types(
+    inquiry: &mut Inquiry<'_>,
+    columns: &Columns,
+    records: &mut [Record<'_>],
+) -> Result<(), Fault> {
+    let listed = |at: &usize| inquiry.preview.columns[*at].statuses.is_empty();
+    let Some(at) = columns.position(TicketType).filter(listed) else {
+        return Ok(());
+    };
+    let types = columns.get(at).sample.iter();
+    let dated: BTreeMap<_, _> = types
+        .filter_map(|text| Some((text, event_key(text)?)))
+        .collect();
+    if dated.values().collect::<BTreeSet<_>>().len() < 2 {
+        return Ok(());
+    }
+    inquiry.ask(records, |(row, _)| {
+        let text = tidy(row.text(at));
+        let doubt = dated
+            .contains_key(&text)
+            .then(|| Doubt::new(FindingCode::TypeUnclear, at, &text))?;
+        Some(doubt.blocking_if(false).among(dated.len(), "types"))
+    })
+}
+
+/// A note with a negation may be a cancellation. So may one that several tickets share, unless it is known.
+fn ask_about_notes(
+    inquiry: &mut Inquiry<'_>,
+    columns: &Columns,
+    records: &mut [Record<'_>],
+) -> Result<(), Fault> {
+    for (at, _) in columns.iter().filter(|(_, it)| it.has_notes()) {
+        let groups = few_groups(valid_rows(records), at)
+            .filter(|_| inquiry.choices.kind == ListKind::Tickets);
+        let recurs = |note: &&str| {
+            valid_rows(records)
+                .filter(|row| row.text(at) == *note)
+                .nth(1)
+                .is_some()
+        };
+        let shared = groups.into_iter().flatten().filter(recurs).map(tidy);
+        let shared = shared.filter(|note| !note.is_empty() && !names_detail(note));
+        let negated = columns
+            .get(at)
+            .sample
+            .iter()
+            .filter(|note| has_negation(note));
+        let mut notes: BTreeSet<String> = shared.chain(negated.cloned()).collect();
+        let listed = &inquiry.preview.columns[at].statuses;
+        notes.retain(|note| listed.iter().all(|status| status.value != exact_key(note)));
+        if notes.is_empty() {
+            continue;
+        }
+        inquiry.ask(records, |(row, _)| {
+            let doubt = Doubt::new(
+                FindingCode::StatusUnknown,
+                at,
+                notes.get(&tidy(row.text(at)))?,
+            );
+            Some(doubt.blocking_if(false).among(notes.len(), "notes"))
+        })?;
+    }
+    Ok(())
+}
+
+impl Rows<'_> {
+    fn cells(&self, at: usize) -> impl Iterator<Item = &str> {
+        self.rows.iter().map(move |row| row.text(at))
+    }
+
+    /// An unused column with a few values can tell dates apart, or mark cancellations.
+    fn divides(&self, at: usize, column: &Column) -> Option<Unclear> {
+        let has = |test: fn(&Column) -> bool| self.columns.iter().any(|(_, it)| test(it));
+        let is_in_address = column.terms.has(Term::State) && has(|it| it.terms.has(Term::Address));
+        // A guest's title is `Dr`, and `Invited by` names a colleague.
+        let is_personal = self.columns.position(Code).is_none()
+            && column.terms.has_any(&[Term::Label, Term::Reason]);
+        if !column.is_unexplained()
+            || column.mostly(|cell| is_timestamp(cell) || names_group(cell))
+            || is_in_address
+            || is_personal
+        {
+            return None;
+        }
+        let values = few_groups(self.rows.iter().copied(), at)?;
+        let distinct: BTreeSet<String> = values.iter().map(|it| tidy(it).to_lowercase()).collect();
+        let is_implied = [Section, TicketType].into_iter().any(|it| {
+            self.columns
+                .position(it)
+                .is_some_and(|other| self.follows_from(at, other))
+        });
+        // Beside a column of events, it can only be a status, of which most tickets have the same.
+        let is_skewed = || {
+            values
+                .iter()
+                .any(|value| most(&self.rows, |row| row.text(at) == *value))
+        };
+        let is_harmless = has(|it| it.terms.has(Term::Event) && it.terms.names_event())
+            && !column
+                .terms
+                .has_any(&[Term::Event, Term::Void, Term::Doubtful, Term::Status])
+            && (has(|it| it.meaning == Status && it.rating > 0)
+                || values.len() > 2 && !is_skewed());
+        (distinct.len() > 1 && !is_implied && !is_harmless)
+            .then_some((FindingCode::ColumnUnclear, false))
+    }
+
+    /// Whether each value of `other` has one value in the column, as each section has one entrance, and not by chance.
+    fn follows_from(&self, at: usize, other: usize) -> bool {
+        let mut values = BTreeMap::new();
+        let mut pairs = self.cells(other).zip(self.cells(at));
+        pairs.all(|(key, value)| *values.entry(key).or_insert(value) == value)
+            && values.len() * 3 <= self.rows.len()
+    }
+
+    /// Whether the codes were assumed, and an unused column could have them as well.
+    fn has_other_codes(&self, codes: &Column) -> bool {
+        let has_codes = |(at, it): (usize, &Column)| {
+            let is_code = |cell: &str| {
+                cell.len() >= CODE_BYTES_MIN && !cell.contains([' ', '@', '.', ':', '/', '+'])
+            };
+            let mut seen = BTreeSet::new();
+            it.meaning == Ignore
+                && !it.is_chosen
+                && it.sample != codes.sample
+                && it.sample.len() > 1
+                && it.mostly(has_digit)
+                && (it.is_unexplained() || it.terms.has_any(&[Term::CheckIn, Term::Barcode]))
+                && self
+                    .cells(at)
+                    .all(|cell| is_code(cell) && seen.insert(cell))
+        };
+        codes.rating < CODE_CERTAIN && self.columns.iter().any(has_codes)
+    }
+
+    /// A quantity that is empty or 0 for somebody who comes may count only companions.
+    fn may_leave_out_guest(&self, at: usize, column: &Column) -> Option<Unclear> {
+        let has = |number: u32| self.cells(at).any(|cell| count(cell) == Some(number));
+        let has_blanks = self.cells(at).any(|cell| tidy(cell).is_empty());
+        let has_replies = self
+            .columns
+            .iter()
+            .any(|(_, it)| it.meaning.decides_validity() && it.terms.has(Term::Reply));
+        let is_contradictory = match names_guests(&column.heading) {
+            true => has_blanks || has(0),
+            false => {
+                has_replies && !column.terms.has(Term::Ticket) && (has(0) || has_blanks && has(1))
+            }
+        };
+        let is_unclear = is_contradictory
+            && self.columns.position(Companions).is_none()
+            && !column.sample.iter().all(|cell| cell.starts_with('+'));
+        is_unclear.then_some((FindingCode::QuantityUnclear, true))
+    }
+
+    /// An unused column with small numbers, or with further people.
+    fn may_add_guests(&self, at: usize, column: &Column) -> Option<Unclear> {
+        let key = self.columns.key()?;
+        let is_person = |it: &Column| {
+            it.terms.has_any(&[Term::Holder, Term::Companion])
+                || it.terms.is(Term::Name, &[Term::Number])
+        };
+        if self.rows.len() < 2 || column.is_detail() {
+            return None;
+        }
+        let has_blanks = self.cells(at).any(str::is_empty);
+        let is_counted = self
+            .columns
+            .iter()
+            .any(|(_, it)| matches!(it.meaning, Quantity | Companions));
+        let is_count =
+            |cell: &String| count(cell).is_some_and(|it| it as usize <= TICKETS_PER_GUEST_MAX);
+        let is_blocking = if column.sample.iter().all(is_count) {
+            let is_label = [Term::Number, Term::Id]
+                .iter()
+                .any(|it| column.terms.is(*it, &[Term::Holder, Term::Ticket]));
+            let is_running = self.rows.len() > 2
+                && (1..)
+                    .zip(self.cells(at))
+                    .all(|(it, cell)| count(cell) == Some(it));
+            let is_one = self.cells(at).all(|cell| cell == "1");
+            if is_label || is_running || is_one || at < key && column.heading.is_empty() {
+                return None;
+            }
+            !is_counted
+        } else if !column.heading.is_empty() && column.heading == self.columns.get(key).heading {
+            self.names_others(at, key).then_some(true)?
+        } else if is_counted {
+            return None;
+        } else if is_person(column) && column.mostly(|cell| yes_or_no(&status_key(cell)).is_some())
+        {
+            true
+        } else if column.mostly(is_full_name) && self.names_others(at, key) {
+            if !(is_person(column)
+                || column.heading.is_empty()
+                || has_blanks && column.is_unexplained())
+            {
+                return None;
+            }
+            is_person(column) && has_blanks
+        } else {
+            return None;
+        };
+        Some((FindingCode::QuantityUnclear, is_blocking))
+    }
+
+    /// Whether the names in a column are not those of the guests again.
+    fn names_others(&self, at: usize, key: usize) -> bool {
+        let mut pairs = self.cells(at).zip(self.cells(key));
+        pairs.any(|(other, own)| !other.is_empty() && !other.contains(own))
+    }
+}
