@@ -75,6 +75,7 @@ const CLAIMS: &[Claim] = &[
     ("box-office/guest-list.md", "A list has at most {} tickets", "GUESTS_MAX", 1),
     ("box-office/imported-tickets.md", "An event can have {} imported tickets", "IMPORTED_PER_EVENT_MAX", 1),
     ("box-office/offline.md", "Lists of up to {} tickets can be sorted", "SORTED_MAX", 1),
+    ("box-office/reservations.md", "the latest {} expired reservations", "EXPIRED_RESERVATIONS_PER_EVENT_MAX", 1),
     ("box-office/reservations.md", "A reservation lasts at most {} days", "OFFICE_HOLD_MS_MAX", DAY_MS),
 ];
 

@@ -54,7 +54,11 @@ pub async fn hand_over(
         Err(why) => return Err(find::unfinished(rejections::problem(why))),
     };
     match decide(new.id, close(new.id)).await? {
-        Ok(_) | Err(Rejection::OrderClosed { .. } | Rejection::OrderInPayment) => {
+        Ok(_) => {
+            context.forget_orders(new.buyer, vec![new.id]).await;
+            Err(rejections::problem(why))
+        }
+        Err(Rejection::OrderClosed { .. } | Rejection::OrderInPayment) => {
             Err(rejections::problem(why))
         }
         Err(why) => Err(find::unfinished(rejections::problem(why))),
