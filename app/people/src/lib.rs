@@ -44,10 +44,10 @@ mod wallet_pass;
 
 pub use answers::Answers;
 pub use command::{
-    CUSTOMERS_ERASED_VERSION,
-    CUSTOMERS_VERSION, LETTERS_VERSION, NewSession, PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION,
-    PROFILE_HISTORY_VERSION, PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection,
-    RETENTION_VERSION, SHARES_VERSION, STANDBY_VERSION, WALLET_PASSES_VERSION,
+    CUSTOMERS_ERASED_VERSION, CUSTOMERS_VERSION, LETTERS_VERSION, NewSession,
+    PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION, PROFILE_HISTORY_VERSION, PeopleCommand,
+    PeopleOutcome, PeopleReceipt, PeopleRejection, RETENTION_VERSION, SHARES_VERSION,
+    STANDBY_VERSION, WALLET_PASSES_VERSION,
 };
 pub use house::{HouseId, HouseRole, Invitation, Member};
 pub use invoice_address::InvoiceAddress;

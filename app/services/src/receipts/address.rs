@@ -343,7 +343,12 @@ pub(super) async fn keep_for_invoice(
             return Ok(stored);
         };
         context
-            .set_address(order.event, (order.buyer, order.id), stored.saved, kept.saved.clone())
+            .set_address(
+                order.event,
+                (order.buyer, order.id),
+                stored.saved,
+                kept.saved.clone(),
+            )
             .await?;
         Ok(kept)
     })
