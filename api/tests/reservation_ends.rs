@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use catalogue::backend::Shards;
 use catalogue::text;
-use ledger::Timestamp;
+use ledger::{Command, Timestamp};
 use serde_json::{Value, json};
 
 use crate::after_sale::{becomes, event};
@@ -78,7 +79,7 @@ impl Office {
         serde_json::from_value(list).expect("a list")
     }
 
-    /// Lets the order expire, and waits until the ledger has forgotten it as a closed order.
+    /// Lets the order expire, and the ledger forget it as a closed order.
     async fn let_expire(&self, order: &Value) {
         let (backend, path) = (
             &self.server.backend,
@@ -88,13 +89,9 @@ impl Office {
         becomes(&self.server, &path, &self.clerk().await, "expired").await;
         backend.advance(DAY_MS);
         let order = text::parse_order(id(order)).expect("an id");
-        for _ in 0..1_000 {
-            if backend.read_ledger(order.home(), |it| it.closed_order(order).is_none()) {
-                return;
-            }
-            tokio::time::sleep(Duration::from_millis(2)).await;
-        }
-        panic!("the closed order is not forgotten");
+        let tick = backend.propose(order.home(), Command::Tick, Duration::from_secs(1));
+        tick.await.expect("a leader");
+        assert!(backend.read_ledger(order.home(), |it| it.closed_order(order).is_none()));
     }
 }
 

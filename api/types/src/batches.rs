@@ -4,6 +4,7 @@
 
 use locale::Language;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::orders::OrderView;
@@ -36,6 +37,10 @@ pub struct ItemRefusal {
     pub detail: String,
     /// The offending field of the order, move or event; null if there is none.
     pub field: Option<String>,
+    /// What is wrong with that field, as in a problem document.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>)]
+    pub cause: Option<Value>,
 }
 
 impl ItemRefusal {
@@ -47,6 +52,7 @@ impl ItemRefusal {
             error: code.error.to_owned(),
             detail: detail.to_owned(),
             field: field.map(str::to_owned),
+            cause: problem.cause().cloned(),
         }
     }
 

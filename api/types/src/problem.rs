@@ -497,6 +497,10 @@ impl Problem {
         &self.0.detail
     }
 
+    pub(crate) fn cause(&self) -> Option<&Value> {
+        self.0.extensions.get("cause")
+    }
+
     pub(crate) fn field_and_detail(&self) -> (Option<&str>, &str) {
         (self.0.field.as_deref(), &self.0.detail)
     }

@@ -8,7 +8,7 @@ use crate::{shop, theatre};
 pub async fn code(server: &TestServer) -> String {
     let mails = server.get("/dev/mails", "").await.expect(200);
     let subject = mails["mails"][0]["subject"].as_str().expect("a mail");
-    subject[..6].to_owned()
+    subject.split(' ').next().expect("a code").to_owned()
 }
 
 async fn ask_for_code(browser: &mut Browser, page: &Page) -> Page {

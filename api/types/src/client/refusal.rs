@@ -118,8 +118,13 @@ impl Refusal {
 
 impl From<ItemRefusal> for Refusal {
     fn from(item: ItemRefusal) -> Self {
-        let members = [("detail", Some(item.detail)), ("field", item.field)].into_iter();
-        let members = members.filter_map(|(name, text)| Some((name.to_owned(), text?.into())));
+        let members = [
+            ("detail", Some(item.detail.into())),
+            ("field", item.field.map(Into::into)),
+            ("cause", item.cause),
+        ];
+        let members = members.into_iter();
+        let members = members.filter_map(|(name, value)| Some((name.to_owned(), value?)));
         Self {
             status: item.status,
             error: item.error,

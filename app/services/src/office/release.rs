@@ -5,6 +5,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::text;
 use ledger::Rejection;
 use ledger::command::{CloseReason, Command};
+use ledger::event::Sale;
 use ledger::outcome::OrderPhase;
 
 use crate::auth::{AuditContext, Caller, Task};
@@ -45,6 +46,9 @@ pub async fn release(
     let deadline = context.config.limits.deadline;
     let closed = context.backend.propose(order.home(), command, deadline);
     closed.await?.outcome.map_err(rejections::problem)?;
-    context.forget_orders(found.buyer(), vec![order]).await;
+    // The list of a cancelled event's reservations names their customers.
+    if record.plan.rules.sale != Sale::Cancelled {
+        context.forget_orders(found.buyer(), vec![order]).await;
+    }
     Ok(released)
 }

@@ -104,10 +104,9 @@ pub fn keep(
 fn is_unsold(context: &Context, record: &EventRecord) -> bool {
     let (event, rules) = (record.plan.event, &record.plan.rules);
     let is_unused = |shard| {
-        let is_unused = context.read(shard, |ledger, freshness| {
+        context.read(shard, |ledger, freshness| {
             freshness.age_ms <= CURRENT_MS_MAX && !ledger.has_orders_of(event)
-        });
-        matches!(is_unused, Ok(true))
+        }) == Ok(true)
     };
     let router = context.backend.router();
     rules.sale == Sale::Scheduled
