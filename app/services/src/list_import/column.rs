@@ -7,7 +7,7 @@ use charts::formats::words;
 
 use super::choices::ListKind;
 use super::content::{count, has_digit, is_digits, is_listed, is_negative, tidy};
-use super::dates::{has_date, is_occasion, is_timestamp};
+use super::dates::{has_date, is_date, is_occasion, is_timestamp};
 use super::headings::Rating;
 use super::shape::GROUPS_MAX;
 use super::status_words::{
@@ -100,6 +100,10 @@ impl Column {
             self.terms.names_event()
         };
         has_events && self.sample.len() > 1
+    }
+
+    pub fn has_event_dates(&self) -> bool {
+        self.terms.has(Term::Event) && self.terms.names_event() && self.mostly(is_date)
     }
 
     fn has_occasions(&self) -> bool {

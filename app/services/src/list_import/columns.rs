@@ -9,7 +9,7 @@ use api_types::imports::{FindingCode, ListFinding, PreviewColumn};
 use super::choices::{Choices, ListKind};
 use super::column::{Column, RemarkTest};
 use super::content::{count, has_digit, is_digits, is_internal_id, is_name, is_prose, shortened};
-use super::dates::{has_date, is_date};
+use super::dates::has_date;
 use super::findings::{Fault, fault, finding};
 use super::headings::{CODE_CERTAIN, CODE_UNLIKELY, Rating, meanings};
 use super::layout::{Layout, is_lone};
@@ -87,10 +87,7 @@ impl Columns {
 
     /// The caller decides about reversals and other events as about statuses.
     fn assume_statuses(&mut self, rows: &[spreadsheets::Row<'_>], choices: &Choices) {
-        let has_event_date = self
-            .all
-            .iter()
-            .any(|it| it.terms.has(Term::Event) && it.terms.names_event() && it.mostly(is_date));
+        let has_event_date = self.all.iter().any(Column::has_event_dates);
         let has_status = self.all.iter().any(|it| it.meaning.decides_validity());
         for (at, column) in self.all.iter_mut().enumerate() {
             // A bare `Time` can still tell the matinee from the evening.

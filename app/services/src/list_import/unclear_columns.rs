@@ -171,13 +171,16 @@ impl Rows<'_> {
                 .position(it)
                 .is_some_and(|other| self.follows_from(at, other))
         });
-        // Beside a column of events, it can only be a status, of which most tickets have the same.
+        // A question of the event's order form.
+        let is_from_form = column.heading.ends_with('?')
+            && has(|it| it.terms.has(Term::Event) && it.terms.names_event());
+        // Beside the event's date, it can only be a status, of which most tickets have the same.
         let is_skewed = || {
             values
                 .iter()
                 .any(|value| most(&self.rows, |row| row.text(at) == *value))
         };
-        let is_harmless = has(|it| it.terms.has(Term::Event) && it.terms.names_event())
+        let is_harmless = (has(Column::has_event_dates) || is_from_form)
             && !column
                 .terms
                 .has_any(&[Term::Event, Term::Void, Term::Doubtful, Term::Status])
