@@ -126,7 +126,7 @@ fn sentence(code: FindingCode) -> &'static str {
             "lines without a name: {}; add the names, or list the column's number and a colon in `void`"
         }
         QuantityUnclear => {
-            "the column `{}` may count tickets or companions; set it to `quantity`, `companions` or `ignore` with `columns`"
+            "the column `{}` may count people; set it to `quantity`, `ignore` or, in a guest list, `companions` with `columns`"
         }
         PartyUnclear => "`{}` may be several people; give their number in `tickets`",
         NameMissing => "no column has names or email addresses; choose one with `columns`",

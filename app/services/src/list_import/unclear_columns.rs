@@ -61,7 +61,9 @@ pub fn ask(
             (Ignore, ListKind::Guests) => list
                 .may_add_guests(at, column)
                 .or_else(|| list.divides(at, column)),
-            (Ignore, ListKind::Tickets) => list.divides(at, column),
+            (Ignore, ListKind::Tickets) => list
+                .may_admit_several(at, column)
+                .or_else(|| list.divides(at, column)),
             _ => None,
         };
         let Some((code, is_blocking)) = unclear else {
@@ -143,6 +145,10 @@ fn ask_about_notes(
         })?;
     }
     Ok(())
+}
+
+fn small_count(cell: &str) -> Option<u32> {
+    count(cell).filter(|it| *it as usize <= TICKETS_PER_GUEST_MAX)
 }
 
 impl Rows<'_> {
@@ -238,6 +244,22 @@ impl Rows<'_> {
         is_unclear.then_some((FindingCode::QuantityUnclear, true))
     }
 
+    /// An unused column of a ticket list with small numbers, which are mostly 1 or 2.
+    fn may_admit_several(&self, at: usize, column: &Column) -> Option<Unclear> {
+        let counts: Option<Vec<u32>> = self.cells(at).map(small_count).collect();
+        let counts = counts.filter(|it| most(it, |count| matches!(count, 1 | 2)))?;
+        // The size of an order is repeated in the row of each of its tickets.
+        let mut orders = counts.chunk_by(u32::eq);
+        let has_groups = orders.any(|rows| !rows.len().is_multiple_of(rows[0].max(1) as usize));
+        let is_unclear = has_groups
+            && (column.is_unexplained() || column.terms.has(Term::Holder))
+            && !column
+                .terms
+                .has_any(&[Term::Number, Term::Id, Term::Code, Term::Event])
+            && self.columns.position(Quantity).is_none();
+        is_unclear.then_some((FindingCode::QuantityUnclear, false))
+    }
+
     /// An unused column with small numbers, or with further people.
     fn may_add_guests(&self, at: usize, column: &Column) -> Option<Unclear> {
         let key = self.columns.key()?;
@@ -253,9 +275,8 @@ impl Rows<'_> {
             .columns
             .iter()
             .any(|(_, it)| matches!(it.meaning, Quantity | Companions));
-        let is_count =
-            |cell: &String| count(cell).is_some_and(|it| it as usize <= TICKETS_PER_GUEST_MAX);
-        let is_blocking = if column.sample.iter().all(is_count) {
+        let is_count = |cell: &str| small_count(cell).is_some();
+        let is_blocking = if column.sample.iter().all(|cell| is_count(cell)) {
             let is_label = [Term::Number, Term::Id]
                 .iter()
                 .any(|it| column.terms.is(*it, &[Term::Holder, Term::Ticket]));

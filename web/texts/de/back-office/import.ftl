@@ -105,6 +105,6 @@ seats-in-groups = Dieselben Plätze kommen unter verschiedenen Werten der Spalte
 seat-repeated = Das Ticket { $value } hat denselben Platz wie ein anderes. Wählen Sie, ob es gültig ist.
 guest-repeated = „{ $value }“ steht in mehreren Zeilen. Wählen Sie, ob diese Zeile gültig ist.
 name-empty = Diese Zeilen enthalten keinen Namen: { $value }. Ergänzen Sie die Namen in der Liste, oder wählen Sie „Ungültig“ für die leere Zelle, um sie zu überspringen.
-quantity-unclear = Zählt die Spalte „{ $value }“ Personen? Wählen Sie „Anzahl der Tickets“, wenn der Gast mitgezählt ist, sonst „Anzahl der Begleitpersonen“ oder „Nicht verwendet“.
+quantity-unclear = Zählt die Spalte „{ $value }“ Personen? Wählen Sie „Anzahl der Tickets“ oder „Nicht verwendet“. Wählen Sie in einer Gästeliste „Anzahl der Begleitpersonen“, wenn der Gast nicht mitgezählt ist.
 party-unclear = „{ $value }“ steht vielleicht für mehrere Personen. Wählen Sie die Anzahl der Tickets.
 names-first = Entfernen Sie dazu die Datei, und laden Sie sie erst hoch, wenn diese Tickets ausgestellt sind.

@@ -112,6 +112,6 @@ seats-in-groups = The same seats occur under different values of the column “{
 seat-repeated = The ticket { $value } has the same seat as another one. Choose whether it is valid.
 guest-repeated = “{ $value }” is on several lines. Choose whether this line is valid.
 name-empty = These lines have no name: { $value }. Add the names to the list, or choose “Void” for the empty cell to skip them.
-quantity-unclear = Does the column “{ $value }” count people? Choose “Number of tickets” if it includes the guest, “Number of companions” if it does not, or “Not used”.
+quantity-unclear = Does the column “{ $value }” count people? Choose “Number of tickets” or “Not used”. In a guest list, choose “Number of companions” if it does not include the guest.
 party-unclear = “{ $value }” may be several people. Choose the number of tickets.
 names-first = To choose, remove the file, and upload it after these tickets are issued.
