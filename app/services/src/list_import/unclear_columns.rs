@@ -276,19 +276,20 @@ impl Rows<'_> {
             .iter()
             .any(|(_, it)| matches!(it.meaning, Quantity | Companions));
         let is_count = |cell: &str| small_count(cell).is_some();
-        let is_blocking = if column.sample.iter().all(|cell| is_count(cell)) {
+        let is_blocking = if most(&column.sample, |cell| is_count(cell)) {
             let is_label = [Term::Number, Term::Id]
                 .iter()
                 .any(|it| column.terms.is(*it, &[Term::Holder, Term::Ticket]));
-            let is_running = self.rows.len() > 2
-                && (1..)
-                    .zip(self.cells(at))
-                    .all(|(it, cell)| count(cell) == Some(it));
+            // Running numbers have gaps where rows are void, and the numbers of tables repeat.
+            let numbers = || self.cells(at).map(count);
+            let is_running = self.rows.len() > if at < key { 2 } else { 3 }
+                && numbers().is_sorted_by(|one, next| one.is_some() && one < next)
+                || at < key && column.heading.is_empty() && numbers().is_sorted();
             let is_one = self.cells(at).all(|cell| cell == "1");
-            if is_label || is_running || is_one || at < key && column.heading.is_empty() {
+            if is_label || is_running || is_one {
                 return None;
             }
-            !is_counted
+            !is_counted && column.sample.iter().all(|cell| is_count(cell))
         } else if !column.heading.is_empty() && column.heading == self.columns.get(key).heading {
             self.names_others(at, key).then_some(true)?
         } else if is_counted {
