@@ -222,7 +222,7 @@ impl<'a> GuestPattern<'a> {
         self.is_on_top && (is_above_gap || lacks_email)
     }
 
-    /// Whether the last line has the sum of the quantities, and less than a guest otherwise.
+    /// Whether the last line has the sum of the quantities.
     fn is_total(&self, at: usize) -> bool {
         let ([above @ .., last], true) = (&self.entries[..], at + 1 == self.entries.len()) else {
             return false;
@@ -234,11 +234,13 @@ impl<'a> GuestPattern<'a> {
         let sum = above.iter().fold(0_u32, |sum, it| {
             sum.saturating_add(tickets(it).unwrap_or(1))
         });
-        let is_less = self.has_full_names && !last.has_words()
+        // The sum of many is rarely a guest's quantity by chance.
+        let is_unlike = above.len() > 2 && sum as usize > above.len()
+            || self.has_full_names && !last.has_words()
             || above
                 .iter()
                 .all(|it| it.row.filled().len() > last.row.filled().len());
-        above.len() > 1 && tickets(last) == Some(sum) && !last.has_email && is_less
+        above.len() > 1 && tickets(last) == Some(sum) && !last.has_email && is_unlike
     }
 
     /// Weaker signs, with which a line is more often a guest than not.
