@@ -308,8 +308,8 @@ impl Columns {
             return;
         }
         let has_names = |it: &Column| {
-            (it.heading.is_empty() || it.terms.is(Term::Unknown, &[Term::Name, Term::Holder]))
-                && it.mostly(is_name)
+            let beside = [Term::Name, Term::Holder, Term::First, Term::Last];
+            (it.heading.is_empty() || it.terms.is(Term::Unknown, &beside)) && it.mostly(is_name)
         };
         let Some(at) = self.assume(Name, has_names) else {
             return;

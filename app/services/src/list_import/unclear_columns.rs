@@ -56,6 +56,9 @@ pub fn ask(
             (Code, _) => list
                 .has_other_codes(column)
                 .then_some((FindingCode::CodeUnclear, false)),
+            (Name, ListKind::Guests) => list
+                .has_other_names(column)
+                .then_some((FindingCode::NameAssumed, false)),
             (Quantity, ListKind::Guests) => list.may_leave_out_guest(at, column),
             (Ignore, _) if !view.statuses.is_empty() => None,
             (Ignore, ListKind::Guests) => list
@@ -222,6 +225,14 @@ impl Rows<'_> {
                     .all(|cell| is_code(cell) && seen.insert(cell))
         };
         codes.rating < CODE_CERTAIN && self.columns.iter().any(has_codes)
+    }
+
+    /// Whether the names were assumed under an unknown heading, and an unused column could have them as well.
+    fn has_other_names(&self, names: &Column) -> bool {
+        let has_names = |(_, it): (usize, &Column)| {
+            it.meaning == Ignore && !it.is_chosen && it.is_unexplained() && it.mostly(is_full_name)
+        };
+        names.rating == 0 && !names.heading.is_empty() && self.columns.iter().any(has_names)
     }
 
     /// A quantity that is empty or 0 for somebody who comes may count only companions.
