@@ -215,11 +215,18 @@ impl Column {
             Some(|text| suggests_void(text) || is_valid(&words(text).join(" ")) == Some(false))
         } else if self.is_name_part() || self.has_status(mentions_cancellation) {
             Some(suggests_void)
-        } else if self.meaning == Ignore && is_price() {
+        } else if self.meaning == Ignore && (is_price() || self.has_opposite_amounts()) {
             Some(is_negative)
         } else {
             None
         }
+    }
+
+    /// As with `25.00` and `-25.00`, under an unknown heading.
+    fn has_opposite_amounts(&self) -> bool {
+        let negative = self.sample.iter().filter(|cell| is_negative(cell));
+        let mut opposites = negative.map(|cell| cell.replacen(['-', '−'], "", 1));
+        self.terms.is_unknown() && opposites.any(|it| self.sample.contains(&it))
     }
 
     pub fn has_amounts(&self) -> bool {

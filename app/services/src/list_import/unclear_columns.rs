@@ -66,6 +66,7 @@ pub fn ask(
                 .or_else(|| list.divides(at, column)),
             (Ignore, ListKind::Tickets) => list
                 .may_admit_several(at, column)
+                .or_else(|| list.marks_some(at, column))
                 .or_else(|| list.divides(at, column)),
             _ => None,
         };
@@ -197,6 +198,18 @@ impl Rows<'_> {
                 || values.len() > 2 && !is_skewed());
         (distinct.len() > 1 && !is_implied && !is_harmless)
             .then_some((FindingCode::ColumnUnclear, false))
+    }
+
+    /// A column that most rows leave empty divides them as well, however different its dates, amounts or remarks are.
+    fn marks_some(&self, at: usize, column: &Column) -> Option<Unclear> {
+        let mut others = self.columns.iter();
+        let is_unclear = column.terms.is_unknown()
+            && !names_detail(&column.heading)
+            && !others.any(|(_, it)| it.meaning.decides_validity() && !it.lists_events())
+            && most(&self.rows, |row| row.text(at).is_empty())
+            && self.cells(at).any(|cell| !tidy(cell).is_empty())
+            && !column.mostly(|cell| cell.contains('@'));
+        is_unclear.then_some((FindingCode::ColumnUnclear, false))
     }
 
     /// Whether each value of `other` has one value in the column, as each section has one entrance, and not by chance.
