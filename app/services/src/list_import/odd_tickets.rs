@@ -48,15 +48,25 @@ impl CodeForm {
             && (has_other_letters || self.lengths.binary_search(&text.len()).is_err())
     }
 
+    fn usual_length(&self) -> usize {
+        let median = self.lengths.get(self.lengths.len() / 2);
+        median.copied().unwrap_or(0)
+    }
+
+    /// As in `70001, 70002` and `70001-70004`.
+    fn has_several(&self, text: &str) -> bool {
+        let is_code = |part: &&str| part.len() == self.usual_length() && has_digit(part);
+        let signs: [&[char]; 2] = [&[' ', '\r', '\n', ',', ';', '/', '|'], &['-', '–']];
+        text.len() > 2 * self.usual_length()
+            && signs
+                .iter()
+                .any(|signs| text.split(*signs).filter(is_code).count() > 1)
+    }
+
     /// `next` is the following code, which is as short among running numbers.
     fn differs(&self, text: &str, next: Option<&str>) -> bool {
-        let median = self
-            .lengths
-            .get(self.lengths.len() / 2)
-            .copied()
-            .unwrap_or(0);
-        let is_short =
-            text.len() * 2 < median && next.is_none_or(|next| next.len() > text.len() + 1);
+        let is_short = text.len() * 2 < self.usual_length()
+            && next.is_none_or(|next| next.len() > text.len() + 1);
         self.has_digits && (is_short || text.contains(' ') && !self.has_spaces)
     }
 }
@@ -125,6 +135,9 @@ impl<'a> TicketPattern<'a> {
     fn is_blocking(&self, at: usize) -> Option<bool> {
         let (row, next) = (self.rows[at], self.rows.get(at + 1));
         let code = row.text(self.key);
+        if self.form.has_several(code) {
+            return Some(false);
+        }
         let is_word = self.form.is_word(code);
         if !is_word && !self.form.differs(code, next.map(|row| row.text(self.key))) {
             return None;
