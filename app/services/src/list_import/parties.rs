@@ -10,6 +10,9 @@ use super::shape::{is_full_name, most};
 
 /// `y`, `e` and `en` are absent, because they also join the parts of one name.
 const CONJUNCTIONS: &str = "& + / and und et with mit avec plus";
+/// Words in lower case that follow a first name in one person's name. They only spare questions.
+const PARTICLES: &str =
+    "de del della dei di da das do dos du van von vom ten ter te zu la le el al bin binti ben ibn";
 const FAMILIES: &str = "family familie fam famille familia famiglia ehepaar eheleute";
 /// As in `Quill & Partner`.
 const COMPANIES: &str = "partner partners co sons sohne cie ltd gmbh inc";
@@ -19,10 +22,27 @@ pub fn may_be_party(name: &str) -> bool {
     let all = words(bare);
     let has = |list| all.iter().any(|word| is_listed(list, word));
     let mut inner = bare.split([' ', ',']).skip(1);
-    let is_joined = inner.any(|word| is_listed(CONJUNCTIONS, word)) && !has(COMPANIES)
+    let has_conjunction =
+        inner.any(|word| is_listed(CONJUNCTIONS, word)) || joins_first_names(bare);
+    let is_joined = has_conjunction && !has(COMPANIES)
         || name.contains("(+")
         || bare.split(", ").filter(|part| is_full_name(part)).count() > 2;
     is_joined || has(FAMILIES) && all.len() > 1 || split_number(name).is_some()
+}
+
+/// As in `Anna och Per Lind`, in any language.
+fn joins_first_names(name: &str) -> bool {
+    let is_capitalized =
+        |word: &str| word.starts_with(char::is_uppercase) && word.chars().all(char::is_alphabetic);
+    match name.split_whitespace().collect::<Vec<_>>()[..] {
+        [first, word, second, _, ..] => {
+            is_capitalized(first)
+                && is_capitalized(second)
+                && word.chars().all(char::is_lowercase)
+                && !is_listed(PARTICLES, word)
+        }
+        _ => false,
+    }
 }
 
 /// Reads `Ada Quill 2`. The number in `Radio 2` belongs to the name.
