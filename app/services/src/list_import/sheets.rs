@@ -7,10 +7,12 @@ use spreadsheets::{Row, Sheet};
 
 use super::choices::{Choices, ListKind};
 use super::content::{has_digit, is_prose};
+use super::dates::has_date;
 use super::findings::{Fault, fault, listing};
 use super::layout::{HeaderRating, VAGUE, known_header, rate_header};
 use super::shape::{is_full_name, most};
 use super::terms::{Term, Terms};
+use super::unclear_columns::CODE_BYTES_MIN;
 
 /// A title, a venue and an author look like names.
 const COVER_ROWS_MAX: usize = 3;
@@ -69,8 +71,16 @@ enum Evidence {
 }
 
 fn rate_sheet(sheet: &Sheet, choices: &Choices) -> Evidence {
+    let is_code = |cell: &str| {
+        let is_plain = cell
+            .bytes()
+            .all(|it| it.is_ascii_alphanumeric() || it == b'-');
+        cell.len() >= CODE_BYTES_MIN && is_plain && has_digit(cell) && !has_date(cell)
+    };
     let has_record = |row: &Row<'_>| match choices.kind {
-        ListKind::Tickets => row.filled().all(|cell| has_digit(cell) && !is_prose(cell)),
+        ListKind::Tickets => {
+            row.filled().all(|cell| has_digit(cell) && !is_prose(cell)) || row.filled().any(is_code)
+        }
         ListKind::Guests => row.filled().any(|cell| cell.contains('@')),
     };
     let head: Vec<Row<'_>> = sheet.head().collect();

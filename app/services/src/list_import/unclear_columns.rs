@@ -25,7 +25,7 @@ use super::titles::names_group;
 use super::validity::{Record, valid_rows};
 
 /// Shorter values are running numbers rather than ticket codes.
-const CODE_BYTES_MIN: usize = 6;
+pub const CODE_BYTES_MIN: usize = 6;
 
 /// The valid rows of a list.
 struct Rows<'a> {
