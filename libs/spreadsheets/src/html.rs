@@ -66,6 +66,7 @@ impl Table {
             Token::Start(tag) if tag.is_any(&["td", "th"]) => return self.start_cell(tag, book),
             Token::End(tag) if tag.is_any(&["td", "th", "tr"]) => return self.end_cell(book),
             Token::Start(tag) if tag.is_any(&["br", "p", "div", "li"]) => Cow::Borrowed(" "),
+            Token::Start(tag) if tag.is_checked() => Cow::Borrowed("x"),
             Token::Start(tag) => {
                 if let Some(cell) = self.cell.as_mut().filter(|it| it.text.is_empty()) {
                     cell.is_struck |= is_struck(tag);

@@ -37,6 +37,12 @@ impl<'a> Tag<'a> {
         names.iter().any(|name| self.is(name))
     }
 
+    /// Whether it is a checkbox with a tick. The attribute needs no value.
+    pub fn is_checked(self) -> bool {
+        let mut words = self.attributes.split(|it: char| !it.is_ascii_alphabetic());
+        self.is("input") && words.any(|word| word.eq_ignore_ascii_case("checked"))
+    }
+
     pub fn attribute(self, name: &str) -> Option<&'a str> {
         let mut rest = self.attributes;
         loop {
