@@ -18,6 +18,17 @@ const DAY_MAX: f64 = 2_958_465.0;
 /// Spreadsheets keep 15 digits of a number.
 const EXACT_MAX: f64 = 1e15;
 
+/// No barcode is longer.
+const PADDED_DIGITS_MAX: usize = 50;
+
+/// The digits of a number format such as `00000000`; 0 for any other.
+pub(crate) fn padded_digits(format: &str) -> usize {
+    match format.len() <= PADDED_DIGITS_MAX && format.bytes().all(|it| it == b'0') {
+        true => format.len(),
+        false => 0,
+    }
+}
+
 /// The content of a cell.
 pub(crate) struct Content<'a> {
     text: Cow<'a, str>,
@@ -73,6 +84,14 @@ impl<'a> Content<'a> {
                 Self::new(&**text, Some(Conversion::Date))
             }
             DataRef::Error(error) => Self::new(error.to_string(), Some(Conversion::Error)),
+        }
+    }
+
+    /// Adds the zeros that a number format of this many digits shows before a code.
+    pub fn pad(&mut self, digits: usize) {
+        if (1..digits).contains(&self.text.len()) && self.text.bytes().all(|it| it.is_ascii_digit())
+        {
+            self.text = format!("{:0>digits$}", self.text).into();
         }
     }
 

@@ -8,7 +8,7 @@ use encoding_rs::{Encoding, WINDOWS_1252};
 
 use crate::biff::Record;
 use crate::error::damaged;
-use crate::grid::{Book, Content};
+use crate::grid::{Book, Content, padded_digits};
 use crate::sheet::{Conversion, kept};
 use crate::{ReadError, Sheet};
 
@@ -55,8 +55,8 @@ struct Globals {
     code_page: Option<&'static Encoding>,
     is_1904: bool,
     struck_fonts: Vec<bool>,
-    /// Whether each number format that the file defines shows a date.
-    date_formats: BTreeMap<u16, bool>,
+    /// Whether each number format that the file defines shows a date, and its [`padded_digits`].
+    number_formats: BTreeMap<u16, (bool, usize)>,
     /// The font and the number format of each cell format.
     formats: Vec<(u16, u16)>,
     /// Empty sheets by their offset in the stream.
@@ -146,7 +146,8 @@ impl Globals {
                     None => record.u16()?,
                 };
                 let code = record.string(length, self.code_page)?;
-                self.date_formats.insert(id, is_date_format(&code));
+                self.number_formats
+                    .insert(id, (is_date_format(&code), padded_digits(&code)));
             }
             XF => self.formats.push((record.u16()?, record.u16()?)),
             BOUND_SHEET => {
@@ -246,19 +247,18 @@ impl Globals {
 
     fn number(&self, number: f64, format: u16) -> Content<'static> {
         let is_built_in = matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58);
-        match self
-            .date_formats
-            .get(&format)
-            .copied()
-            .unwrap_or(is_built_in)
-        {
+        let defined = self.number_formats.get(&format).copied();
+        let (is_date, digits) = defined.unwrap_or((is_built_in, 0));
+        let mut content = match is_date {
             true => Content::date(ExcelDateTime::new(
                 number,
                 ExcelDateTimeType::DateTime,
                 self.is_1904,
             )),
             false => Content::number(number),
-        }
+        };
+        content.pad(digits);
+        content
     }
 }
 

@@ -3,11 +3,11 @@
 use std::cell::Cell;
 use std::io::{self, Cursor, Read, Seek, SeekFrom};
 
-use calamine::{Reader, SheetVisible, Xlsx, XlsxError};
+use calamine::{DataRef, Reader, SheetVisible, Xlsx, XlsxError};
 
 use crate::archive::Archive;
 use crate::error::damaged;
-use crate::grid::{Book, Content};
+use crate::grid::{Book, Content, padded_digits};
 use crate::xlsx_parts::{self, Unreadable};
 use crate::{ReadError, Sheet};
 
@@ -44,7 +44,13 @@ fn read_sheets(file: &[u8], guard: &Guard, book: &mut Book) -> Result<(), ReadEr
         let mut sheet = Sheet::default();
         while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
             let mut content = Content::of(cell.get_value());
-            let font = reader.styles().get(style).and_then(|it| it.font.as_ref());
+            let style = reader.styles().get(style);
+            if let Some(format) = style.and_then(|it| it.number_format.as_ref())
+                && matches!(cell.get_value(), DataRef::Int(_) | DataRef::Float(_))
+            {
+                content.pad(padded_digits(&format.format_code));
+            }
+            let font = style.and_then(|it| it.font.as_ref());
             content.is_struck = font.is_some_and(|font| font.has_strikethrough());
             book.put(&mut sheet, cell.get_position(), &content)?;
         }

@@ -153,6 +153,15 @@ fn xlsx_ods_and_xls_give_the_same_cells() {
 }
 
 #[test]
+fn a_code_keeps_the_zeros_of_its_number_format() {
+    let _alone = alone();
+    let format = record(0x41e, &[&[164, 0, 8], b"00000000"]);
+    let globals = [format, record(0xe0, &[&[0, 0, 164, 0]])].concat();
+    let file = xls(5, &globals, &xls_cell(0x203, 0, 0, &4711_f64.to_le_bytes()));
+    assert_eq!(lines(&read(&file).expect("a workbook")[0]), ["1: 00004711"]);
+}
+
+#[test]
 fn excel_95_has_a_code_page_and_cells_in_any_order() {
     let _alone = alone();
     let cells = [
