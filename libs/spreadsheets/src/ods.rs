@@ -6,6 +6,7 @@ use std::io::Read;
 use quick_xml::escape::resolve_xml_entity;
 use quick_xml::events::{BytesStart, Event};
 
+use crate::archive::Archive;
 use crate::error::damaged;
 use crate::grid::{Book, Content};
 use crate::limits::{COLUMNS_MAX, ITEM_BYTES_MAX, LINES_MAX, at_most};
@@ -13,6 +14,8 @@ use crate::sheet::{Conversion, kept};
 use crate::xml::{Xml, attributes, too_long};
 use crate::{ReadError, Sheet};
 
+/// The part with the sheets.
+pub(crate) const CONTENT: &str = "content.xml";
 /// Memory of an entry in a set, beside its text.
 const ENTRY_BYTES: usize = 64;
 
@@ -38,10 +41,20 @@ struct Table {
     is_row_struck: bool,
 }
 
-/// Adds the sheets in the part `content.xml` to `book`.
-pub(crate) fn read(part: impl Read, book: &mut Book) -> Result<(), ReadError> {
+/// Adds the sheets of `archive` to `book`. The styles that a user has named are in a part of their own.
+pub(crate) fn read(mut archive: Archive<'_>, book: &mut Book) -> Result<(), ReadError> {
+    let mut styles = Styles::default();
+    for name in ["styles.xml", CONTENT] {
+        if let Some(part) = archive.index_for_name(name) {
+            read_part(archive.by_index(part).map_err(damaged)?, &mut styles, book)?;
+        }
+    }
+    Ok(())
+}
+
+fn read_part(part: impl Read, styles: &mut Styles, book: &mut Book) -> Result<(), ReadError> {
     let mut xml = Xml::new(part);
-    let (mut styles, mut table) = (Styles::default(), Table::default());
+    let mut table = Table::default();
     let mut is_spreadsheet = false;
     // A table at another depth is the cache of a link, or part of a chart.
     let mut table_depth = None;
@@ -51,14 +64,14 @@ pub(crate) fn read(part: impl Read, book: &mut Book) -> Result<(), ReadError> {
             Event::Start(tag) => match tag.local_name().as_ref() {
                 b"spreadsheet" => (is_spreadsheet, table_depth) = (true, Some(depth + 1)),
                 _ if !is_spreadsheet => styles.add(&tag, book)?,
-                b"table" if is_table => table = Table::start(&tag, &styles)?,
+                b"table" if is_table => table = Table::start(&tag, styles)?,
                 b"table" => skip(&mut xml, depth)?,
-                b"table-column" => table.add_columns(&tag, &styles)?,
-                b"table-row" => table.start_row(&tag, &styles)?,
+                b"table-column" => table.add_columns(&tag, styles)?,
+                b"table-row" => table.start_row(&tag, styles)?,
                 b"table-cell" | b"covered-table-cell" => {
                     let tag = tag.into_owned();
                     let text = cell_text(&mut xml, depth)?;
-                    table.add_cells(&tag, &text, &styles, book)?;
+                    table.add_cells(&tag, &text, styles, book)?;
                 }
                 _ => {}
             },
@@ -120,14 +133,26 @@ fn repetitions(attribute: &str) -> Result<u32, ReadError> {
 
 impl Styles {
     fn add(&mut self, tag: &BytesStart<'_>, book: &mut Book) -> Result<(), ReadError> {
-        let names = ["name", "text-line-through-style", "display"];
-        let [name, line, display] = attributes(tag, names)?;
+        let names = [
+            "name",
+            "text-line-through-style",
+            "display",
+            "parent-style-name",
+        ];
+        let [name, line, display, parent] = attributes(tag, names)?;
         let set = match tag.local_name().as_ref() {
             b"style" => {
                 self.open = name.into_owned();
+                if !self.struck.contains(&*parent) {
+                    return Ok(());
+                }
+                &mut self.struck
+            }
+            b"text-properties" if line == "none" => {
+                self.struck.remove(&self.open);
                 return Ok(());
             }
-            b"text-properties" if !matches!(&*line, "" | "none") => &mut self.struck,
+            b"text-properties" if !line.is_empty() => &mut self.struck,
             b"table-properties" if display == "false" => &mut self.hidden,
             _ => return Ok(()),
         };

@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 
 use crate::decode::decode;
-use crate::error::damaged;
 use crate::grid::Book;
 use crate::markup::{has_table, is_markup};
 use crate::{GuessedEncoding, ReadError, Sheet, archive, cells, html, ods, xls, xlsx};
@@ -74,9 +73,9 @@ fn without_mark(text: &str) -> &str {
 fn workbook(file: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let mut book = Book::new(file);
     if file.starts_with(ARCHIVE) {
-        let mut archive = archive::open(file)?;
-        match archive.index_for_name("content.xml") {
-            Some(part) => ods::read(archive.by_index(part).map_err(damaged)?, &mut book)?,
+        let archive = archive::open(file)?;
+        match archive.index_for_name(ods::CONTENT) {
+            Some(_) => ods::read(archive, &mut book)?,
             None => xlsx::read(file, archive, &mut book)?,
         }
     } else {

@@ -162,6 +162,19 @@ fn a_code_keeps_the_zeros_of_its_number_format() {
 }
 
 #[test]
+fn a_named_style_of_ods_strikes_through() {
+    let _alone = alone();
+    let styles = r#"<s:style s:name="Gone"><s:text-properties s:text-line-through-style="solid"/></s:style>"#;
+    let content = r#"<s:style s:name="ce1" s:parent-style-name="Gone"/><o:spreadsheet><t:table><t:table-row>
+        <t:table-cell t:style-name="ce1"><x:p>TK-1</x:p></t:table-cell></t:table-row></t:table></o:spreadsheet>"#;
+    let file = archive(&[("content.xml", content), ("styles.xml", styles)], 0);
+    assert_eq!(
+        lines(&read(&file).expect("a workbook")[0]),
+        ["1 struck: TK-1"]
+    );
+}
+
+#[test]
 fn excel_95_has_a_code_page_and_cells_in_any_order() {
     let _alone = alone();
     let cells = [
