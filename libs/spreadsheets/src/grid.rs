@@ -11,7 +11,7 @@ use crate::error::damaged;
 use crate::limits::{
     CELLS_MAX, COLUMNS_MAX, LINES_MAX, MEMORY_MAX, SHEETS_MAX, at_most, check_grid, expanded_max,
 };
-use crate::sheet::{CELL_BYTES, Conversion, ROW_BYTES, Sheet, kept};
+use crate::sheet::{CELL_BYTES, Conversion, ROW_BYTES, Sheet, Stored, kept};
 
 /// The serial number of the last day of the year 9999.
 const DAY_MAX: f64 = 2_958_465.0;
@@ -141,16 +141,12 @@ impl Book {
     ) -> Result<(), ReadError> {
         let text = kept(&content.text);
         // Also for an empty cell, and for each use of a shared text, because they take time.
-        let read = CELL_BYTES + content.text.len();
-        self.cell_bytes = self.cell_bytes.saturating_add(read);
-        at_most("bytes in its cells", self.cell_bytes, self.cell_bytes_max)?;
+        self.count_read(content.text.len())?;
         if text.is_empty() {
             return Ok(());
         }
-        self.filled += 1;
-        at_most("cells", self.filled, CELLS_MAX)?;
         at_most("columns", column as usize + 1, COLUMNS_MAX)?;
-        self.reserve(CELL_BYTES + text.len())?;
+        self.count_stored(text.len())?;
         let line = line.saturating_add(1);
         sheet.store(
             line,
@@ -162,11 +158,64 @@ impl Book {
         Ok(())
     }
 
-    /// Arranges the cells in rows of equal width. Of two cells at one position, the first counts.
+    fn count_read(&mut self, text_bytes: usize) -> Result<(), ReadError> {
+        self.cell_bytes = self.cell_bytes.saturating_add(CELL_BYTES + text_bytes);
+        at_most("bytes in its cells", self.cell_bytes, self.cell_bytes_max)
+    }
+
+    fn count_stored(&mut self, text_bytes: usize) -> Result<(), ReadError> {
+        self.filled += 1;
+        at_most("cells", self.filled, CELLS_MAX)?;
+        self.reserve(CELL_BYTES + text_bytes)
+    }
+
+    /// Notes that the cell at this position of [`Self::put`] covers `lines` lines.
+    pub fn merge(
+        &mut self,
+        sheet: &mut Sheet,
+        (line, column): (u32, u32),
+        lines: u32,
+    ) -> Result<(), ReadError> {
+        if lines > 1 {
+            // Twice, because the list grows by doubling.
+            self.reserve(2 * size_of::<(u32, u32, u32)>())?;
+            let (first, last) = (line.saturating_add(1), line.saturating_add(lines));
+            sheet.merged.push((first, column, last));
+        }
+        Ok(())
+    }
+
+    /// Gives the content of each merged cell to those of its lines that have other content, so a tall title stays one row.
+    fn fill_merged(&mut self, sheet: &mut Sheet) -> Result<(), ReadError> {
+        let sorted = sheet.cells.len();
+        for (line, column, last) in std::mem::take(&mut sheet.merged) {
+            let key = |cell: &Stored| (cell.line, u32::from(cell.column));
+            let Ok(at) = sheet.cells[..sorted].binary_search_by_key(&(line, column), key) else {
+                continue;
+            };
+            let mut cell = sheet.cells[at];
+            let text_bytes = sheet.text_of(&cell).len();
+            loop {
+                let cells = &sheet.cells[..sorted];
+                let next = cells.get(cells.partition_point(|it| it.line <= cell.line));
+                let Some(next) = next.filter(|it| it.line <= last) else {
+                    break;
+                };
+                cell = cell.continued_in(next.line);
+                self.count_read(text_bytes)?;
+                self.count_stored(text_bytes)?;
+                sheet.add_cell(cell);
+            }
+        }
+        Ok(())
+    }
+
+    /// Arranges the cells in rows of equal width.
     pub fn finish(&mut self, mut sheet: Sheet) -> Result<(), ReadError> {
+        sort(&mut sheet.cells);
+        self.fill_merged(&mut sheet)?;
         let cells = &mut sheet.cells;
-        cells.sort_unstable_by_key(|cell| (cell.line, cell.column, cell.start));
-        cells.dedup_by_key(|cell| (cell.line, cell.column));
+        sort(cells);
         let last = cells.iter().map(|cell| cell.column).max();
         let mut columns = vec![0u16; last.map_or(0, |last| usize::from(last) + 1)];
         for cell in cells.iter() {
@@ -210,4 +259,10 @@ impl Book {
             _ => Ok(self.sheets),
         }
     }
+}
+
+/// Of two cells at one position, the one that was read first counts.
+fn sort(cells: &mut Vec<Stored>) {
+    cells.sort_unstable_by_key(|cell| (cell.line, cell.column, cell.start));
+    cells.dedup_by_key(|cell| (cell.line, cell.column));
 }

@@ -95,7 +95,6 @@ impl Table {
             .ok_or_else(too_long)
     }
 
-    /// A cell that spans others has its text in the first, as a merged cell in a workbook.
     fn start_cell(&mut self, tag: Tag<'_>, book: &mut Book) -> Result<(), ReadError> {
         self.end_cell(book)?;
         self.lines = self.lines.max(1);
@@ -112,6 +111,7 @@ impl Table {
         self.covered.resize(self.covered.len().max(end as usize), 0);
         self.covered[first as usize..end as usize].fill(line + lines);
         self.column = end;
+        book.merge(&mut self.sheet, (line, first), lines)?;
         self.cell = Some(OpenCell {
             at: (line, first),
             text: String::new(),

@@ -195,7 +195,12 @@ impl Table {
         styles: &Styles,
         book: &mut Book,
     ) -> Result<(), ReadError> {
-        let [count, style] = attributes(tag, ["number-columns-repeated", "style-name"])?;
+        let names = [
+            "number-columns-repeated",
+            "number-rows-spanned",
+            "style-name",
+        ];
+        let [count, span, style] = attributes(tag, names)?;
         let columns = self.column..self.column.saturating_add(repetitions(&count)?);
         self.column = columns.end;
         let mut content = content(tag, text.trim())?;
@@ -204,6 +209,7 @@ impl Table {
         }
         at_most("lines", self.lines as usize, LINES_MAX)?;
         at_most("columns", columns.end as usize, COLUMNS_MAX)?;
+        let span = repetitions(&span)?;
         let has_struck_style = styles.struck.contains(&*style);
         for column in columns {
             let of_column = self.struck_columns.get(column as usize) == Some(&true);
@@ -211,6 +217,7 @@ impl Table {
                 has_struck_style || style.is_empty() && (self.is_row_struck || of_column);
             for line in self.line..self.line.saturating_add(self.lines) {
                 book.put(&mut self.sheet, (line, column), &content)?;
+                book.merge(&mut self.sheet, (line, column), span)?;
             }
         }
         Ok(())

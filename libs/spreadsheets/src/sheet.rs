@@ -12,7 +12,8 @@ const CHUNK_BYTES: usize = 1 << 18;
 /// The bits of [`Stored::length_and_marks`].
 const LENGTH: u16 = (1 << 12) - 1;
 const STRUCK: u16 = 1 << 12;
-const CONVERSION_SHIFT: u16 = 13;
+const MERGED: u16 = 1 << 13;
+const CONVERSION_SHIFT: u16 = 14;
 const _: () = assert!(CELL_CHARS_MAX * 4 <= LENGTH as usize);
 
 /// The reason why a workbook's cell may differ from what was typed.
@@ -31,6 +32,17 @@ pub(crate) struct Stored {
     pub start: u32,
     pub column: u16,
     length_and_marks: u16,
+}
+
+impl Stored {
+    /// The same content in a further line of a merged cell.
+    pub fn continued_in(self, line: u32) -> Self {
+        Self {
+            line,
+            length_and_marks: self.length_and_marks | MERGED,
+            ..self
+        }
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -53,6 +65,8 @@ pub struct Sheet {
     chunks: Vec<String>,
     pub(crate) cells: Vec<Stored>,
     rows: Vec<StoredRow>,
+    /// The line, column and last line of each merged cell, until the sheet is finished.
+    pub(crate) merged: Vec<(u32, u32, u32)>,
 }
 
 /// The part of a cell that is kept.
@@ -96,18 +110,22 @@ impl Sheet {
             Some(_) => {}
         }
         let last = self.chunks.len() - 1;
-        // Doubling would reserve up to twice the memory that the limits count.
-        if self.cells.capacity() == self.cells.len() {
-            self.cells.reserve_exact(1 + self.cells.len() / 4);
-        }
         let conversion = conversion.map_or(0, |kind| kind as u16) << CONVERSION_SHIFT;
-        self.cells.push(Stored {
+        self.add_cell(Stored {
             line,
             start: (last * CHUNK_BYTES + self.chunks[last].len()) as u32,
             column,
             length_and_marks: text.len() as u16 | conversion | if is_struck { STRUCK } else { 0 },
         });
         self.chunks[last].push_str(text);
+    }
+
+    pub(crate) fn add_cell(&mut self, cell: Stored) {
+        // Doubling would reserve up to twice the memory that the limits count.
+        if self.cells.capacity() == self.cells.len() {
+            self.cells.reserve_exact(1 + self.cells.len() / 4);
+        }
+        self.cells.push(cell);
     }
 
     /// Makes a row of `filled` consecutive cells, whose columns ascend.
@@ -122,7 +140,7 @@ impl Sheet {
         }
     }
 
-    fn text_of(&self, cell: &Stored) -> &str {
+    pub(crate) fn text_of(&self, cell: &Stored) -> &str {
         let (chunk, start) = (
             cell.start as usize / CHUNK_BYTES,
             cell.start as usize % CHUNK_BYTES,
@@ -207,6 +225,20 @@ impl<'a> Row<'a> {
         let mut cells = self.stored().iter();
         let struck = cells.find(|cell| cell.length_and_marks & STRUCK != 0);
         struck.map(|cell| cell.column.into())
+    }
+
+    /// Whether a cell has its content from a merged cell that starts above it.
+    pub fn is_merged(self, column: usize) -> bool {
+        self.find(column)
+            .is_some_and(|cell| cell.length_and_marks & MERGED != 0)
+    }
+
+    /// As [`Self::filled`], without the merged cells that start above the row.
+    pub fn own(self) -> impl Iterator<Item = &'a str> {
+        let cells = self.stored().iter();
+        cells
+            .filter(|cell| cell.length_and_marks & MERGED == 0)
+            .map(move |cell| self.sheet.text_of(cell))
     }
 
     pub fn cells(self) -> impl Iterator<Item = &'a str> + Clone {

@@ -26,6 +26,7 @@ const BOUND_SHEET: u16 = 0x0085;
 const MUL_RK: u16 = 0x00bd;
 const RICH_LABEL: u16 = 0x00d6;
 const XF: u16 = 0x00e0;
+const MERGED_CELLS: u16 = 0x00e5;
 const SST: u16 = 0x00fc;
 const LABEL_SST: u16 = 0x00fd;
 const NUMBER: u16 = 0x0203;
@@ -109,6 +110,7 @@ fn read_stream(stream: &[u8], book: &mut Book) -> Result<(), ReadError> {
                 depth = 0;
             }
             (EOF, ..) => depth = depth.saturating_sub(1),
+            (MERGED_CELLS, 1, Some(sheet)) => add_merged(&mut record, sheet, book)?,
             (_, 1, Some(sheet)) => globals.add_cells(&mut record, &mut formula, sheet, book)?,
             (_, 1, None) => globals.add(&mut record, book)?,
             _ => {}
@@ -119,6 +121,19 @@ fn read_stream(stream: &[u8], book: &mut Book) -> Result<(), ReadError> {
         0 => Ok(()),
         _ => Err(damaged("it is incomplete")),
     }
+}
+
+fn add_merged(
+    record: &mut Record<'_>,
+    sheet: &mut Sheet,
+    book: &mut Book,
+) -> Result<(), ReadError> {
+    for _ in 0..record.u16()? {
+        let [first, last, column] = [record.u16()?, record.u16()?, record.u16()?].map(u32::from);
+        record.skip(2)?;
+        book.merge(sheet, (first, column), (last + 1).saturating_sub(first))?;
+    }
+    Ok(())
 }
 
 impl Globals {

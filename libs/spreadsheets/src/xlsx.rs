@@ -13,17 +13,25 @@ use crate::{ReadError, Sheet};
 
 /// Adds the sheets of `file`, which `archive` has opened, to `book`.
 pub(crate) fn read(file: &[u8], archive: Archive<'_>, book: &mut Book) -> Result<(), ReadError> {
+    let directory = archive.central_directory_start();
+    let (unreadable, has_merged) = xlsx_parts::count(archive, book)?;
     let guard = Guard {
-        directory: archive.central_directory_start(),
+        directory,
         is_open: Cell::new(false),
-        unreadable: xlsx_parts::count(archive, book)?,
+        unreadable,
         read: Cell::new(0),
         refusal: Cell::new(None),
     };
-    read_sheets(file, &guard, book).map_err(|error| guard.refusal.take().unwrap_or(error))
+    read_sheets(file, &guard, has_merged, book)
+        .map_err(|error| guard.refusal.take().unwrap_or(error))
 }
 
-fn read_sheets(file: &[u8], guard: &Guard, book: &mut Book) -> Result<(), ReadError> {
+fn read_sheets(
+    file: &[u8],
+    guard: &Guard,
+    has_merged: bool,
+    book: &mut Book,
+) -> Result<(), ReadError> {
     let mut workbook: Xlsx<_> =
         Xlsx::new(GuardedFile(Cursor::new(file), guard)).map_err(damaged)?;
     guard.read.set(0);
@@ -53,6 +61,17 @@ fn read_sheets(file: &[u8], guard: &Guard, book: &mut Book) -> Result<(), ReadEr
             let font = style.and_then(|it| it.font.as_ref());
             content.is_struck = font.is_some_and(|font| font.has_strikethrough());
             book.put(&mut sheet, cell.get_position(), &content)?;
+        }
+        drop(reader);
+        if has_merged {
+            // This reads the sheet's part again.
+            let read = guard.read.get();
+            let ranges = workbook.merge_cells_by_sheet_name(&about.name);
+            for range in ranges.map_err(damaged)? {
+                let lines = range.end.0.saturating_sub(range.start.0).saturating_add(1);
+                book.merge(&mut sheet, range.start, lines)?;
+            }
+            guard.read.set(read);
         }
         sheet.name = about.name;
         sheet.is_hidden = about.visible != SheetVisible::Visible;

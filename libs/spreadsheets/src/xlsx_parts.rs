@@ -32,14 +32,18 @@ struct Counts {
     /// Bytes of shared strings, defined names and relationships.
     kept: usize,
     sheets: usize,
+    merged: usize,
     /// Cell formats and their parts.
     styles: usize,
     /// Bytes of the longest element of each kind in [`COPIED`].
     longest: [usize; COPIED.len()],
 }
 
-/// Reserves calamine's memory in `book`.
-pub(crate) fn count(mut archive: Archive<'_>, book: &mut Book) -> Result<Unreadable, ReadError> {
+/// Reserves calamine's memory in `book`. Also returns whether any cells are merged.
+pub(crate) fn count(
+    mut archive: Archive<'_>,
+    book: &mut Book,
+) -> Result<(Unreadable, bool), ReadError> {
     let (mut counts, mut unreadable) = (Counts::default(), Unreadable::new());
     for part in 0..archive.len() {
         let part = archive.by_index(part).map_err(damaged)?;
@@ -61,8 +65,9 @@ pub(crate) fn count(mut archive: Archive<'_>, book: &mut Book) -> Result<Unreada
     let style = size_of::<calamine::Style>() + style_parts.iter().sum::<usize>();
     let copied = counts.styles.saturating_mul(style) + counts.sheets * path;
     at_most("bytes of styles and paths", copied, STYLE_BYTES_MAX)?;
-    book.reserve(copied + counts.kept)?;
-    Ok(unreadable)
+    let ranges = 2 * counts.merged * size_of::<calamine::Dimensions>();
+    book.reserve(copied + counts.kept + ranges)?;
+    Ok((unreadable, counts.merged > 0))
 }
 
 impl Counts {
@@ -101,6 +106,7 @@ impl Counts {
         match name {
             b"c" | b"si" | b"definedName" | b"Relationship" => {}
             b"sheet" => self.sheets += 1,
+            b"mergeCell" => self.merged += 1,
             _ if name == b"xf" || COPIED.contains(&name) => self.styles += 1,
             _ => return false,
         }

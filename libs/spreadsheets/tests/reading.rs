@@ -175,6 +175,34 @@ fn a_named_style_of_ods_strikes_through() {
 }
 
 #[test]
+fn a_merged_cell_is_in_each_of_its_rows() {
+    let _alone = alone();
+    let cell = |at: &str, value: u8| format!(r#"<c r="{at}"><v>{value}</v></c>"#);
+    let rows = [cell("A1", 1), cell("B2", 2), cell("B4", 3)].concat();
+    let xlsx_rows = format!(
+        r#"<row>{rows}</row></sheetData><mergeCells><mergeCell ref="A1:A3"/></mergeCells><sheetData>"#
+    );
+    let ods_rows = r#"<t:table-row><t:table-cell o:value="1" t:number-rows-spanned="3"/></t:table-row>
+        <t:table-row><t:covered-table-cell/><t:table-cell o:value="2"/></t:table-row><t:table-row/>
+        <t:table-row><t:table-cell/><t:table-cell o:value="3"/></t:table-row>"#;
+    let xls_cells = [
+        xls_cell(0x203, 0, 0, &1_f64.to_le_bytes()),
+        xls_cell(0x203, 1, 1, &2_f64.to_le_bytes()),
+        xls_cell(0x203, 3, 1, &3_f64.to_le_bytes()),
+        record(0xe5, &[&[1, 0, 0, 0, 2, 0, 0, 0, 0, 0]]),
+    ];
+    for file in [
+        xlsx(&xlsx_rows, "", 0),
+        ods(ods_rows, 0),
+        xls(6, &[], &xls_cells.concat()),
+        "<table><tr><td rowspan=3>1<tr><td>2<tr><tr><td><td>3</table>".into(),
+    ] {
+        let sheets = read(&file).expect("a table");
+        assert_eq!(lines(&sheets[0]), ["1: 1|", "2: 1|2", "4: |3"]);
+    }
+}
+
+#[test]
 fn excel_95_has_a_code_page_and_cells_in_any_order() {
     let _alone = alone();
     let cells = [
@@ -215,7 +243,7 @@ fn html_tables_are_read_and_other_markup_is_refused() {
         [
             "1: Sold||Name",
             "2: A|TK-1|Zoë Rösch & R&D",
-            "3 struck: |TK-2|1 < 2"
+            "3 struck: A|TK-2|1 < 2"
         ]
     );
     assert_eq!(
@@ -323,6 +351,17 @@ fn files_that_expand_are_refused_within_their_memory() {
                 .into(),
             "bytes in memory",
             4,
+        ),
+        (
+            ods(
+                &ods_row(10_000, 1, "1").replace(
+                    "t:number-col",
+                    r#"t:number-rows-spanned="9999" t:number-col"#,
+                ),
+                0,
+            ),
+            "bytes in its cells",
+            8,
         ),
         (format!("a\n{long}").into(), "line 2 has more than", 8),
         (directory, "5000 parts", 1),

@@ -254,7 +254,7 @@ fn title_rows(sheet: &Sheet, choices: &Choices) -> usize {
 
 /// `Total, 3` is one; the guest `Suma Rao` and the code `SUM-17` are not.
 pub fn is_total_row(row: &Row<'_>) -> bool {
-    let mut cells = row.filled();
+    let mut cells = row.own();
     let first = cells.next().unwrap_or_default();
     let (word, rest) = first.split_once(' ').unwrap_or((first, ""));
     let is_figure = |cell: &str| !cell.starts_with(char::is_alphabetic) && !is_internal_id(cell);

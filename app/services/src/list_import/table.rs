@@ -77,6 +77,11 @@ fn remove_titles<'a>(
     is_json: bool,
     preview: &mut ListPreview,
 ) -> Vec<Row<'a>> {
+    // A header with two tiers has the key's heading in a merged cell.
+    if let Some((header, key)) = layout.header.zip(columns.key()) {
+        let is_tier = |row: &Row<'_>| row.is_merged(key) && row.text(key) == header.text(key);
+        layout.rows.retain(|row| !is_tier(row));
+    }
     let Some(code) = columns.position(ColumnMeaning::Code) else {
         return columns
             .key()

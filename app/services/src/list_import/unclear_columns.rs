@@ -59,6 +59,12 @@ pub fn ask(
             (Name, ListKind::Guests) => list
                 .has_other_names(column)
                 .then_some((FindingCode::NameAssumed, false)),
+            // The rows of a merged number may share its tickets.
+            (Quantity | Companions, ListKind::Guests)
+                if list.rows.iter().any(|row| row.is_merged(at)) =>
+            {
+                Some((FindingCode::QuantityUnclear, true))
+            }
             (Quantity, ListKind::Guests) => list.may_leave_out_guest(at, column),
             (Ignore, _) if !view.statuses.is_empty() => None,
             (Ignore, ListKind::Guests) => list

@@ -78,8 +78,7 @@ impl Lines {
     fn add(&mut self, row: Row<'_>) -> Result<(), Fault> {
         let (columns, line) = (&self.columns, row.line);
         let cells = &row.cells().collect::<Vec<_>>();
-        let first = cells.iter().find(|cell| !cell.trim().is_empty());
-        if first.is_some_and(|first| is_total(first)) {
+        if row.own().next().is_some_and(is_total) {
             self.totals.push(line);
             return Ok(());
         }
