@@ -34,6 +34,7 @@ struct OpenCell {
 /// Adds the tables of `text` to `book`.
 pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
     let mut tables: Vec<Table> = Vec::new();
+    let mut has_end = false;
     for token in Tokens::of(text) {
         match (token, tables.last_mut()) {
             (Token::Start(tag), _) if tag.is("table") => {
@@ -44,12 +45,17 @@ pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
                 table.finish(book)?;
                 tables.pop();
             }
+            (Token::End(tag), _) if tag.is_any(&["body", "html"]) => has_end = true,
             (token, Some(table)) => table.add(token, book)?,
             (_, None) => {}
         }
         if book.is_full() {
             return Ok(());
         }
+    }
+    if !tables.is_empty() && !has_end {
+        let error = "the file ends inside a table; download it again".to_owned();
+        return Err(ReadError::CsvInvalid { error });
     }
     tables.iter_mut().try_for_each(|table| table.finish(book))
 }

@@ -236,7 +236,9 @@ fn html_tables_are_read_and_other_markup_is_refused() {
         "Warning: slow query\n<HTML><style>td { a: '<td>' }</style><!-- <table> --><TABLE border=1>
         <tr><th colspan=2>Sold<th title='a > b'>Name
         <tr><td rowspan=\"2\">A<td>TK-1</td><td><b>Zo&euml;</b>&nbsp;R&#246;sch<br>&amp; R&D
-        <tr><td><del>TK-2</del><td>1 < 2</table><table><tr><td>End";
+        <tr><td><del>TK-2</del><td>1 < 2</table><table><tr><td>End</HTML>";
+    let cut = read(page.trim_end_matches("d</HTML>").as_bytes());
+    assert!(matches!(cut, Err(ReadError::CsvInvalid { .. })));
     let sheets = read(page.as_bytes()).expect("tables");
     assert_eq!(
         lines(&sheets[0]),
