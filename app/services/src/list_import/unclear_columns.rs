@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::batches::TICKETS_PER_GUEST_MAX;
 use api_types::imports::ColumnMeaning::*;
 use api_types::imports::FindingCode;
+use charts::formats::words;
 use spreadsheets::Row;
 
 use super::choices::ListKind;
@@ -18,7 +19,7 @@ use super::dates::{event_key, is_timestamp};
 use super::doubts::{Doubt, Inquiry};
 use super::findings::{Fault, NAMED_MAX, finding};
 use super::headings::{CODE_CERTAIN, names_guests};
-use super::shape::{few_groups, is_full_name, most};
+use super::shape::{are_alike, few_groups, is_full_name, most};
 use super::status_words::{exact_key, has_negation, status_key, yes_or_no};
 use super::terms::{Term, names_detail};
 use super::titles::names_group;
@@ -53,8 +54,7 @@ pub fn ask(
     {
         let view = &mut inquiry.preview.columns[at];
         let unclear = match (column.meaning, inquiry.choices.kind) {
-            (Code, _) => list
-                .has_other_codes(column)
+            (Code, _) => (list.has_other_codes(column) || list.has_further_codes(at, column))
                 .then_some((FindingCode::CodeUnclear, false)),
             (Name, ListKind::Guests) => list
                 .has_other_names(column)
@@ -66,6 +66,9 @@ pub fn ask(
                 Some((FindingCode::QuantityUnclear, true))
             }
             (Quantity, ListKind::Guests) => list.may_leave_out_guest(at, column),
+            (Quantity, ListKind::Tickets) => list
+                .has_several_per_code(at)
+                .then_some((FindingCode::QuantityUnclear, false)),
             (Ignore, _) if !view.statuses.is_empty() => None,
             (Ignore, ListKind::Guests) => list
                 .may_add_guests(at, column)
@@ -246,6 +249,22 @@ impl Rows<'_> {
         codes.rating < CODE_CERTAIN && self.columns.iter().any(has_codes)
     }
 
+    /// As with `Barcode 2` beside `Barcode`: an unused column has the heading of the codes in its own, and other codes of their form.
+    fn has_further_codes(&self, at: usize, codes: &Column) -> bool {
+        let heading = words(&codes.heading);
+        self.columns.iter().any(|(other, it)| {
+            let is_further = |(code, cell): (&str, &str)| code != cell && are_alike(code, cell);
+            it.meaning == Ignore
+                && !it.is_chosen
+                && !it.is_detail()
+                && (it.sample.len() > 1 || it.has_blanks)
+                && heading.iter().all(|word| words(&it.heading).contains(word))
+                && codes.rating >= CODE_CERTAIN
+                && !it.terms.has(Term::Id)
+                && self.cells(at).zip(self.cells(other)).any(is_further)
+        })
+    }
+
     /// Whether the names were assumed under an unknown heading, and an unused column could have them as well.
     fn has_other_names(&self, names: &Column) -> bool {
         let has_names = |(_, it): (usize, &Column)| {
@@ -272,6 +291,22 @@ impl Rows<'_> {
             && self.columns.position(Companions).is_none()
             && !column.sample.iter().all(|cell| cell.starts_with('+'));
         is_unclear.then_some((FindingCode::QuantityUnclear, true))
+    }
+
+    /// Whether a quantity above 1 is not just the size of an order that has a row for each ticket.
+    fn has_several_per_code(&self, at: usize) -> bool {
+        let size = |row: &Row<'_>| count(row.text(at)).unwrap_or(1) as usize;
+        let has_orders = |(other, _): (usize, &Column)| {
+            let mut orders = self.rows.chunk_by(|one, next| {
+                one.text(other) == next.text(other) && size(one) == size(next)
+            });
+            other != at
+                && orders.all(|rows| {
+                    size(&rows[0]) == 1
+                        || size(&rows[0]) == rows.len() && !rows[0].text(other).is_empty()
+                })
+        };
+        self.rows.iter().any(|row| size(row) > 1) && !self.columns.iter().any(has_orders)
     }
 
     /// An unused column of a ticket list with small numbers, which are mostly 1 or 2.
