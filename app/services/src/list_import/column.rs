@@ -13,7 +13,7 @@ use super::shape::GROUPS_MAX;
 use super::status_words::{
     AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no,
 };
-use super::terms::{Term, Terms, names_detail};
+use super::terms::{PRODUCT_WORDS, Term, Terms, names_detail};
 use super::validity::of_value;
 
 /// Distinct values by which a column is judged. They are collected from all rows, so a rare status is among them.
@@ -161,6 +161,7 @@ impl Column {
                 T::Child,
                 T::Barcode,
             ])
+            || self.terms.has(T::Setting) && self.terms.has(T::Ticket)
             || self.terms.is(T::Name, &[T::Ticket])
             || self.terms.is(T::Ticket, &[T::Id, T::Number, T::Code])
             || self.terms.is_bare_date() && self.mostly(has_digit)
@@ -191,6 +192,23 @@ impl Column {
         self.meaning == Ignore && !self.is_chosen && self.terms.has(Term::Note)
     }
 
+    fn has_word(&self, list: &str) -> bool {
+        words(&self.heading)
+            .iter()
+            .any(|word| is_listed(list, word))
+    }
+
+    pub fn is_price(&self) -> bool {
+        self.has_word(PRICE_WORDS) || self.terms.is(Term::Amount, &[Term::Paid, Term::Ticket])
+    }
+
+    pub fn has_products(&self) -> bool {
+        matches!(self.meaning, TicketType | Ignore)
+            && !self.is_chosen
+            && self.terms.is(Term::Type, &[Term::Name, Term::Label])
+            && self.has_word(PRODUCT_WORDS)
+    }
+
     pub fn is_name_part(&self) -> bool {
         matches!(self.meaning, Name | FirstName | MiddleName | LastName)
     }
@@ -203,19 +221,13 @@ impl Column {
             || self
                 .terms
                 .has_any(&[Term::Messaging, Term::Email, Term::Address, Term::Link]);
-        let is_price = || {
-            words(&self.heading)
-                .iter()
-                .any(|word| is_listed(PRICE_WORDS, word))
-                || self.terms.is(Term::Amount, &[Term::Paid, Term::Ticket])
-        };
         if is_excluded && !self.is_name_part() {
             None
         } else if self.terms.has(Term::Note) {
             Some(|text| suggests_void(text) || is_valid(&words(text).join(" ")) == Some(false))
         } else if self.is_name_part() || self.has_status(mentions_cancellation) {
             Some(suggests_void)
-        } else if self.meaning == Ignore && (is_price() || self.has_opposite_amounts()) {
+        } else if self.meaning == Ignore && (self.is_price() || self.has_opposite_amounts()) {
             Some(is_negative)
         } else {
             None

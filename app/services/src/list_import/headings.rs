@@ -58,7 +58,7 @@ fn validity(kind: ListKind, terms: &Terms, heading: &str) -> Option<Meaning> {
         });
     }
     let is_foreign = terms.has_any(&[
-        Email, Messaging, CheckIn, Address, Buyer, Date, Timestamp, Event, Other, Note,
+        Email, Messaging, CheckIn, Address, Buyer, Date, Timestamp, Event, Setting, Other, Note,
     ]);
     (terms.has_any(&[Status, State]) && !is_foreign).then_some(Meaning::Status)
 }

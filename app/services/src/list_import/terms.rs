@@ -60,6 +60,8 @@ pub enum Term {
     Event,
     /// A subject whose status is not that of the ticket.
     Messaging,
+    /// A venue or a season, which can tell events apart.
+    Setting,
     /// Known to name neither a ticket nor a person.
     Other,
     /// Can make a ticket void, or mean something else.
@@ -120,8 +122,8 @@ const WORDS: &[(Term, &str)] = &[
         accompagnatori"),
     (Term::Seat, "sieges asientos butacas"),
     (Term::Rang, "rang"),
-    (Term::Type, "type types typ tipo art soort tarif tariff tarifa tarief rate product produkt produit producto item artikel preisart \
-        prodotto tariffa tipologia"),
+    (Term::Type, "type types typ tipo art soort tarif tariff tarifa tarief rate preisart tariffa tipologia"),
+    (Term::Type, PRODUCT_WORDS),
     (Term::Label, "label title titel bezeichnung libelle"),
     (Term::List, "list liste lista lijst"),
     (Term::CheckIn, "check checkin checked scan scanned einlass eintritt entry toegang incheck compostage arrived arrival attended used \
@@ -130,7 +132,8 @@ const WORDS: &[(Term, &str)] = &[
         livraison envio verzend"),
     (Term::Event, "event show performance occasion start veranstaltung vorstellung termin beginn evenement seance representation \
         spectacle debut evento funcion sesion inicio voorstelling auffuhrung spettacolo replica inizio"),
-    (Term::Other, "venue voucher coupon discount promo gutschein rabatt bon cupon vale descuento korting company organisation \
+    (Term::Setting, "venue season saison"),
+    (Term::Other, "voucher coupon discount promo gutschein rabatt bon cupon vale descuento korting company organisation \
         organization firma entreprise societe empresa bedrijf phone telefon telephone telefono telefoon tax currency language user image \
         format price preis prix precio prijs salutation anrede policy protection insurance deadline fee fees buono sconto azienda \
         prezzo"),
@@ -146,6 +149,8 @@ const WORDS: &[(Term, &str)] = &[
         van het en je uw volledige di dell della"),
 ];
 
+/// Some shops sell the ticket types of one event as products, and others whole events.
+pub const PRODUCT_WORDS: &str = "product produkt produit producto prodotto item artikel";
 /// Words for a part of the audience.
 pub const GROUP_WORDS: &str =
     "table tisch mesa tafel tavolo group gruppe groupe grupo groep gruppo bus";
@@ -153,7 +158,7 @@ pub const GROUP_WORDS: &str =
 const DETAIL_WORDS: &str = "channel kanal canal canale kanaal method methode mode moyen forma modalita provider source seller agent \
     verkaufsstelle gate entrance eingang door puerta porte ingang varco gender geschlecht age alter birth meal menu diet dietary essen \
     allergies shirt wheelchair rollstuhl role rolle funktion fonction cargo position department abteilung outlet publication medium \
-    affiliation institution host variation locale kaufdatum season saison vip vente vertriebsweg pk concession ermaßigung reduction riduzione";
+    affiliation institution host variation locale kaufdatum vip vente vertriebsweg pk concession ermaßigung reduction riduzione";
 
 static TERMS: LazyLock<BTreeMap<&str, Term>> = LazyLock::new(|| {
     let lists = WORDS.iter();
@@ -199,6 +204,7 @@ impl Terms {
                     | Term::Buyer
                     | Term::Order
                     | Term::Event
+                    | Term::Setting
                     | Term::Other
                     | Term::First
                     | Term::Last

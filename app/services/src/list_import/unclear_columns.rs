@@ -43,6 +43,7 @@ pub fn ask(
     records: &mut [Record<'_>],
 ) -> Result<(), Fault> {
     ask_about_ticket_types(inquiry, columns, records)?;
+    ask_about_products(inquiry, columns, records)?;
     ask_about_notes(inquiry, columns, records)?;
     let list = Rows {
         columns,
@@ -117,6 +118,34 @@ fn ask_about_ticket_types(
             .contains_key(&text)
             .then(|| Doubt::new(FindingCode::TypeUnclear, at, &text))?;
         Some(doubt.blocking_if(false).among(dated.len(), "types"))
+    })
+}
+
+/// Products are taken for ticket types if another column names the event, or if no two have the same price.
+fn ask_about_products(
+    inquiry: &mut Inquiry<'_>,
+    columns: &Columns,
+    records: &mut [Record<'_>],
+) -> Result<(), Fault> {
+    let find = |test: fn(&Column) -> bool| columns.iter().position(|(_, it)| test(it));
+    let is_open = |at: &usize| inquiry.preview.columns[*at].statuses.is_empty();
+    let Some(at) = find(Column::has_products).filter(is_open) else {
+        return Ok(());
+    };
+    let has_event = find(|it| it.terms.has(Term::Event) && it.terms.names_event()).is_some();
+    let has_own_prices = find(Column::is_price).is_some_and(|price| {
+        let mut products = BTreeMap::new();
+        valid_rows(records)
+            .all(|row| *products.entry(row.text(price)).or_insert(row.text(at)) == row.text(at))
+    });
+    let products = few_groups(valid_rows(records), at).filter(|_| !has_event && !has_own_prices);
+    let Some(products) = products else {
+        return Ok(());
+    };
+    inquiry.ask(records, |(row, _)| {
+        let text = tidy(row.text(at));
+        let doubt = (!text.is_empty()).then(|| Doubt::new(FindingCode::TypeUnclear, at, &text))?;
+        Some(doubt.blocking_if(false).among(products.len(), "types"))
     })
 }
 
