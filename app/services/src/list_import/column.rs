@@ -7,7 +7,7 @@ use charts::formats::words;
 
 use super::choices::ListKind;
 use super::content::{count, has_digit, is_digits, is_listed, is_negative, tidy};
-use super::dates::{has_date, is_date, is_occasion, is_timestamp};
+use super::dates::{has_date, is_date, is_occasion, is_time, is_timestamp};
 use super::headings::Rating;
 use super::shape::GROUPS_MAX;
 use super::status_words::{
@@ -166,7 +166,8 @@ impl Column {
             || self.terms.is(T::Ticket, &[T::Id, T::Number, T::Code])
             || self.terms.is_bare_date() && self.mostly(has_digit)
             || self.mostly(|cell| {
-                status_key(cell) == AMOUNT && !has_date(cell) || cell.contains(['€', '$', '£', '@'])
+                status_key(cell) == AMOUNT && !has_date(cell) && !is_time(cell)
+                    || cell.contains(['€', '$', '£', '@'])
             });
         // As in `Order outcome`.
         let is_about_order = self.terms.is(T::Unknown, &[T::Order])

@@ -47,6 +47,12 @@ pub fn is_occasion(cell: &str) -> bool {
     is_start(cell) || !is_bare_date && !is_timestamp(cell) && event_key(cell).is_some()
 }
 
+/// As in `2.30pm` and `19.30 Uhr`, which are no amounts.
+pub fn is_time(text: &str) -> bool {
+    let unit = text.trim_start_matches(|it: char| it.is_ascii_digit() || ". ".contains(it));
+    is_listed(OTHER_WORDS, &unit.to_lowercase())
+}
+
 /// Whether a text is a date and nothing else.
 pub fn is_date(text: &str) -> bool {
     words(text).iter().all(|word| is_date_word(word)) && has_date(text)
