@@ -15,7 +15,7 @@ use super::layout::{COLUMNS_MAX, Layout};
 use super::questions;
 use super::source::open;
 use super::terms::Terms;
-use super::titles::{is_ticket, remove_rows_without_code, skip_guest_headings};
+use super::titles::{announces_more, is_ticket, remove_rows_without_code, skip_guest_headings};
 use super::validity::{self, Record, Verdict};
 
 /// Lines of a guest list, including those that get no ticket.
@@ -92,7 +92,10 @@ fn remove_titles<'a>(
     preview
         .notes
         .extend(listing(FindingCode::LinesWithoutCode, lines));
-    removed.retain(|row| is_ticket(*row, columns));
+    let last = layout.rows.last().map_or(0, |row| row.line);
+    removed.retain(|row| {
+        is_ticket(*row, columns) || row.line > last && announces_more(*row, layout.rows.len())
+    });
     removed
 }
 

@@ -72,6 +72,21 @@ pub fn remove_rows_without_code<'a>(
     rows.extract_if(.., lacks_code).collect()
 }
 
+/// Whether a footer says that the list goes on, as `Page 1 of 3` does, or `1 to 10 of 27` below 10 `rows`.
+pub fn announces_more(row: Row<'_>, rows: usize) -> bool {
+    let text = row.filled().next().unwrap_or_default();
+    let numbers: Vec<usize> = words(text)
+        .iter()
+        .filter_map(|word| word.parse().ok())
+        .collect();
+    let has_more = match numbers[..] {
+        [1, pages] => pages > 1,
+        [1, shown, all] => shown == rows && all > shown,
+        _ => false,
+    };
+    has_more && is_lone(row) && !has_date(text)
+}
+
 /// Whether a row without a code has a holder or a seat, as a ticket does.
 pub fn is_ticket(row: Row<'_>, columns: &Columns) -> bool {
     let cell = |meaning| columns.position(meaning).map_or("", |at| row.text(at));
