@@ -28,6 +28,9 @@ use super::validity::{Record, valid_rows};
 /// Shorter values are running numbers rather than ticket codes.
 pub const CODE_BYTES_MIN: usize = 6;
 
+/// An average order has no more tickets.
+const ORDER_ROWS_MAX: usize = 3;
+
 /// The valid rows of a list.
 struct Rows<'a> {
     columns: &'a Columns,
@@ -234,7 +237,14 @@ impl Rows<'_> {
                 .has_any(&[Term::Event, Term::Void, Term::Doubtful, Term::Status])
             && (has(|it| it.meaning == Status && it.rating > 0)
                 || values.len() > 2 && !is_skewed());
-        (distinct.len() > 1 && !is_implied && !is_harmless)
+        // In a short list, the numbers of orders make a few groups as well.
+        let has_orders = values.len() > ORDER_ROWS_MAX
+            && self.rows.len() <= values.len() * ORDER_ROWS_MAX
+            && !column.terms.has(Term::Event)
+            && values.iter().all(|it| {
+                it.chars().all(char::is_alphanumeric) && it.matches(char::is_numeric).count() > 3
+            });
+        (distinct.len() > 1 && !is_implied && !is_harmless && !has_orders)
             .then_some((FindingCode::ColumnUnclear, false))
     }
 
