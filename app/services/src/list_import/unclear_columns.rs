@@ -401,18 +401,36 @@ impl Rows<'_> {
         } else if is_person(column) && column.mostly(|cell| yes_or_no(&status_key(cell)).is_some())
         {
             true
-        } else if column.mostly(is_full_name) && self.names_others(at, key) {
-            if !(is_person(column)
-                || column.heading.is_empty()
-                || has_blanks && column.is_unexplained())
-            {
-                return None;
-            }
+        } else if !self.names_others(at, key) {
+            return None;
+        } else if column.mostly(is_full_name) && (is_person(column) || column.heading.is_empty()) {
             is_person(column) && has_blanks
+        } else if (is_person(column) || column.is_unexplained()) && self.has_people(at, column, key)
+        {
+            false
         } else {
             return None;
         };
         Some((FindingCode::QuantityUnclear, is_blocking))
+    }
+
+    /// Whether the cells look like companions: only some guests have one, or each has a different full name.
+    fn has_people(&self, at: usize, column: &Column, key: usize) -> bool {
+        let filled = self.cells(at).filter(|cell| !cell.is_empty()).count();
+        let is_word = |cell: &String| {
+            cell.starts_with(char::is_uppercase)
+                && cell.contains(char::is_lowercase)
+                && cell.chars().all(|it| it.is_alphabetic() || it == '-')
+        };
+        let is_distinct = column.sample.len() >= filled && self.columns.get(key).rating > 0;
+        let are_names = column
+            .sample
+            .iter()
+            .all(|cell| is_full_name(cell) || is_word(cell));
+        match filled < self.rows.len() {
+            true => column.mostly(is_full_name) || is_distinct && are_names,
+            false => is_distinct && column.sample.iter().all(|cell| is_full_name(cell)),
+        }
     }
 
     /// Whether the names in a column are not those of the guests again.
