@@ -7,9 +7,9 @@ use people::address::Address;
 use super::choices::Choices;
 use super::columns::EXAMPLE_CHARS_MAX;
 use super::content::{count, shortened, tidy};
-use super::findings::{Fault, fault};
+use super::findings::{Fault, NAMED_MAX, fault, on_line};
 use super::guest_line::Line;
-use super::parties::{are_numbers_quantities, may_be_party, split_number};
+use super::parties::{Habits, may_be_party};
 use super::shape::is_full_name;
 use super::status_words::{exact_key, status_key, yes_or_no};
 use super::table::{self, Table};
@@ -29,9 +29,9 @@ fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<GuestRequ
     let (mut skipped, mut repeated) = (Vec::new(), Vec::new());
     // A cell that cannot be read is reported with its row.
     let names = records.iter().filter_map(|(row, _)| table.name(*row).ok());
-    let has_quantities = are_numbers_quantities(&names.collect::<Vec<_>>());
+    let habits = Habits::of(&names.collect::<Vec<_>>());
     for &(row, verdict) in records {
-        match guest(table, (row, verdict), has_quantities) {
+        match guest(table, (row, verdict), &habits) {
             Err(fault) => table.refuse(row, *fault),
             Ok(None) => skipped.push(row.line),
             Ok(Some(guest)) => {
@@ -49,11 +49,11 @@ fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<GuestRequ
     Ok(guests)
 }
 
-/// `None` if the row gets no ticket. `has_quantities`: the names of the list end in their quantities.
+/// `None` if the row gets no ticket.
 fn guest(
     table: &mut Table<'_>,
     record: Record<'_>,
-    has_quantities: bool,
+    habits: &Habits,
 ) -> Result<Option<GuestRequest>, Fault> {
     let (row, _) = record;
     let (name, email) = (table.name(row)?, table.cell(row, ColumnMeaning::Email)?);
@@ -69,12 +69,19 @@ fn guest(
         .notes
         .iter()
         .any(|at| Line::parse(&tidy(row.text(*at))).tickets.is_some());
+    let is_blocking = has_note || may_be_party(&line.name);
     if !is_counted
         && !table.is_json
         && line.tickets.is_none()
-        && (has_note || may_be_party(&line.name))
+        && (is_blocking || habits.suggest_party(&line.name))
     {
-        count_party(table, &mut line, has_quantities)?;
+        match count_party(table, &mut line, habits) {
+            Err(unclear) if is_blocking => return Err(unclear),
+            Err(unclear) if table.preview.questions.len() < NAMED_MAX => {
+                table.preview.questions.push(on_line(row.line, *unclear))
+            }
+            _ => {}
+        }
     }
     let quantity = match quantity(table, record, &line)? {
         0 => return Ok(None),
@@ -104,16 +111,14 @@ fn guest(
 }
 
 /// Takes the number of tickets from the end of the name, or from the caller.
-fn count_party(
-    table: &mut Table<'_>,
-    line: &mut Line<'_>,
-    has_quantities: bool,
-) -> Result<(), Fault> {
-    let numbered = split_number(&line.name).map(|(name, count)| (name.to_owned(), count));
+fn count_party(table: &mut Table<'_>, line: &mut Line<'_>, habits: &Habits) -> Result<(), Fault> {
+    let numbered = habits
+        .split(&line.name)
+        .map(|(name, count)| (name.to_owned(), count));
     let mut tickets = numbered
         .as_ref()
         .map(|(_, count)| *count)
-        .filter(|_| has_quantities);
+        .filter(|_| habits.ends_in_quantity);
     if tickets.is_none() {
         let (value, parties) = (exact_key(&line.name), &mut table.preview.parties);
         tickets = table.choices.tickets.get(&value).copied();
