@@ -198,8 +198,10 @@ impl<'a> GuestPattern<'a> {
         }
         let is_capitals = name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
         let has_number = !self.has_digits && has_digit(name);
+        // Titles start above the first guest. Further down, a rare single word is more often a stage name.
+        let is_rare = self.has_few_single_words && self.entries[0].has_words();
         self.has_details
-            || is_single
+            || is_single && !is_rare
             || self.is_set_apart(at)
             || self.has_lower_case && is_capitals
             || name.split_whitespace().count() > NAME_WORDS_MAX
