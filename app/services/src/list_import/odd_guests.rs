@@ -104,6 +104,8 @@ impl<'a> Entry<'a> {
 /// The features that the rows of a guest list usually have.
 pub struct GuestPattern<'a> {
     entries: Vec<Entry<'a>>,
+    /// Lines with known titles, in order.
+    skipped: Vec<u64>,
     key: usize,
     quantity: Option<usize>,
     /// Whether the first row is the file's first line, and can be an unknown header.
@@ -138,6 +140,7 @@ impl<'a> GuestPattern<'a> {
         let details: Vec<usize> = parts.map(|(at, _)| at).chain(quantity).collect();
         let first = layout.rows.first().map_or(0, |row| row.line);
         Self {
+            skipped: layout.skipped.clone(),
             key,
             quantity,
             is_on_top: layout.header.is_none() && layout.skipped.iter().all(|line| *line > first),
@@ -162,17 +165,45 @@ impl<'a> GuestPattern<'a> {
 
     /// In the order of their lines.
     pub fn odd_lines(&self) -> Vec<(u64, Doubt)> {
+        // If one block of lines starts with a title, the others may do so as well.
+        let has_titles =
+            (1..self.entries.len()).any(|at| self.starts_block(at) && self.may_be_title(at));
         let odd = self.entries.iter().enumerate().filter_map(|(at, entry)| {
             let doubt = Doubt::new(FindingCode::GuestUnclear, self.key, &entry.text);
             let doubt = match self.series_length(entry) {
                 Some(length) => doubt.among(length, "numbered"),
                 None if self.may_be_title(at) || self.is_total(at) => doubt,
-                None if self.is_unusual(entry) => doubt.blocking_if(false),
+                None if self.is_unusual(entry) || has_titles && self.starts_block(at) => {
+                    doubt.blocking_if(false)
+                }
                 None => return None,
             };
             Some((entry.row.line, doubt))
         });
         odd.collect()
+    }
+
+    /// Whether a lone cell is at the top or below an empty line, and directly above another row.
+    fn starts_block(&self, at: usize) -> bool {
+        let Entry {
+            row,
+            has_email,
+            has_count,
+            ..
+        } = &self.entries[at];
+        let is_below_gap = match at {
+            0 => self.is_on_top,
+            _ => {
+                self.entries[at - 1].row.line + 1 < row.line
+                    && self.skipped.binary_search(&(row.line - 1)).is_err()
+            }
+        };
+        let next = self.entries.get(at + 1);
+        is_below_gap
+            && is_lone(*row)
+            && !has_email
+            && !has_count
+            && next.is_some_and(|it| it.row.line == row.line + 1)
     }
 
     /// For lines such as `Table 4`, among which the guests stand.
