@@ -34,6 +34,7 @@ struct OpenCell {
 /// Adds the tables of `text` to `book`.
 pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
     let mut tables: Vec<Table> = Vec::new();
+    let mut has_end = false;
     for token in Tokens::of(text) {
         match (token, tables.last_mut()) {
             (Token::Start(tag), _) if tag.is("table") => {
@@ -44,12 +45,17 @@ pub(crate) fn read(text: &str, book: &mut Book) -> Result<(), ReadError> {
                 table.finish(book)?;
                 tables.pop();
             }
+            (Token::End(tag), _) if tag.is_any(&["body", "html"]) => has_end = true,
             (token, Some(table)) => table.add(token, book)?,
             (_, None) => {}
         }
         if book.is_full() {
             return Ok(());
         }
+    }
+    if !tables.is_empty() && !has_end {
+        let error = "the file ends inside a table; download it again".to_owned();
+        return Err(ReadError::CsvInvalid { error });
     }
     tables.iter_mut().try_for_each(|table| table.finish(book))
 }
@@ -66,6 +72,7 @@ impl Table {
             Token::Start(tag) if tag.is_any(&["td", "th"]) => return self.start_cell(tag, book),
             Token::End(tag) if tag.is_any(&["td", "th", "tr"]) => return self.end_cell(book),
             Token::Start(tag) if tag.is_any(&["br", "p", "div", "li"]) => Cow::Borrowed(" "),
+            Token::Start(tag) if tag.is_checked() => Cow::Borrowed("x"),
             Token::Start(tag) => {
                 if let Some(cell) = self.cell.as_mut().filter(|it| it.text.is_empty()) {
                     cell.is_struck |= is_struck(tag);
@@ -94,7 +101,6 @@ impl Table {
             .ok_or_else(too_long)
     }
 
-    /// A cell that spans others has its text in the first, as a merged cell in a workbook.
     fn start_cell(&mut self, tag: Tag<'_>, book: &mut Book) -> Result<(), ReadError> {
         self.end_cell(book)?;
         self.lines = self.lines.max(1);
@@ -111,6 +117,7 @@ impl Table {
         self.covered.resize(self.covered.len().max(end as usize), 0);
         self.covered[first as usize..end as usize].fill(line + lines);
         self.column = end;
+        book.merge(&mut self.sheet, (line, first), lines)?;
         self.cell = Some(OpenCell {
             at: (line, first),
             text: String::new(),

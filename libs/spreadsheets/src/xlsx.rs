@@ -3,27 +3,35 @@
 use std::cell::Cell;
 use std::io::{self, Cursor, Read, Seek, SeekFrom};
 
-use calamine::{Reader, SheetVisible, Xlsx, XlsxError};
+use calamine::{DataRef, Reader, SheetVisible, Xlsx, XlsxError};
 
 use crate::archive::Archive;
 use crate::error::damaged;
-use crate::grid::{Book, Content};
+use crate::grid::{Book, Content, padded_digits};
 use crate::xlsx_parts::{self, Unreadable};
 use crate::{ReadError, Sheet};
 
 /// Adds the sheets of `file`, which `archive` has opened, to `book`.
 pub(crate) fn read(file: &[u8], archive: Archive<'_>, book: &mut Book) -> Result<(), ReadError> {
+    let directory = archive.central_directory_start();
+    let (unreadable, has_merged) = xlsx_parts::count(archive, book)?;
     let guard = Guard {
-        directory: archive.central_directory_start(),
+        directory,
         is_open: Cell::new(false),
-        unreadable: xlsx_parts::count(archive, book)?,
+        unreadable,
         read: Cell::new(0),
         refusal: Cell::new(None),
     };
-    read_sheets(file, &guard, book).map_err(|error| guard.refusal.take().unwrap_or(error))
+    read_sheets(file, &guard, has_merged, book)
+        .map_err(|error| guard.refusal.take().unwrap_or(error))
 }
 
-fn read_sheets(file: &[u8], guard: &Guard, book: &mut Book) -> Result<(), ReadError> {
+fn read_sheets(
+    file: &[u8],
+    guard: &Guard,
+    has_merged: bool,
+    book: &mut Book,
+) -> Result<(), ReadError> {
     let mut workbook: Xlsx<_> =
         Xlsx::new(GuardedFile(Cursor::new(file), guard)).map_err(damaged)?;
     guard.read.set(0);
@@ -44,9 +52,26 @@ fn read_sheets(file: &[u8], guard: &Guard, book: &mut Book) -> Result<(), ReadEr
         let mut sheet = Sheet::default();
         while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
             let mut content = Content::of(cell.get_value());
-            let font = reader.styles().get(style).and_then(|it| it.font.as_ref());
+            let style = reader.styles().get(style);
+            if let Some(format) = style.and_then(|it| it.number_format.as_ref())
+                && matches!(cell.get_value(), DataRef::Int(_) | DataRef::Float(_))
+            {
+                content.pad(padded_digits(&format.format_code));
+            }
+            let font = style.and_then(|it| it.font.as_ref());
             content.is_struck = font.is_some_and(|font| font.has_strikethrough());
             book.put(&mut sheet, cell.get_position(), &content)?;
+        }
+        drop(reader);
+        if has_merged {
+            // This reads the sheet's part again.
+            let read = guard.read.get();
+            let ranges = workbook.merge_cells_by_sheet_name(&about.name);
+            for range in ranges.map_err(damaged)? {
+                let lines = range.end.0.saturating_sub(range.start.0).saturating_add(1);
+                book.merge(&mut sheet, range.start, lines)?;
+            }
+            guard.read.set(read);
         }
         sheet.name = about.name;
         sheet.is_hidden = about.visible != SheetVisible::Visible;

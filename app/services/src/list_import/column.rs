@@ -7,13 +7,13 @@ use charts::formats::words;
 
 use super::choices::ListKind;
 use super::content::{count, has_digit, is_digits, is_listed, is_negative, tidy};
-use super::dates::{has_date, is_occasion, is_timestamp};
+use super::dates::{has_date, is_date, is_occasion, is_time, is_timestamp};
 use super::headings::Rating;
 use super::shape::GROUPS_MAX;
 use super::status_words::{
     AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no,
 };
-use super::terms::{Term, Terms, names_detail};
+use super::terms::{PRODUCT_WORDS, Term, Terms, names_detail};
 use super::validity::of_value;
 
 /// Distinct values by which a column is judged. They are collected from all rows, so a rare status is among them.
@@ -102,6 +102,10 @@ impl Column {
         has_events && self.sample.len() > 1
     }
 
+    pub fn has_event_dates(&self) -> bool {
+        self.terms.has(Term::Event) && self.terms.names_event() && self.mostly(is_date)
+    }
+
     fn has_occasions(&self) -> bool {
         self.sample.iter().all(|cell| is_occasion(cell))
     }
@@ -157,11 +161,13 @@ impl Column {
                 T::Child,
                 T::Barcode,
             ])
+            || self.terms.has(T::Setting) && self.terms.has(T::Ticket)
             || self.terms.is(T::Name, &[T::Ticket])
             || self.terms.is(T::Ticket, &[T::Id, T::Number, T::Code])
             || self.terms.is_bare_date() && self.mostly(has_digit)
             || self.mostly(|cell| {
-                status_key(cell) == AMOUNT && !has_date(cell) || cell.contains(['€', '$', '£', '@'])
+                status_key(cell) == AMOUNT && !has_date(cell) && !is_time(cell)
+                    || cell.contains(['€', '$', '£', '@'])
             });
         // As in `Order outcome`.
         let is_about_order = self.terms.is(T::Unknown, &[T::Order])
@@ -187,6 +193,23 @@ impl Column {
         self.meaning == Ignore && !self.is_chosen && self.terms.has(Term::Note)
     }
 
+    fn has_word(&self, list: &str) -> bool {
+        words(&self.heading)
+            .iter()
+            .any(|word| is_listed(list, word))
+    }
+
+    pub fn is_price(&self) -> bool {
+        self.has_word(PRICE_WORDS) || self.terms.is(Term::Amount, &[Term::Paid, Term::Ticket])
+    }
+
+    pub fn has_products(&self) -> bool {
+        matches!(self.meaning, TicketType | Ignore)
+            && !self.is_chosen
+            && self.terms.is(Term::Type, &[Term::Name, Term::Label])
+            && self.has_word(PRODUCT_WORDS)
+    }
+
     pub fn is_name_part(&self) -> bool {
         matches!(self.meaning, Name | FirstName | MiddleName | LastName)
     }
@@ -199,23 +222,24 @@ impl Column {
             || self
                 .terms
                 .has_any(&[Term::Messaging, Term::Email, Term::Address, Term::Link]);
-        let is_price = || {
-            words(&self.heading)
-                .iter()
-                .any(|word| is_listed(PRICE_WORDS, word))
-                || self.terms.is(Term::Amount, &[Term::Paid, Term::Ticket])
-        };
         if is_excluded && !self.is_name_part() {
             None
         } else if self.terms.has(Term::Note) {
             Some(|text| suggests_void(text) || is_valid(&words(text).join(" ")) == Some(false))
         } else if self.is_name_part() || self.has_status(mentions_cancellation) {
             Some(suggests_void)
-        } else if self.meaning == Ignore && is_price() {
+        } else if self.meaning == Ignore && (self.is_price() || self.has_opposite_amounts()) {
             Some(is_negative)
         } else {
             None
         }
+    }
+
+    /// As with `25.00` and `-25.00`, under an unknown heading.
+    fn has_opposite_amounts(&self) -> bool {
+        let negative = self.sample.iter().filter(|cell| is_negative(cell));
+        let mut opposites = negative.map(|cell| cell.replacen(['-', '−'], "", 1));
+        self.terms.is_unknown() && opposites.any(|it| self.sample.contains(&it))
     }
 
     pub fn has_amounts(&self) -> bool {

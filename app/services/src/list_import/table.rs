@@ -15,7 +15,7 @@ use super::layout::{COLUMNS_MAX, Layout};
 use super::questions;
 use super::source::open;
 use super::terms::Terms;
-use super::titles::{is_ticket, remove_rows_without_code, skip_guest_headings};
+use super::titles::{announces_more, is_ticket, remove_rows_without_code, skip_guest_headings};
 use super::validity::{self, Record, Verdict};
 
 /// Lines of a guest list, including those that get no ticket.
@@ -77,6 +77,11 @@ fn remove_titles<'a>(
     is_json: bool,
     preview: &mut ListPreview,
 ) -> Vec<Row<'a>> {
+    // A header with two tiers has the key's heading in a merged cell.
+    if let Some((header, key)) = layout.header.zip(columns.key()) {
+        let is_tier = |row: &Row<'_>| row.is_merged(key) && row.text(key) == header.text(key);
+        layout.rows.retain(|row| !is_tier(row));
+    }
     let Some(code) = columns.position(ColumnMeaning::Code) else {
         return columns
             .key()
@@ -87,7 +92,10 @@ fn remove_titles<'a>(
     preview
         .notes
         .extend(listing(FindingCode::LinesWithoutCode, lines));
-    removed.retain(|row| is_ticket(*row, columns));
+    let last = layout.rows.last().map_or(0, |row| row.line);
+    removed.retain(|row| {
+        is_ticket(*row, columns) || row.line > last && announces_more(*row, layout.rows.len())
+    });
     removed
 }
 
