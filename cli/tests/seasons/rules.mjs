@@ -39,7 +39,7 @@ export async function pathsCostTheSame(season) {
   const areas = AREAS.map((name) => ({ name, capacity: 9, price: 1_000 + random.below(9_000), type_prices: [random.below(3) * 700] }));
   const event = await house.createEvent(areas);
   const discount = random.pick([{ share: 1 + random.below(10_000) }, { amount: 1 + random.below(6_000) }, { price: random.below(4_000) }]);
-  await house.post(`/events/${event}/vouchers`, { name: "Code", code: "PATHS", discount, sections: AREAS.slice(0, 1 + random.below(3)) });
+  await house.post(`/events/${event}/vouchers`, { name: "Code", code: "PATHS", discount, categories: AREAS.slice(0, 1 + random.below(3)) });
   const path = Array.from({ length: 2 + random.below(3) }, () => [random.pick(AREAS), random.pick(TYPES)]);
   season.log.push(`paths: ${JSON.stringify({ areas, discount, path })}`);
   const costs = [];
