@@ -135,6 +135,22 @@ async fn a_refund_in_the_dashboard_settles_the_debt_of_the_new_order_first() {
 }
 
 #[tokio::test]
+async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+    dates.refund(&new).await;
+    let path = format!("/api/v1/orders/{new}/refund");
+    let close = json!({"paid_otherwise": true});
+    let closed = dates.server.post(&path, &dates.olga, close).await;
+    assert!(closed.status.is_success());
+    let refund = json!({"type": "captured", "refunded": 5_000});
+    dates.report(refund).await;
+    assert_eq!(dates.tickets_of(&dates.order).await.len(), 1);
+    let settled = json!({"provider": 5_000, "sales": -5_000, "gross 1900": 5_000});
+    assert_eq!(dates.books().await, settled);
+}
+
+#[tokio::test]
 async fn a_group_that_is_exchanged_one_by_one_is_told_to_exchange_the_rest_together() {
     let dates = Dates::new(TestServer::start().await).await;
     let hall = |price: u64| {

@@ -233,6 +233,13 @@ impl Ledger {
         (self.sum_of_parts(order, &[Refunding]) == 0).then_some((total, foreign))
     }
 
+    /// The debts that were closed without a payout, in minor units. A refund in the dashboard settles them, and a dispute does not.
+    pub fn closed_debts(&self, order: &Order) -> u64 {
+        let parts = self.parts_of_payment(order).map(|(_, part)| part);
+        let closed = parts.filter(|part| part.settlement_rank() == Some(1));
+        closed.map(|part| part.amount).sum()
+    }
+
     /// The parts that a refund in the dashboard settles, in turn, with their amounts.
     fn settled_in_dashboard(&self, order: &Order) -> Vec<(AttemptKey, u64)> {
         let parts = self.parts_of_payment(order);

@@ -14,6 +14,14 @@ use crate::{Context, rejections};
 /// Exchanges of one ticket in a row. Bounds the walk along them, in which each step can open an archived event.
 const ORIGINS_MAX: usize = 16;
 
+/// How money has left the payment provider.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Loss {
+    Dispute,
+    /// In the provider's dashboard.
+    Refund,
+}
+
 struct Origin {
     order: OrderId,
     is_disputed: bool,
@@ -82,23 +90,31 @@ pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLin
 pub(crate) async fn carried_money(
     context: &Context,
     id: OrderId,
+    loss: Loss,
 ) -> Result<Vec<CarriedMoney>, Problem> {
     let links = context.read(id.home(), |ledger, _| {
         Some(later_exchanges(ledger, ledger.order(id)?))
     })?;
-    money_of(context, links.unwrap_or_default()).await
+    money_of(context, links.unwrap_or_default(), loss).await
 }
 
 fn money_of(
     context: &Context,
     links: Vec<ExchangeLink>,
+    loss: Loss,
 ) -> BoxFuture<'_, Result<Vec<CarriedMoney>, Problem>> {
     Box::pin(async move {
         let mut all = Vec::with_capacity(links.len());
         for ExchangeLink { event, order, .. } in links {
             let further = read_order(context, event, order, later_exchanges).await?;
-            let further = money_of(context, further.unwrap_or_default()).await?;
-            let read = |ledger: &Ledger, order: &Order| ledger.carried_money(order, &further);
+            let further = money_of(context, further.unwrap_or_default(), loss).await?;
+            let read = |ledger: &Ledger, order: &Order| {
+                let mut money = ledger.carried_money(order, &further);
+                if loss == Loss::Refund {
+                    money.owed += ledger.closed_debts(order);
+                }
+                money
+            };
             all.extend(read_order(context, event, order, read).await?);
         }
         Ok(all)

@@ -24,7 +24,7 @@ use payments::{
 pub use self::shard_repair::repair_shards;
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
-use crate::orders::origin::carried_money;
+use crate::orders::origin::{Loss, carried_money};
 use crate::webhook::{carry_losses, current_sum, recorded_dispute, report_unpaid_credit};
 
 /// Pause between two looks at a sale that was in progress at the cut.
@@ -219,7 +219,7 @@ impl Returned {
             opened_s: Some(self.attempt.opened_s),
             total: sum.total,
             failures: sum.failures,
-            carried: carried_money(context, self.order).await?,
+            carried: carried_money(context, self.order, Loss::Refund).await?,
         };
         let is_recorded = record(context, self.order, command).await?;
         if is_recorded {
@@ -270,7 +270,7 @@ impl Returned {
                 None => (listed.clone(), 0),
             };
             let opened_s = Some(self.attempt.opened_s);
-            let carried = carried_money(context, self.order).await?;
+            let carried = carried_money(context, self.order, Loss::Dispute).await?;
             let command =
                 dispute.command(self.order, self.attempt.number, opened_s, reports, carried);
             record(context, self.order, command).await?;

@@ -12,7 +12,7 @@ use super::refunds::report_unpaid_credit;
 use super::{Location, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
-use crate::orders::origin::{carried_money, later_exchanges, read_order};
+use crate::orders::origin::{Loss, carried_money, later_exchanges, read_order};
 
 /// Commands for one order, if other reports change its loss meanwhile.
 const TRIES_MAX: usize = 4;
@@ -69,7 +69,11 @@ async fn carry_along(
         let location = Location::find(live, order).await?;
         let context = &location.context;
         gather_granted(context, order).await?;
-        let carried = carried_money(context, order).await?;
+        let kind = match loss.refunded > earlier.refunded {
+            true => Loss::Refund,
+            false => Loss::Dispute,
+        };
+        let carried = carried_money(context, order, kind).await?;
         let report = CarryLoss {
             order,
             earlier,

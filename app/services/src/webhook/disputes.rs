@@ -8,7 +8,7 @@ use payments::{Dispute, DisputeNotice, ProviderPayment};
 use super::{Location, PaymentRef, carry_losses, not_looked_up, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
-use crate::orders::origin::carried_money;
+use crate::orders::origin::{Loss, carried_money};
 
 /// Records a dispute. One that the ledger cannot record still raises the alarm.
 pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(), Problem> {
@@ -103,7 +103,7 @@ async fn record(
     if !is_new && context.is_archive() {
         return Ok(true);
     }
-    let carried = carried_money(context, order).await?;
+    let carried = carried_money(context, order, Loss::Dispute).await?;
     let command = dispute.command(order, named.attempt, named.opened_s, reports, carried);
     match propose(context, order, command).await? {
         Ok(_) => {

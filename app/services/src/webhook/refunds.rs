@@ -15,7 +15,7 @@ use payments::{
 use super::{Location, PaymentRef, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
-use crate::orders::origin::carried_money;
+use crate::orders::origin::{Loss, carried_money};
 
 /// Follows what people have returned at the provider. `false` if the notice is not about that.
 pub(super) async fn follow(
@@ -53,7 +53,7 @@ pub(super) async fn follow(
         gather_granted(context, order).await?;
         let current = current_sum(context, order, &notice.payment.reference, reported).await?;
         failures = current.failures;
-        carried = carried_money(context, order).await?;
+        carried = carried_money(context, order, Loss::Refund).await?;
         found = judge(Some(current.total), &carried)?;
     }
     let Some((sum, total, attempt, is_kept, version)) = found else {
