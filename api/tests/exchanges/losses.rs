@@ -151,6 +151,24 @@ async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
 }
 
 #[tokio::test]
+async fn a_payout_needs_a_confirmation_while_another_ticket_bears_a_loss() {
+    for seats in [&["A-1-2"][..], &["A-1-2", "A-1-3"][..]] {
+        let dates = Dates::new(TestServer::start().await).await;
+        let mut last = String::new();
+        for seat in seats {
+            let exchanged = dates.seat(&dates.order, &dates.second, &[*seat]).await;
+            last = order_id(exchanged, 200);
+        }
+        let refund = json!({"type": "captured", "refunded": 5_000});
+        dates.report(refund).await;
+        dates.refund(&last).await;
+        let payout = json!({"amount": {"amount": 5_000}});
+        let answer = dates.post(&last, "payout", &payout).await;
+        answer.refused(409, "PAYMENT_DISPUTED");
+    }
+}
+
+#[tokio::test]
 async fn a_group_that_is_exchanged_one_by_one_is_told_to_exchange_the_rest_together() {
     let dates = Dates::new(TestServer::start().await).await;
     let hall = |price: u64| {

@@ -112,7 +112,7 @@ export class Model {
 
   /** Whether the buyer may have got back the money of exchanged tickets. The box office decides about these. */
   hasDoubtfulOrigin(order) {
-    return this.originsOf(order).some((origin) => isDisputed(origin));
+    return this.originsOf(order).some((origin) => isDisputed(origin) || origin.hasForeignRefund);
   }
 
   /** Lets the customer's credit pay for reserved tickets, one after the other. */
@@ -294,6 +294,7 @@ export class Model {
     order.fees -= take(own, "kept", kept);
     order.returned += lost;
     order.foreign += lost;
+    order.hasForeignRefund = true;
     order.carriedOut -= sum(carried);
     if (isRest) this.refundTickets(order, order.tickets);
     this.#withdrawUnpaidCredit(order);

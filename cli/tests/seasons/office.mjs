@@ -135,7 +135,7 @@ export async function payOutDebts(season) {
   const [clerk, method] = [random.pick(season.clerks), random.chance(0.3) ? random.pick(METHODS) : undefined];
   season.note(order.id, `${clerk.name}: ${owedOf(order)} by ${method ?? "the methods of the payments"}`);
   const [path, request] = [`/organizer/orders/${order.id}/payout`, { amount: euros(owedOf(order)), method }];
-  await season.post(clerk, path, request);
+  await season.post(clerk, path, { ...request, despite_dispute: season.model.hasDoubtfulOrigin(order) });
   season.model.payOutDebts(order, clerk.email, method);
   return [order];
 }

@@ -46,6 +46,17 @@ impl Ledger {
             || self.has_refunded_exchange(order)
     }
 
+    /// Whether an order's payment has had a loss, and the order `new` still has money of that payment.
+    pub fn has_loss_beside(&self, order: &Order, new: OrderId) -> bool {
+        let has_loss = self.is_disputed(order.id)
+            || order.later_exchanges().any(|link| link.loss.refunded > 0);
+        order.later_exchanges().any(|link| {
+            link.order == new
+                && self.carried_by(order, link) > link.loss.disputed()
+                && (has_loss || self.has_dashboard_refund_since(order, link.at))
+        })
+    }
+
     /// The money of each of an order's exchanges. That of one which `carried` does not name counts as paying for tickets.
     pub(crate) fn shares(
         &self,

@@ -1,7 +1,8 @@
 //! The orders that exchanges link: the earlier ones from which an order's money has come, and the later ones to which it has gone.
 //!
 //! A loss at the payment provider follows the money into the later orders (ADR 0121). Where it has not, because it is on its way or was
-//! recorded below cluster version 6, whatever returns carried money asks the earlier ones first.
+//! recorded below cluster version 6, whatever returns carried money asks the earlier ones first. The provider names no tickets, so the same
+//! holds while other valid tickets bear a loss that may have been meant for these.
 
 use api_types::problem::Problem;
 use futures::future::BoxFuture;
@@ -59,19 +60,25 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
     let mut origins = Vec::new();
     while let Some(link) = next.filter(|_| origins.len() < ORIGINS_MAX) {
         let read = read_order(context, link.event, link.order, move |ledger, order| {
-            let may_lack_money = ledger.may_lack_carried_money(order, id, link.loss);
+            let has_loss = ledger.has_loss_beside(order, id);
+            let may_lack_money = ledger.may_lack_carried_money(order, id, link.loss)
+                || has_loss && ledger.refunded_in_advance(order) > 0;
+            let mut others = later_exchanges(ledger, order);
+            others.retain(|other| has_loss && other.order != id);
             (
                 ledger.is_disputed(order.id),
                 may_lack_money,
+                others,
                 order.exchanged_from(),
             )
         });
         // The orders of a deleted event get no more disputes.
-        let (is_disputed, may_lack_money, earlier) = read.await?.unwrap_or_default();
+        let (is_disputed, may_lack_money, others, earlier) = read.await?.unwrap_or_default();
+        let others = money_of(context, others, Loss::Dispute).await?;
         origins.push(Origin {
             order: link.order,
             is_disputed,
-            may_lack_money,
+            may_lack_money: may_lack_money || others.iter().any(|it| it.has_advance),
         });
         (id, next) = (link.order, earlier);
     }
