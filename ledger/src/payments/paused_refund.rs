@@ -83,6 +83,24 @@ impl Ledger {
         if self.version < version::JOURNAL {
             return Err(Rejection::VersionOld);
         }
+        let is_second = |it: &Attempt| {
+            it.is_refunded_twice()
+                && it.opened_s.fits(Some(opened_s))
+                && it.refund_failures() == failures
+        };
+        // The buyer has this money already, so nothing is owed.
+        if self.version >= version::PROVIDER_AMOUNTS
+            && self.payments.get(key).is_some_and(is_second)
+        {
+            self.begin_posting(key.order);
+            self.payments.change(key, |attempt| {
+                attempt.rare.change_refund(|refund| {
+                    refund.failures = refund.failures.saturating_add(1);
+                    refund.in_dashboard = false;
+                });
+            });
+            return self.payment_receipt(key.order);
+        }
         let reason = reason.to_owned();
         let receipt = self.record_refund(
             key,

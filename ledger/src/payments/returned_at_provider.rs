@@ -45,6 +45,11 @@ impl Attempt {
         self.rare.refund().is_some_and(is_foreign)
     }
 
+    /// Whether people have refunded this money in the dashboard although it was spent.
+    pub(super) fn is_refunded_twice(&self) -> bool {
+        self.state == AttemptState::ReturnedOtherwise && self.is_foreign_refund()
+    }
+
     /// The turn in which a refund in the dashboard settles this money; `None` if it does not. The organizer may have declared
     /// the refund as paid otherwise before the provider has reported it.
     fn settlement_rank(&self) -> Option<u8> {
@@ -226,7 +231,8 @@ impl Ledger {
         let lost = self.spent_parts(order, true).into_iter();
         let lost: u64 = lost.map(|(_, part)| part.amount).sum();
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
-        let foreign = parts.filter(|it| it.state == Refunded && it.is_foreign_refund());
+        let foreign = parts
+            .filter(|it| it.is_refunded_twice() || it.state == Refunded && it.is_foreign_refund());
         let mut foreign: Vec<Attempt> = foreign.cloned().collect();
         foreign.sort_by_key(|part| std::cmp::Reverse(part.since));
         let total = lost + self.sum_of_parts(order, &[RefundAccepted, Refunded]);
