@@ -1,7 +1,8 @@
 //! The orders that exchanges link: the earlier ones from which an order's money has come, and the later ones to which it has gone.
 //!
 //! A loss at the payment provider follows the money into the later orders (ADR 0121). Where it has not, because it is on its way or was
-//! recorded below cluster version 6, whatever returns carried money asks the earlier ones first.
+//! recorded below cluster version 6, whatever returns carried money asks the earlier ones first. The provider names no tickets, so the same
+//! holds while other valid tickets bear a loss that may have been meant for these.
 
 use api_types::problem::Problem;
 use futures::future::BoxFuture;
@@ -13,6 +14,14 @@ use crate::{Context, rejections};
 
 /// Exchanges of one ticket in a row. Bounds the walk along them, in which each step can open an archived event.
 const ORIGINS_MAX: usize = 16;
+
+/// How money has left the payment provider.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Loss {
+    Dispute,
+    /// In the provider's dashboard.
+    Refund,
+}
 
 struct Origin {
     order: OrderId,
@@ -51,19 +60,25 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
     let mut origins = Vec::new();
     while let Some(link) = next.filter(|_| origins.len() < ORIGINS_MAX) {
         let read = read_order(context, link.event, link.order, move |ledger, order| {
-            let may_lack_money = ledger.may_lack_carried_money(order, id, link.loss);
+            let has_loss = ledger.has_loss_beside(order, id);
+            let may_lack_money = ledger.may_lack_carried_money(order, id, link.loss)
+                || has_loss && ledger.refunded_in_advance(order) > 0;
+            let mut others = later_exchanges(ledger, order);
+            others.retain(|other| has_loss && other.order != id);
             (
                 ledger.is_disputed(order.id),
                 may_lack_money,
+                others,
                 order.exchanged_from(),
             )
         });
         // The orders of a deleted event get no more disputes.
-        let (is_disputed, may_lack_money, earlier) = read.await?.unwrap_or_default();
+        let (is_disputed, may_lack_money, others, earlier) = read.await?.unwrap_or_default();
+        let others = money_of(context, others, Loss::Dispute).await?;
         origins.push(Origin {
             order: link.order,
             is_disputed,
-            may_lack_money,
+            may_lack_money: may_lack_money || others.iter().any(|it| it.has_advance),
         });
         (id, next) = (link.order, earlier);
     }
@@ -82,23 +97,31 @@ pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLin
 pub(crate) async fn carried_money(
     context: &Context,
     id: OrderId,
+    loss: Loss,
 ) -> Result<Vec<CarriedMoney>, Problem> {
     let links = context.read(id.home(), |ledger, _| {
         Some(later_exchanges(ledger, ledger.order(id)?))
     })?;
-    money_of(context, links.unwrap_or_default()).await
+    money_of(context, links.unwrap_or_default(), loss).await
 }
 
 fn money_of(
     context: &Context,
     links: Vec<ExchangeLink>,
+    loss: Loss,
 ) -> BoxFuture<'_, Result<Vec<CarriedMoney>, Problem>> {
     Box::pin(async move {
         let mut all = Vec::with_capacity(links.len());
         for ExchangeLink { event, order, .. } in links {
             let further = read_order(context, event, order, later_exchanges).await?;
-            let further = money_of(context, further.unwrap_or_default()).await?;
-            let read = |ledger: &Ledger, order: &Order| ledger.carried_money(order, &further);
+            let further = money_of(context, further.unwrap_or_default(), loss).await?;
+            let read = |ledger: &Ledger, order: &Order| {
+                let mut money = ledger.carried_money(order, &further);
+                if loss == Loss::Refund {
+                    money.owed += ledger.closed_debts(order);
+                }
+                money
+            };
             all.extend(read_order(context, event, order, read).await?);
         }
         Ok(all)
