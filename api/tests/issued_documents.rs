@@ -365,6 +365,25 @@ async fn a_change_and_a_sale_within_one_second_keep_their_order() {
 }
 
 #[tokio::test]
+async fn the_first_sign_in_of_a_tickets_recipient_does_not_reach_their_receipt() {
+    let mut theatre = Theatre::new(TestServer::start().await, tax()).await;
+    let french = Change::Buyer(json!({"language": "fr"}));
+    theatre.apply(&french).await;
+    let (server, ann) = (&theatre.server, &theatre.ann);
+    server.open_sale(&theatre.event, &theatre.olga).await;
+    let (_, tickets) = buy(server, &theatre.event, ann, &["C-1-1"]).await;
+    let offer = json!({"ticket_ids": tickets, "email": BEN});
+    let offered = server.post("/api/v1/ticket-offers", ann, offer).await;
+    assert_eq!(offered.status, 204, "{offered:?}");
+    let receipt = theatre.sell(BEN).await;
+    let issued = theatre.file(&receipt).await;
+    let ben = theatre.server.sign_in(BEN).await;
+    let profile = theatre.server.get(ME, &ben).await.expect(200);
+    assert_eq!(profile["locale"], "en");
+    assert!(theatre.file(&receipt).await == issued, "it has changed");
+}
+
+#[tokio::test]
 async fn an_erasure_removes_the_buyer_from_a_receipt_and_not_from_a_companys_invoice() {
     let mut swiss = other_tax();
     swiss["fee"] = Value::Null;

@@ -5,8 +5,8 @@ use bytes::Bytes;
 use catalogue::backend::read_people;
 use ledger::{BuyerId, OrderId, Timestamp};
 use locale::Language;
+use people::AccountKind;
 use people::secrets::Purpose;
-use people::{AccountKind, PeopleCommand};
 use serde::{Deserialize, Serialize};
 
 use crate::Context;
@@ -161,16 +161,16 @@ impl Context {
         let Some(before) = unclaimed else {
             return Ok(());
         };
-        let before = self.open_profile(&before)?;
-        let after = Profile {
-            name: before.name.clone().or_else(|| own.name.clone()),
-            language: own.language,
-            ..before.clone()
+        let adopt = |profile: &mut Profile| -> Result<(), Problem> {
+            profile.name = profile.name.take().or_else(|| own.name.clone());
+            profile.language = own.language;
+            Ok(())
         };
+        let before = self.open_profile(&before)?;
+        let mut after = before.clone();
+        adopt(&mut after)?;
         if after != before {
-            let profile = self.seal_profile(&after);
-            self.propose_people(PeopleCommand::SetProfile { person, profile })
-                .await?;
+            Box::pin(self.change_profile(person, adopt)).await?;
         }
         Ok(())
     }
