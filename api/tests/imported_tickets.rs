@@ -86,14 +86,19 @@ async fn a_ticket_of_another_system_admits_once() {
 #[tokio::test]
 async fn a_retail_barcode_admits_once_with_and_without_its_leading_zero() {
     let evening = Evening::new().await;
-    let list = "Barcode,Name\n0412345678903,Ada Quill\n512345678900,Ben Orr\n";
+    let list =
+        "Barcode,Name\n0412345678903,Ada Quill\n512345678900,Ben Orr\n0612345678907,Cy Best\n";
     import(&evening, "", list).await.expect(201);
+    let newer =
+        "Barcode,Name,Status\n412345678903,Ada Quill,valid\n612345678907,Cy Best,cancelled\n";
+    import(&evening, "", newer).await.expect(201);
     let north = evening.phone("North").await;
     let scans = [
         ("412345678903", "admitted"),
         ("0412345678903", "already_in"),
         ("0512345678900", "admitted"),
         ("12345678900", "unknown"),
+        ("0612345678907", "void"),
     ];
     for (id, (code, result)) in (1..).zip(scans) {
         let answer = evening.scan(&north, id, code, json!({})).await;

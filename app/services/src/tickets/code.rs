@@ -186,6 +186,12 @@ impl ShortCode {
     /// The same retail barcode with other numbers of leading zeros. UPC-A has 12 digits, EAN-13 has 13 and GTIN-14 has 14, and readers
     /// add or drop zeros to convert between them. Empty for other texts.
     pub fn other_lengths(text: &str) -> Vec<Self> {
+        let others = Self::other_spellings(text);
+        others.iter().map(|other| Self::read(other)).collect()
+    }
+
+    /// The digits of [`Self::other_lengths`].
+    pub(crate) fn other_spellings(text: &str) -> Vec<String> {
         const LENGTHS: [usize; 3] = [12, 13, 14];
         let digits = text.trim().replace([' ', '-'], "");
         if !LENGTHS.contains(&digits.len()) || !digits.bytes().all(|it| it.is_ascii_digit()) {
@@ -196,7 +202,7 @@ impl ShortCode {
             .into_iter()
             .filter(|it| *it != digits.len() && *it >= number.len());
         lengths
-            .map(|length| Self::read(&format!("{number:0>length$}")))
+            .map(|length| format!("{number:0>length$}"))
             .collect()
     }
 

@@ -59,7 +59,7 @@ pub async fn create(
     let choices = Choices::parse(ListKind::Tickets, &query)?;
     let read = move || list_import::tickets::read(&file, &choices);
     let _upload = context.pools.uploads.enter(context.tenant, 1).await?;
-    let (tickets, preview) = context.imports.run(client, read).await?;
+    let (mut tickets, preview) = context.imports.run(client, read).await?;
     let sentences =
         |all: &[ListFinding]| all.iter().map(|it| it.detail.clone()).collect::<Vec<_>>();
     let Some(first) = tickets.first() else {
@@ -90,6 +90,7 @@ pub async fn create(
     if query.check {
         return Ok(answer);
     }
+    use_known_spellings(context, record, &mut tickets).await?;
     capacity::require_room(context, (record, shard(record)), &tickets).await?;
     let about = format!(
         "{} {} tickets",
@@ -163,6 +164,28 @@ pub(super) fn find(
         ledger.imported().get(event, id).is_some()
     })?;
     Ok(is_known.then_some(id))
+}
+
+/// Gives retail barcodes the leading zeros with which they were imported before, so that a newer list reaches the same tickets.
+async fn use_known_spellings(
+    context: &Context,
+    record: &EventRecord,
+    tickets: &mut [PreviewTicket],
+) -> Result<(), Problem> {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(shard(record), deadline).await?;
+    let is_known = |code: &str| find(context, record, ShortCode::read(code)).map(|it| it.is_some());
+    for tickets in tickets.chunks_mut(IMPORTS_PER_COMMAND_MAX) {
+        for ticket in tickets {
+            for other in ShortCode::other_spellings(&ticket.details.code) {
+                if is_known(&other)? && !is_known(&ticket.details.code)? {
+                    ticket.details.code = other;
+                }
+            }
+        }
+        tokio::task::yield_now().await;
+    }
+    Ok(())
 }
 
 async fn store(
