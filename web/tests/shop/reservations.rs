@@ -161,6 +161,8 @@ async fn an_expired_reservation_is_found_renewed_and_paid() {
     let renewed = olga.press(&form, "Renew reservation", &[]).await;
     renewed.has("The reservation is saved.");
     renewed.has(number);
+    let outdated = olga.open(&form.path).await;
+    outdated.has("This reservation was changed after you opened that page.");
     olga.press(&renewed, "Bank transfer", &[])
         .await
         .has("Paid.");

@@ -20,7 +20,9 @@ pub async fn to_successor(
     let failure = match failure {
         // Its text is for buyers whose time has run out.
         Failure::Refused(refusal) if refusal.is(Code::ORDER_OVER) => Failure::NotFound,
-        Failure::Refused(refusal) if refusal.is(Code::ORDER_UNKNOWN) => refusal.into(),
+        Failure::Refused(refusal) if refusal.is_any(&[Code::ORDER_UNKNOWN, Code::HOLD_EXPIRED]) => {
+            refusal.into()
+        }
         Failure::NotFound => Failure::NotFound,
         other => return Err(other),
     };
