@@ -2,7 +2,7 @@
 
 use catalogue::text;
 use ledger::payment::PaymentStep;
-use payments::{AttemptName, payment_key};
+use payments::{AttemptName, FailedDashboardRefund, Notice, PaymentOrigin, payment_key};
 use serde_json::{Value, json};
 
 use super::dates::{ANN, Dates, order_id};
@@ -12,8 +12,7 @@ use crate::support::server::CLUSTER;
 use crate::support::{Placement, TestServer, in_both_placements};
 
 impl Dates {
-    /// The provider reports `fields` about the payment of €100. Webhooks come more than once.
-    async fn report(&self, mut fields: Value) {
+    fn payment_key(&self) -> String {
         let order = text::parse_order(&self.order).expect("an id");
         let opened = |ledger: &ledger::Ledger| ledger.attempt(order, 1).map(|it| it.opened_s);
         let opened = self.server.backend.read_ledger(order.home(), opened);
@@ -21,7 +20,12 @@ impl Dates {
             number: 1,
             opened_s: opened.expect("it was paid").seconds(),
         };
-        let key = payment_key(CLUSTER, order, PaymentStep::Authorize, attempt);
+        payment_key(CLUSTER, order, PaymentStep::Authorize, attempt)
+    }
+
+    /// The provider reports `fields` about the payment of €100. Webhooks come more than once.
+    async fn report(&self, mut fields: Value) {
+        let key = self.payment_key();
         let common = json!({"order": self.order, "key": key, "reference": "pay", "amount": 10_000, "currency": "EUR", "dispute": "dp_1"});
         let all = fields.as_object_mut().expect("an object");
         all.extend(common.as_object().expect("an object").clone());
@@ -148,6 +152,34 @@ async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
     assert_eq!(dates.tickets_of(&dates.order).await.len(), 1);
     let settled = json!({"provider": 5_000, "sales": -5_000, "gross 1900": 5_000});
     assert_eq!(dates.books().await, settled);
+}
+
+#[tokio::test]
+async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+    dates.refund(&new).await;
+    let payout = json!({"amount": {"amount": 6_000}, "method": "cash"});
+    dates.post(&new, "payout", &payout).await.expect(200);
+    let before = dates.books().await;
+    let refund = json!({"type": "captured", "refunded": 5_000});
+    dates.report(refund).await;
+
+    let gateway = &dates.server.gateway;
+    *gateway.refunded_total.lock().expect("no panics") = Some(0);
+    let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {
+        reference: "pay".to_owned(),
+        amount: 5_000,
+        reason: "canceled".to_owned(),
+    });
+    let origin = PaymentOrigin {
+        order: dates.order.clone(),
+        key: dates.payment_key(),
+    };
+    *gateway.notice.lock().expect("no panics") = Some((failure, origin));
+    dates.report(json!({})).await;
+    assert_eq!(dates.money(&dates.order, "owed").await, 0);
+    assert_eq!(dates.books().await, before);
 }
 
 #[tokio::test]

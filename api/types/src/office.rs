@@ -303,7 +303,7 @@ pub struct OrderHistory {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_limits: Option<RefundLimitsView>,
     /// An earlier order whose tickets were exchanged for these, and whose payment has since been charged back, has failed, or was
-    /// refunded in the provider's dashboard, as long as this order has not recorded its part of that.
+    /// refunded in the provider's dashboard, as long as this order has not recorded its part of that or other valid tickets bear it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disputed_origin: Option<String>,
 }

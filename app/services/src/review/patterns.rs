@@ -164,13 +164,17 @@ fn numbered<'a>(all: &'a [Known<'a>]) -> Vec<Set<'a>> {
     found
 }
 
-/// `tickets.a@` to `tickets.l@` at one domain.
+/// `tickets.a@` to `tickets.l@` at one domain, or at any providers.
 fn lettered<'a>(all: &'a [Known<'a>]) -> Vec<Set<'a>> {
-    let alike = sets(all, |Known { parts, .. }| {
+    let name = |parts: &Parts| {
         let mut stem = parts.stem.clone();
         stem.pop()?;
-        Some((stem, parts.digits.clone(), parts.domain.clone()))
-    });
+        Some((stem, parts.digits.clone()))
+    };
+    let mut alike = sets(all, |it| Some((name(&it.parts)?, it.parts.domain.clone())));
+    alike.extend(outstanding(sets(all, |it| {
+        name(&it.parts).filter(|_| it.parts.owner == Owner::Provider)
+    })));
     let letter = |parts: &Parts| parts.stem.chars().next_back().map_or(0, u64::from);
     let is_series = |run: &Set<'_>| {
         let span = letter(&run[run.len() - 1].parts) - letter(&run[0].parts);

@@ -15,6 +15,12 @@ use super::patterns::{Pattern, Resemblance};
 
 const AT_ONCE_MS: u64 = 60_000;
 
+/// What each member of a household buys with its card.
+const TICKETS_PER_MEMBER: usize = 2;
+
+/// Tickets of one card beyond those at which the signal has its weight.
+const SURPLUS_TICKETS_FULL: usize = 8;
+
 const COMING_EVENTS_MIN: usize = 5;
 
 const COMING_TICKETS_MIN: usize = 10;
@@ -191,11 +197,30 @@ impl Review<'_> {
         (accounts.len(), cards.len())
     }
 
+    /// The most tickets beyond a household's that more accounts than a couple have paid with one card. The limit per card leaves a
+    /// ring only a few accounts on each.
+    fn surplus_tickets(&self) -> usize {
+        let mut cards: BTreeMap<Instrument, Vec<&PaidOrder>> = BTreeMap::new();
+        for order in self.group {
+            if let Some(card) = order.card {
+                cards.entry(card).or_default().push(order);
+            }
+        }
+        let surplus = |orders: Vec<&PaidOrder>| {
+            let accounts: BTreeSet<BuyerId> = orders.iter().map(|order| order.buyer).collect();
+            let tickets = seats(&orders);
+            (accounts.len() > 2 && tickets > self.event.seats_max.into())
+                .then(|| (tickets as usize).saturating_sub(TICKETS_PER_MEMBER * accounts.len()))
+        };
+        cards.into_values().filter_map(surplus).max().unwrap_or(0)
+    }
+
     /// Each further card is one more payer, so six couples count as seven accounts.
     fn shared_card(&self) -> Option<Signal> {
         let (accounts, cards) = self.card_sharers();
         let counted = accounts.saturating_sub(cards.checked_sub(1)?);
-        let strength = strength(counted, self.household);
+        let by_tickets = share(self.surplus_tickets(), SURPLUS_TICKETS_FULL);
+        let strength = strength(counted, self.household).max(by_tickets);
         let signal = Signal::new(ReviewSign::SharedCard, strength, accounts, accounts);
         Some(signal.with_variant((cards > 1).then_some("several_cards")))
     }

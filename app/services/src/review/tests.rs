@@ -152,6 +152,13 @@ fn each_kind_of_ring_is_one_entry() {
     sale.slow("lettered", 12, |at| {
         format!("buyer.{}@outlook.com", letter(at))
     });
+    sale.slow("lettered at providers", 12, |at| {
+        format!("westra.{}@{}", letter(at), PROVIDERS[at % 3])
+    });
+    take(
+        share_cards(sale.slow("full card", 4, strangers("ful")), 4),
+        &[4],
+    );
     sale.slow("tags", 12, |at| format!("ben+{}@gmx.de", NAMES[at]));
     sale.slow("private domain", 12, at_domain("brandl-trade.test"));
     sale.slow("subdomains", 12, |at| {
@@ -182,6 +189,7 @@ fn each_kind_of_ring_is_one_entry() {
         "large domain" => 40,
         "small domain" => 8,
         "five on a card" => 5,
+        "full card" => 4,
         "single reseller" => 1,
         _ => 12,
     };
@@ -189,7 +197,7 @@ fn each_kind_of_ring_is_one_entry() {
     let mut expected: Vec<_> = cases.filter(|(case, _)| *case != "crowd").collect();
     expected.sort_unstable();
     expected.dedup();
-    assert_eq!(expected.len(), 17);
+    assert_eq!(expected.len(), 19);
     assert_eq!(sale.listed(), expected);
 }
 
