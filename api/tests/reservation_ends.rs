@@ -131,7 +131,9 @@ async fn a_late_transfer_is_matched_with_its_expired_reservation(placement: Plac
     }
     assert_eq!(renewed["invoices"][0]["number"], invoice);
     let paid = office.post(&renewed, "pay", json!({"method": "transfer"}));
-    assert_eq!(paid.await.expect(200)["price"]["amount"], 10_000);
+    assert_eq!(paid.await.expect(200)["status"], "paid");
+    let shown = server.get(&path(&renewed), &clerk).await.expect(200);
+    assert_eq!(shown["money"]["paid"]["amount"], 10_000);
     assert_eq!(found(server, &clerk, number).await, [path(&renewed)]);
 }
 

@@ -159,7 +159,7 @@ async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled
     let dates = Dates::new(TestServer::start().await).await;
     let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
     dates.refund(&new).await;
-    let payout = json!({"amount": {"amount": 6_000}, "method": "cash"});
+    let payout = json!({"amount": {"amount": 5_000}, "method": "cash"});
     dates.post(&new, "payout", &payout).await.expect(200);
     let before = dates.books().await;
     let refund = json!({"type": "captured", "refunded": 5_000});
