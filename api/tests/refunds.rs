@@ -514,10 +514,17 @@ async fn a_reported_refund_of_an_unknown_payment_leaves_the_order_paid() {
 
 #[tokio::test]
 async fn a_refund_of_the_dashboard_that_fails_is_owed_once() {
+    for totals in [&[700, 1_400][..], &[1_400]] {
+        one_of_two_refunds_fails(totals).await;
+    }
+}
+
+/// `totals` are the sums that the provider has reported before.
+async fn one_of_two_refunds_fails(totals: &[u64]) {
     let server = TestServer::start().await;
     let paid = Paid::new(&server, &["Full", "Half"]).await;
-    for total in [700, 1_400] {
-        assert_eq!(paid.report(total).await.status, 200);
+    for total in totals {
+        assert_eq!(paid.report(*total).await.status, 200);
     }
     *server.gateway.refunded_total.lock().expect("no panics") = Some(700);
     let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {

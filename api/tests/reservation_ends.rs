@@ -24,6 +24,10 @@ fn id(order: &Value) -> &str {
     order["order_id"].as_str().expect("an id")
 }
 
+fn school() -> Value {
+    json!({"company": "Hill School", "address": "Mill Lane 1", "postcode": "54321", "town": "Lindhaven", "country": "DE"})
+}
+
 impl Office {
     fn open(server: TestServer) -> Self {
         let opened_at = Timestamp(server.now_s() * 1_000);
@@ -101,8 +105,7 @@ async fn a_late_transfer_is_matched_with_its_expired_reservation(placement: Plac
     let event = office.date(office.until_day(30), "EUR").await;
     let seats = ["A-2-1", "A-2-2"];
     let order = office.reserve(&event, "Hill School", seats, 1).await;
-    let address = json!({"company": "Hill School", "address": "Mill Lane 1", "postcode": "54321", "town": "Lindhaven", "country": "DE"});
-    let invoice = json!({"address": address, "bank_details": "Account 123"});
+    let invoice = json!({"address": school(), "bank_details": "Account 123"});
     let invoiced = office.post(&order, "pro-forma-invoices", invoice).await;
     let invoice = invoiced.expect(201)["invoices"][0]["number"].take();
     office.let_expire(&order).await;
@@ -187,6 +190,18 @@ async fn no_reservation_outlasts_its_event(placement: Placement) {
     let until = office.reserve(&abroad, "9a", front, 25).await["until"].take();
     let last_minute = format!("{}T14:59:00", &office.day(4)[..10]);
     assert!(until.to_string().contains(&last_minute), "{until}");
+}
+
+#[tokio::test]
+async fn the_billing_address_of_a_reservation_is_a_correction_in_the_feed() {
+    let office = Office::open(TestServer::start().await);
+    let event = office.date(office.until_day(30), "EUR").await;
+    let order = office.reserve(&event, "7b", ["B-1-1", "B-1-2"], 9).await;
+    let (server, clerk) = (&office.server, office.clerk().await);
+    let path = format!("/api/v1/orders/{}/invoice-address", id(&order));
+    server.patch(&path, &clerk, school()).await.expect(200);
+    let feed = server.get("/api/v1/feed?types=order_corrected", &clerk);
+    assert_eq!(feed.await.expect(200)["facts"][0]["order_id"], id(&order));
 }
 
 #[tokio::test]

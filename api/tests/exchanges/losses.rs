@@ -119,6 +119,31 @@ async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
 }
 
 #[tokio::test]
+async fn a_refund_in_the_dashboard_withdraws_credit_before_it_is_a_loss() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let (server, ann) = (&dates.server, &dates.ann);
+    let for_credit = |it: &mut Value| {
+        it["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}})
+    };
+    let date = event(server, for_credit).await;
+    let paid_out = order_id(dates.seat(&dates.order, &date, &["A-1-2"]).await, 200);
+    let credited = order_id(dates.seat(&dates.order, &date, &["A-1-3"]).await, 200);
+    dates.refund(&paid_out).await;
+    let payout = json!({"amount": {"amount": 5_000}, "method": "cash"});
+    dates.post(&paid_out, "payout", &payout).await.expect(200);
+    let tickets = dates.tickets_of(&credited).await;
+    let stated = ticket(server, &tickets[0], ann).await;
+    let request = json!({"ticket_ids": tickets, "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
+    let returned = server.post("/api/v1/returns", ann, request).await;
+    assert!(returned.status.is_success());
+
+    let refund = json!({"type": "captured", "refunded": 5_000});
+    dates.report(refund).await;
+    let even = json!({"provider": 5_000, "cash": -5_000});
+    assert_eq!(dates.books().await, even);
+}
+
+#[tokio::test]
 async fn a_refund_in_the_dashboard_settles_the_debt_of_the_new_order_first() {
     let dates = Dates::new(TestServer::start().await).await;
     let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;

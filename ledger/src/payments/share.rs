@@ -12,8 +12,8 @@ pub(crate) struct Share {
 }
 
 impl Share {
-    /// Takes `amount` from debts, then from the money of tickets, and then from the rest. In each of these turns the order's `own`
-    /// money comes first. Returns what is taken of that in each turn, and of each share altogether.
+    /// Takes `amount` from debts, then from the money of tickets, then from credit, and last from the rest. In the first three turns the
+    /// order's `own` money comes first. Returns what is taken of that in each turn, and of each share altogether.
     pub(crate) fn divide(mut amount: u64, own: [u64; 3], shares: &[Self]) -> ([u64; 3], Vec<u64>) {
         let mut take = |available: u64| {
             let taken = available.min(amount);
@@ -24,10 +24,13 @@ impl Share {
         let of_own = std::array::from_fn(|turn| {
             let taken = take(own[turn]);
             for (share, sum) in shares.iter().zip(&mut of_shares) {
-                *sum += take([share.owed, share.held, share.credited + share.rest][turn]);
+                *sum += take([share.owed, share.held, share.credited][turn]);
             }
             taken
         });
+        for (share, sum) in shares.iter().zip(&mut of_shares) {
+            *sum += take(share.rest);
+        }
         (of_own, of_shares)
     }
 }

@@ -55,7 +55,7 @@ pub const FACT_TYPES: &[FactType] = &[
     row("order_committed", ORDER, "The sale is decided, and the payment is being captured."),
     row("order_paid", AMOUNT, "The payment is captured, and the tickets are issued."),
     row("order_booked", &["order_id", "buyer", "booking"], "An order was paid, or its tickets, payments, postings or invoices have changed."),
-    row("order_corrected", ORDER, "Names on tickets, answers or the address for emails were changed. Read the order again."),
+    row("order_corrected", ORDER, "Names on tickets, answers, the address for emails or a reservation's billing address were changed. Read the order again."),
     row("order_closed", &["order_id", "buyer", "why"], "The order has ended unpaid: it was cancelled, has expired or has failed."),
     row("refund_started", ORDER, "The refund of a whole order has begun."),
     row("order_refunded", ORDER, "The whole order is refunded."),

@@ -144,6 +144,10 @@ pub async fn change(
         );
         context.add_audit_entry(entry).await?;
     }
+    // A paid order reports its new documents instead.
+    if order.is_by_office() && order.phase() == OrderPhase::Held {
+        context.report_correction(order.id).await?;
+    }
     Ok(address)
 }
 

@@ -10,7 +10,8 @@ use ledger::payments::AttemptState;
 use ledger::{Command, Ledger, OrderId, version};
 use payments::FailedDashboardRefund;
 
-use super::{Location, PaymentRef, not_looked_up, propose, send_again};
+use super::refunds::follow_sum;
+use super::{Location, PaymentRef, carry_losses, not_looked_up, propose, send_again};
 use crate::Context;
 use crate::orders::origin::{later_exchanges, read_order};
 
@@ -62,12 +63,12 @@ async fn record(
         .map_or(0, |total| recorded.saturating_sub(total))
         .min(failed.amount);
     // One refund can have settled several debts.
-    refunds.sort_by_key(|refund| refund.amount != left);
+    refunds.sort_by_key(|refund| (refund.amount != left, refund.amount > left));
     for refund in refunds {
-        if !(1..=left).contains(&refund.amount) {
+        if left == 0 || refund.amount == 0 {
             continue;
         }
-        left -= refund.amount;
+        left = left.saturating_sub(refund.amount);
         let command = Command::AbandonRefund {
             order,
             attempt: refund.number,
@@ -79,6 +80,10 @@ async fn record(
         if propose(context, order, command).await?.is_err() {
             break;
         }
+    }
+    // The ledger has one amount for refunds that were reported together. Those that have not failed are recorded again.
+    if follow_sum(context, named, &failed.reference, total, false).await? {
+        carry_losses(context, order).await?;
     }
     close_paid_out(context, order).await
 }

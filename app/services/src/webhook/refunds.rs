@@ -24,7 +24,19 @@ pub(super) async fn follow(
     notice: &PaymentNotice,
 ) -> Result<bool, Problem> {
     let is_whole = notice.payment.state == ProviderState::Refunded;
-    if !is_whole && notice.refunded.unwrap_or_default() == 0 {
+    let reference = &notice.payment.reference;
+    follow_sum(context, named, reference, notice.refunded, is_whole).await
+}
+
+/// As [`follow`], for the sum that the provider has returned of the payment `reference`.
+pub(super) async fn follow_sum(
+    context: &Context,
+    named: &PaymentRef,
+    reference: &str,
+    refunded: Option<u64>,
+    is_whole: bool,
+) -> Result<bool, Problem> {
+    if !is_whole && refunded.unwrap_or_default() == 0 {
         return Ok(false);
     }
     let (order, key) = (named.order, named.key());
@@ -47,11 +59,11 @@ pub(super) async fn follow(
             Some((sum, total, paid, is_kept, ledger.version()))
         })
     };
-    let mut found = judge(notice.refunded, &[])?;
+    let mut found = judge(refunded, &[])?;
     let (mut failures, mut carried) = (0, Vec::new());
     if let Some((ReturnedSum::Rest | ReturnedSum::Part(_), reported, ..)) = found {
         gather_granted(context, order).await?;
-        let current = current_sum(context, order, &notice.payment.reference, reported).await?;
+        let current = current_sum(context, order, reference, reported).await?;
         failures = current.failures;
         carried = carried_money(context, order, Loss::Refund).await?;
         found = judge(Some(current.total), &carried)?;
@@ -80,7 +92,7 @@ pub(super) async fn follow(
             attempt,
             opened_s,
             result: PaymentResult::Done {
-                reference: notice.payment.reference.clone(),
+                reference: reference.to_owned(),
             },
         },
         ReturnedSum::Part(amount) => {
