@@ -64,9 +64,10 @@ function divide(amount, own, shares) {
   const [purse, carried] = [{ left: amount }, shares.map(() => 0)];
   const taken = own.map((available, turn) => {
     const part = take(purse, "left", available);
-    shares.forEach(({ owed, held, credited, rest }, index) => (carried[index] += take(purse, "left", [owed, held, credited + rest][turn])));
+    shares.forEach(({ owed, held, credited }, index) => (carried[index] += take(purse, "left", [owed, held, credited][turn])));
     return part;
   });
+  shares.forEach(({ rest }, index) => (carried[index] += take(purse, "left", rest)));
   return [taken, carried];
 }
 
