@@ -59,7 +59,7 @@ function takeOwnDebts(order, amount) {
 /** What the order's payment would have in debts and for tickets without its dispute. */
 const undisputedOf = (order) => [ownOwedOf(order) + sum(order.cover.debts, (debt) => debt.amount), order.own.left + order.cover.tickets];
 
-/** Takes a loss from debts, then from the money of tickets, then from the rest, each time from the order before its exchanges. */
+/** Takes a loss from debts, then from the money of tickets, credit and the rest, each time from the order before its exchanges. */
 function divide(amount, own, shares) {
   const [purse, carried] = [{ left: amount }, shares.map(() => 0)];
   const taken = own.map((available, turn) => {

@@ -10,11 +10,14 @@ use crate::history::{Success, SuccessKind};
 
 pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     let mut wrong = Vec::new();
-    let mut owner: BTreeMap<&str, String> = BTreeMap::new();
-    for sold in evidence.sold().filter(|sold| sold.seat.contains('-')) {
-        let order = sold.order_id.to_string();
-        if let Some(other) = owner.insert(&sold.seat, order.clone()) {
-            wrong.push(format!("{} is sold to {other} and to {order}", sold.seat));
+    let mut owner = BTreeMap::new();
+    for section in evidence.shards.values().flat_map(|shard| &shard.sections) {
+        let seats = section.sold_seats.iter();
+        for sold in seats.filter(|sold| sold.seat.contains('-')) {
+            let order = sold.order_id;
+            if let Some(other) = owner.insert((section.event_id, &sold.seat), order) {
+                wrong.push(format!("{} is sold to {other} and to {order}", sold.seat));
+            }
         }
     }
     let mut reported: BTreeMap<&str, &str> = BTreeMap::new();
