@@ -25,7 +25,7 @@ const HOUSE: &str = "/api/v1/house";
 const CLOSINGS: &str = "/api/v1/organizer/closings";
 const PICTURE: &[u8] = include_bytes!("../../sim-tests/src/workload/dot.png");
 
-fn tax() -> Value {
+pub fn tax() -> Value {
     json!({"rates": [{"rate": 1900}], "seller": {
         "name": "Old Theatre", "address": "Harbour Street 4", "postcode": "12345", "town": "Lindhaven", "country": "DE",
         "vat_id": "DE123456789",

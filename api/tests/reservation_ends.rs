@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::after_sale::{becomes, event};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
+use crate::issued_documents::tax;
 use crate::support::server::Answer;
 use crate::support::{Placement, TestServer, in_both_placements};
 
@@ -195,7 +196,9 @@ async fn no_reservation_outlasts_its_event(placement: Placement) {
 #[tokio::test]
 async fn the_billing_address_of_a_reservation_is_a_correction_in_the_feed() {
     let office = Office::open(TestServer::start().await);
-    let event = office.date(office.until_day(30), "EUR").await;
+    let mut about = office.until_day(30);
+    about["tax"] = tax();
+    let event = office.date(about, "EUR").await;
     let order = office.reserve(&event, "7b", ["B-1-1", "B-1-2"], 9).await;
     let (server, clerk) = (&office.server, office.clerk().await);
     let path = format!("/api/v1/orders/{}/invoice-address", id(&order));

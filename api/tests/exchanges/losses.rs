@@ -182,11 +182,11 @@ async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
 #[tokio::test]
 async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled() {
     let dates = Dates::new(TestServer::start().await).await;
-    let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
+    let both = dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]);
+    let new = order_id(both.await, 200);
     dates.refund(&new).await;
-    let payout = json!({"amount": {"amount": 5_000}, "method": "cash"});
+    let payout = json!({"amount": {"amount": 10_000}, "method": "cash"});
     dates.post(&new, "payout", &payout).await.expect(200);
-    let before = dates.books().await;
     let refund = json!({"type": "captured", "refunded": 5_000});
     dates.report(refund).await;
 
@@ -203,8 +203,9 @@ async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled
     };
     *gateway.notice.lock().expect("no panics") = Some((failure, origin));
     dates.report(json!({})).await;
-    assert_eq!(dates.money(&dates.order, "owed").await, 0);
-    assert_eq!(dates.books().await, before);
+    assert_eq!(dates.money(&dates.order, "owed").await, Value::Null);
+    let closed = json!({"provider": 10_000, "cash": -10_000, "sales": 5_000, "paid_otherwise": -5_000, "gross null": -5_000});
+    assert_eq!(dates.books().await, closed);
 }
 
 #[tokio::test]
