@@ -30,6 +30,23 @@ pub async fn send_webhook(server: &TestServer, body: &Value) -> Answer {
     server.send(request.expect("a request")).await
 }
 
+/// Makes webhooks report that a refund of `amount` in the dashboard has failed. `total` of the payment stays refunded.
+pub fn fail_dashboard_refund(
+    server: &TestServer,
+    (order, key): (String, String),
+    amount: u64,
+    total: u64,
+) {
+    *server.gateway.refunded_total.lock().expect("no panics") = Some(total);
+    let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {
+        reference: "pay".to_owned(),
+        amount,
+        reason: "expired_or_canceled_card".to_owned(),
+    });
+    *server.gateway.notice.lock().expect("no panics") =
+        Some((failure, PaymentOrigin { order, key }));
+}
+
 /// An order that was paid, and what people need to refund it.
 pub struct Paid<'a> {
     server: &'a TestServer,
@@ -526,17 +543,7 @@ async fn one_of_two_refunds_fails(totals: &[u64]) {
     for total in totals {
         assert_eq!(paid.report(*total).await.status, 200);
     }
-    *server.gateway.refunded_total.lock().expect("no panics") = Some(700);
-    let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {
-        reference: "pay".to_owned(),
-        amount: 700,
-        reason: "expired_or_canceled_card".to_owned(),
-    });
-    let origin = PaymentOrigin {
-        order: paid.id.clone(),
-        key: paid.key(),
-    };
-    *server.gateway.notice.lock().expect("no panics") = Some((failure, origin));
+    fail_dashboard_refund(&server, (paid.id.clone(), paid.key()), 700, 700);
     for _ in 0..2 {
         assert_eq!(paid.webhook(&json!({})).await.status, 200);
         assert_eq!(paid.shown().await["money"]["owed"]["amount"], 700);

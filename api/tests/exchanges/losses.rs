@@ -2,14 +2,18 @@
 
 use catalogue::text;
 use ledger::payment::PaymentStep;
-use payments::{AttemptName, FailedDashboardRefund, Notice, PaymentOrigin, payment_key};
+use payments::{AttemptName, payment_key};
 use serde_json::{Value, json};
 
 use super::dates::{ANN, Dates, order_id};
 use crate::after_sale::{event, mail_to, ticket};
-use crate::refunds::send_webhook;
+use crate::refunds::{fail_dashboard_refund, send_webhook};
 use crate::support::server::CLUSTER;
 use crate::support::{Placement, TestServer, in_both_placements};
+
+fn for_credit(event: &mut Value) {
+    event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});
+}
 
 impl Dates {
     fn payment_key(&self) -> String {
@@ -89,9 +93,6 @@ async fn a_chargeback_covers_the_debt_of_the_new_order_until_it_is_won(placement
 async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);
-    let for_credit = |it: &mut Value| {
-        it["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}})
-    };
     let date = event(server, for_credit).await;
     let new = order_id(
         dates.seat(&dates.order, &date, &["A-1-2", "A-1-3"]).await,
@@ -122,9 +123,6 @@ async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
 async fn a_refund_in_the_dashboard_withdraws_credit_before_it_is_a_loss() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);
-    let for_credit = |it: &mut Value| {
-        it["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}})
-    };
     let date = event(server, for_credit).await;
     let paid_out = order_id(dates.seat(&dates.order, &date, &["A-1-2"]).await, 200);
     let credited = order_id(dates.seat(&dates.order, &date, &["A-1-3"]).await, 200);
@@ -190,18 +188,8 @@ async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled
     let refund = json!({"type": "captured", "refunded": 5_000});
     dates.report(refund).await;
 
-    let gateway = &dates.server.gateway;
-    *gateway.refunded_total.lock().expect("no panics") = Some(0);
-    let failure = Notice::DashboardRefundFailed(FailedDashboardRefund {
-        reference: "pay".to_owned(),
-        amount: 5_000,
-        reason: "canceled".to_owned(),
-    });
-    let origin = PaymentOrigin {
-        order: dates.order.clone(),
-        key: dates.payment_key(),
-    };
-    *gateway.notice.lock().expect("no panics") = Some((failure, origin));
+    let origin = (dates.order.clone(), dates.payment_key());
+    fail_dashboard_refund(&dates.server, origin, 5_000, 0);
     dates.report(json!({})).await;
     assert_eq!(dates.money(&dates.order, "owed").await, Value::Null);
     let closed = json!({"provider": 10_000, "cash": -10_000, "sales": 5_000, "paid_otherwise": -5_000, "gross null": -5_000});
