@@ -42,6 +42,21 @@ impl Dates {
         self.report(json!({"type": kind, "disputed": amount})).await;
     }
 
+    async fn refund_in_dashboard(&self, total: u64) {
+        let gateway = &self.server.gateway;
+        *gateway.refunded_total.lock().expect("no panics") = Some(total);
+        self.report(json!({"type": "captured", "refunded": total}))
+            .await;
+    }
+
+    /// `total`: the sum of the refunds that are left.
+    async fn cancel_in_dashboard(&self, amount: u64, total: u64) {
+        let origin = (self.order.clone(), self.payment_key());
+        fail_dashboard_refund(&self.server, origin, amount, total);
+        self.report(json!({})).await;
+        *self.server.gateway.notice.lock().expect("no panics") = None;
+    }
+
     /// The balances of the statement that are not 0, and the gross amounts of its documents.
     async fn books(&self) -> Value {
         let statement = self.get("organizer/statement").await["currencies"][0].take();
@@ -179,21 +194,58 @@ async fn a_refund_in_the_dashboard_settles_a_closed_debt_of_the_new_order() {
 
 #[tokio::test]
 async fn money_that_was_paid_out_is_not_owed_when_its_second_refund_is_cancelled() {
+    for exchanges in 1..=2 {
+        let dates = Dates::new(TestServer::start().await).await;
+        let both = dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]);
+        let mut new = order_id(both.await, 200);
+        if exchanges == 2 {
+            let back = dates.seat(&new, &dates.first, &["A-1-3", "A-1-4"]);
+            new = order_id(back.await, 200);
+        }
+        dates.refund(&new).await;
+        let payout = json!({"amount": {"amount": 10_000}, "method": "cash"});
+        dates.post(&new, "payout", &payout).await.expect(200);
+        let before = dates.books().await;
+        for _ in 0..2 {
+            dates.refund_in_dashboard(5_000).await;
+            assert_ne!(dates.books().await, before);
+            dates.cancel_in_dashboard(5_000, 0).await;
+            assert_eq!(dates.books().await, before);
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_new_order_owes_the_money_of_a_cancelled_refund() {
     let dates = Dates::new(TestServer::start().await).await;
     let both = dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]);
     let new = order_id(both.await, 200);
-    dates.refund(&new).await;
-    let payout = json!({"amount": {"amount": 10_000}, "method": "cash"});
-    dates.post(&new, "payout", &payout).await.expect(200);
-    let refund = json!({"type": "captured", "refunded": 5_000});
-    dates.report(refund).await;
+    dates.refund_in_dashboard(10_000).await;
+    dates.cancel_in_dashboard(4_000, 6_000).await;
+    assert_eq!(dates.money(&new, "owed").await, 4_000);
+    assert_eq!(
+        dates.books().await,
+        json!({"provider": 4_000, "owed": -4_000})
+    );
 
-    let origin = (dates.order.clone(), dates.payment_key());
-    fail_dashboard_refund(&dates.server, origin, 5_000, 0);
-    dates.report(json!({})).await;
-    assert_eq!(dates.money(&dates.order, "owed").await, Value::Null);
-    let closed = json!({"provider": 10_000, "cash": -10_000, "sales": 5_000, "paid_otherwise": -5_000, "gross null": -5_000});
-    assert_eq!(dates.books().await, closed);
+    dates.dispute("charged_back", 4_000).await;
+    assert_eq!(dates.books().await, json!({}));
+}
+
+#[tokio::test]
+async fn a_chargeback_that_is_won_in_part_stays_with_its_ticket() {
+    let dates = Dates::new(TestServer::start().await).await;
+    let new = order_id(
+        dates.seat(&dates.order, &dates.second, &["A-1-2"]).await,
+        200,
+    );
+    dates.dispute("charged_back", 5_000).await;
+    dates.refund(&dates.order).await;
+    dates.refund(&new).await;
+    dates.dispute("charged_back", 2_000).await;
+    assert_eq!(dates.money(&new, "owed").await, 5_000);
+    assert_eq!(dates.money(&dates.order, "owed").await, 3_000);
+    assert_eq!(dates.books().await["chargebacks"], 2_000);
 }
 
 #[tokio::test]

@@ -59,6 +59,8 @@ function takeOwnDebts(order, amount) {
 /** What the order's payment would have in debts and for tickets without its dispute. */
 const undisputedOf = (order) => [ownOwedOf(order) + sum(order.cover.debts, (debt) => debt.amount), order.own.left + order.cover.tickets];
 
+const undisputedIn = (link) => link.own - link.disputed;
+
 /** Takes a loss from debts, then from the money of tickets, credit and the rest, each time from the order before its exchanges. */
 function divide(amount, own, shares) {
   const [purse, carried] = [{ left: amount }, shares.map(() => 0)];
@@ -261,11 +263,11 @@ export class Model {
     return [order, ...order.links.flatMap(({ id }) => this.familyOf(this.#order(id)))];
   }
 
-  /** What has become of the money of each exchange of an order. `lessDisputes`: without what banks have taken of it. */
-  #sharesOf(order, lessDisputes) {
+  /** What has become of the money of each exchange of an order. `amountOf`: how much of a link's money counts. */
+  #sharesOf(order, amountOf = (link) => link.own) {
     return order.links.map((link) => {
-      const [later, purse] = [this.#order(link.id), { rest: link.own - (lessDisputes ? link.disputed : 0) }];
-      const further = this.#sharesOf(later, false);
+      const [later, purse] = [this.#order(link.id), { rest: amountOf(link) }];
+      const further = this.#sharesOf(later);
       const [debts, tickets] = undisputedOf(later);
       const owed = take(purse, "rest", debts + sum(further, (share) => share.owed));
       const held = take(purse, "rest", tickets + sum(further, (share) => share.held));
@@ -277,7 +279,7 @@ export class Model {
   /** A refund in the provider's dashboard. It pays debts first. If it leaves nothing for tickets or credit, the tickets become void. */
   refundAtProvider(order, total) {
     const { own } = order;
-    const shares = this.#sharesOf(order, true);
+    const shares = this.#sharesOf(order, undisputedIn);
     const all = (member) => sum(shares, (share) => share[member]);
     const [amount, held] = [total - ownOwedOf(order) - all("owed"), own.left + all("held")];
     const hasAdvance = this.familyOf(order).some((one) => advanceOf(one) > 0);
@@ -288,7 +290,7 @@ export class Model {
 
   #refundForeign(order, total, isRest) {
     const { own } = order;
-    const [[debts, left, kept], carried] = divide(total, [ownOwedOf(order), own.left, own.kept], this.#sharesOf(order, true));
+    const [[debts, left, kept], carried] = divide(total, [ownOwedOf(order), own.left, own.kept], this.#sharesOf(order, undisputedIn));
     const lost = total - debts - sum(carried);
     takeOwnDebts(order, debts);
     own.left -= left;
@@ -342,7 +344,10 @@ export class Model {
     order.disputes = [amount > 0 ? { status, amount } : { status: "won", amount: before }];
     order[isBounce ? "failed" : "chargedBack"] = amount;
     order.paid -= order.failed;
-    const [, carried] = divide(amount, [...undisputedOf(order), isBounce ? order.own.kept : 0], this.#sharesOf(order, false));
+    // What is left after a win stays where it is covered.
+    const [, carried] = before > 0
+      ? divide(amount, [sum(order.cover.debts, (debt) => debt.amount), order.cover.tickets, 0], this.#sharesOf(order, (link) => link.disputed))
+      : divide(amount, [...undisputedOf(order), isBounce ? order.own.kept : 0], this.#sharesOf(order));
     const change = amount - sum(carried) - sum(undisputedOf(order)) + ownOwedOf(order) + order.own.left;
     if (change > 0) this.#cover(order, change);
     else this.#uncover(order, -change);

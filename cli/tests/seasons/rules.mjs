@@ -123,8 +123,7 @@ async function play(season, name, { price, fates, reports }, exchanges) {
   // A bounce takes whatever the provider has not refunded, so a debt that was paid out before it is a loss of its own.
   await (reports[0]?.[0] === "bounce" ? settle() : payOut());
   for (const [action, body] of reports) {
-    // The provider refunds a ticket at once, so the debt of an exchanged one is paid out at once too.
-    await (action === "cancel" ? refundAll().then(payOut) : actAtProvider(season, { id: first }, action, body));
+    await (action === "cancel" ? refundAll() : actAtProvider(season, { id: first }, action, body));
     await settle();
   }
   await refundAll();

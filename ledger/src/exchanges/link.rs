@@ -43,6 +43,8 @@ pub struct CarriedLoss {
     pub failed: u64,
     /// Refunded in the provider's dashboard. Never decreases.
     pub refunded: u64,
+    /// The part of `refunded` that has failed or was cancelled since. Never decreases.
+    pub cancelled: u64,
     /// Whether the payment has failed or was refunded as a whole, which voids all of its tickets. Stays `true`.
     pub voids_tickets: bool,
 }
@@ -52,10 +54,16 @@ impl CarriedLoss {
         self.charged_back.saturating_add(self.failed)
     }
 
+    /// What the buyer has received by refunds in the dashboard.
+    pub(crate) fn returned(self) -> u64 {
+        self.refunded.saturating_sub(self.cancelled)
+    }
+
     /// What an order that has recorded `self` records when its origin states `stated`. A repaired origin can lack a refund.
     pub fn followed_by(self, stated: Self) -> Self {
         Self {
             refunded: self.refunded.max(stated.refunded),
+            cancelled: self.cancelled.max(stated.cancelled),
             voids_tickets: self.voids_tickets || stated.voids_tickets,
             ..stated
         }

@@ -9,7 +9,7 @@ use crate::journal::Account;
 use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{Attempt, AttemptKey, AttemptState, DisputeStatus, Share};
+use crate::payments::{Attempt, AttemptKey, AttemptState, DisputeStatus, RefundDetails, Share};
 use crate::version;
 
 /// Ids of the disputes that stand for those of the old order.
@@ -49,7 +49,7 @@ impl Ledger {
     /// Whether an order's payment has had a loss, and the order `new` still has money of that payment.
     pub fn has_loss_beside(&self, order: &Order, new: OrderId) -> bool {
         let has_loss = self.is_disputed(order.id)
-            || order.later_exchanges().any(|link| link.loss.refunded > 0);
+            || order.later_exchanges().any(|link| link.loss.returned() > 0);
         order.later_exchanges().any(|link| {
             link.order == new
                 && self.carried_by(order, link) > link.loss.disputed()
@@ -90,43 +90,52 @@ impl Ledger {
         links.map(share).collect()
     }
 
-    /// The part of an order's own payment that one exchange has carried away, and that was not refunded since.
-    fn carried_part(&self, order: &Order, link: &ExchangeLink) -> Option<(AttemptKey, u64)> {
+    /// The parts of an order's own payment that one exchange has carried away, and that were not refunded since.
+    fn carried_parts(&self, order: &Order, link: &ExchangeLink) -> Vec<(AttemptKey, u64)> {
         let is_carried = |part: &Attempt| {
             part.rare.refund().is_some_and(|it| {
                 (it.paid_by, it.seats, it.in_dashboard)
                     == (Some(Account::Exchanges), link.places, false)
             })
         };
-        let mut parts = self.parts_of_payment(order);
-        parts.find_map(|(key, part)| is_carried(part).then_some((key, part.amount)))
+        let parts = self.parts_of_payment(order);
+        let parts = parts.filter_map(|(key, part)| is_carried(part).then_some((key, part.amount)));
+        parts.collect()
     }
 
     fn carried_by(&self, order: &Order, link: &ExchangeLink) -> u64 {
-        self.carried_part(order, link)
-            .map_or(0, |(_, amount)| amount)
+        let parts = self.carried_parts(order, link);
+        parts.iter().map(|(_, amount)| amount).sum()
     }
 
-    /// Divides what banks have taken between an order and its exchanges, in the turns of [`Self::cover_disputes`].
+    /// Divides what banks have taken between an order and its exchanges, in the turns of [`Self::cover_disputes`]. As within one
+    /// order, an amount stays where it is covered: only an increase is set against the money that is left.
     pub(crate) fn carry_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
-        use AttemptState::{Kept, RefundAccepted, Refunding};
+        use AttemptState::{Captured, Kept, Owed, RefundAccepted, RefundFailed, Refunding};
         let Some(order) = self.orders.get(&id) else {
             return;
         };
-        let shares = self.shares(order, carried, false);
+        let shares = self.shares(order, carried, false).into_iter();
+        let shares = shares.zip(order.later_exchanges());
+        let shares = shares.map(|(share, link)| share.split(link.loss.disputed()));
+        let (covering, left): (Vec<_>, Vec<_>) = shares.unzip();
         let bounces = self.disputes_of(id).iter();
         let bounces = bounces.filter(|it| it.status == DisputeStatus::Bounced);
         let mut failed: u64 = bounces.map(|it| it.amount).sum();
+        let sum = |states| self.sum_of_parts(order, states);
+        let own_left = [
+            sum(&[Owed, RefundFailed]),
+            sum(&[Captured]),
+            // A refund in progress is covered if it fails.
+            sum(&[Refunding, RefundAccepted]) + if failed > 0 { sum(&[Kept]) } else { 0 },
+        ];
         let (owed, held) = self.undisputed_money(order);
-        // A refund in progress is covered if it fails.
-        let last = match failed {
-            0 => self.sum_of_parts(order, &[Refunding, RefundAccepted]),
-            _ => self.sum_of_parts(order, &[Refunding, RefundAccepted, Kept]),
-        };
-        let (_, amounts) = Share::divide(self.disputed_amount(id), [owed, held, last], &shares);
-        let mut amounts = amounts.into_iter();
+        let own_covering = [owed - own_left[0], held - own_left[1], 0];
+        let (_, kept) = Share::divide(self.disputed_amount(id), own_covering, &covering);
+        let (_, added) = Share::divide(self.uncovered_disputes(order), own_left, &left);
+        let mut amounts = kept.into_iter().zip(added);
         self.change_carried_losses(id, |loss| {
-            let amount = amounts.next().unwrap_or(0);
+            let amount = amounts.next().map_or(0, |(kept, added)| kept + added);
             loss.failed = amount.min(failed);
             loss.charged_back = amount - loss.failed;
             failed -= loss.failed;
@@ -138,16 +147,81 @@ impl Ledger {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let payer = self.dashboard_payer(order);
         let links = order.later_exchanges().zip(amounts);
-        let parts = links.filter_map(|(link, amount)| {
-            Some((self.carried_part(order, link)?.0, link.places, *amount))
-        });
-        for (part, places, amount) in parts.collect::<Vec<_>>() {
-            self.take_from_payment(part, amount, AttemptState::Refunded, |refund| {
-                (refund.paid_by, refund.seats) = (payer, places);
-            })?;
+        let links =
+            links.map(|(link, amount)| (self.carried_parts(order, link), link.places, *amount));
+        for (parts, places, mut amount) in links.collect::<Vec<_>>() {
+            for (part, _) in parts {
+                amount -= self.take_from_payment(part, amount, AttemptState::Refunded, |it| {
+                    (it.paid_by, it.seats) = (payer, places);
+                })?;
+            }
         }
         let mut amounts = amounts.iter();
         self.change_carried_losses(id, |loss| loss.refunded += amounts.next().unwrap_or(&0));
+        Ok(())
+    }
+
+    /// Undoes [`Self::carry_refund`] for up to `amount` of one part. Returns how much an exchange has got back.
+    pub(crate) fn uncarry_refund(
+        &mut self,
+        key: AttemptKey,
+        amount: u64,
+    ) -> Result<u64, Rejection> {
+        let find = || {
+            let (order, part) = (self.orders.get(&key.order)?, self.payments.get(key)?);
+            let refund = part.rare.refund().filter(|it| {
+                (part.state, it.paid_by, it.in_dashboard)
+                    == (AttemptState::Refunded, self.dashboard_payer(order), false)
+            })?;
+            let link = order.later_exchanges().find(|it| it.places == refund.seats);
+            link.map(|link| (link.places, amount.min(link.loss.returned())))
+        };
+        let Some((places, amount)) = find().filter(|(_, amount)| *amount > 0) else {
+            return Ok(0);
+        };
+        self.begin_posting(key.order);
+        let taken = self.take_from_payment(key, amount, AttemptState::ReturnedOtherwise, |it| {
+            (it.paid_by, it.seats) = (Some(Account::Exchanges), places);
+            it.failures = it.failures.saturating_add(1);
+        })?;
+        if let Some(order) = self.orders.get_mut(&key.order) {
+            order.change_losses(|link| link.places == places, |loss| loss.cancelled += taken);
+        }
+        Ok(taken)
+    }
+
+    /// Undoes `amount` of the refunds that the new order of an exchange has recorded: first those of money that a clerk has paid out,
+    /// then those of its own exchanges. The buyer is owed the rest.
+    fn cancel_carried_refund(&mut self, id: OrderId, mut amount: u64) -> Result<(), Rejection> {
+        let parts = |ledger: &Self, is_wanted: fn(&Attempt) -> bool| {
+            let parts = ledger.orders.get(&id).map(|it| ledger.parts_of_payment(it));
+            let parts = parts.into_iter().flatten().filter(|(_, it)| is_wanted(it));
+            let parts = parts.map(|(key, part)| (key, part.rare.refund().cloned()));
+            parts.collect::<Vec<_>>().into_iter().rev()
+        };
+        let is_refunded = |it: &Attempt| {
+            it.state == AttemptState::Refunded
+                && it.rare.refund().is_none_or(|it| it.paid_by.is_none())
+        };
+        let undo =
+            |ledger: &mut Self, (key, details): (_, Option<RefundDetails>), amount, state| {
+                ledger.take_from_payment(key, amount, state, |it| {
+                    *it = details.unwrap_or_default();
+                    it.in_dashboard = false;
+                })
+            };
+        for part in parts(self, Attempt::is_refunded_twice) {
+            amount -= undo(self, part, amount, AttemptState::ReturnedOtherwise)?;
+        }
+        for (key, _) in parts(self, is_refunded) {
+            amount -= self.uncarry_refund(key, amount)?;
+        }
+        if amount > 0 {
+            self.announce_refund_state(id);
+        }
+        for part in parts(self, is_refunded) {
+            amount -= undo(self, part, amount, AttemptState::Owed)?;
+        }
         Ok(())
     }
 
@@ -177,7 +251,9 @@ impl Ledger {
         let own = self.payments.get(order.payment_key());
         let price = self.original_price(order.payment_key());
         let price = price.filter(|_| own.is_some_and(|it| it.account() == Account::Exchanges));
-        if loss.disputed().saturating_add(loss.refunded) > price.unwrap_or_default().0 {
+        if loss.disputed().saturating_add(loss.returned()) > price.unwrap_or_default().0
+            || loss.cancelled > loss.refunded
+        {
             return Err(Rejection::OrderInvalid);
         }
         self.dry_run_copy([report.order]).book_loss(report, loss)?;
@@ -188,6 +264,8 @@ impl Ledger {
     fn book_loss(&mut self, report: &CarryLoss, loss: CarriedLoss) -> Outcome {
         let (id, known, now) = (report.order, report.earlier, self.clock.now);
         self.begin_posting(id);
+        let cancelled = known.returned().saturating_sub(loss.returned());
+        self.cancel_carried_refund(id, cancelled)?;
         let mut begun = Vec::new();
         for (name, status, before, amount) in [
             (
@@ -205,17 +283,15 @@ impl Ledger {
             }
             begun.extend((before == 0).then_some(status));
         }
-        if (known.charged_back, known.failed) != (loss.charged_back, loss.failed) {
+        if cancelled > 0 || (known.charged_back, known.failed) != (loss.charged_back, loss.failed) {
             self.settle_disputes(id, &report.carried);
         }
         for status in begun {
             self.restrict_disputed_order(id, status, now)?;
         }
-        if (known.refunded, known.voids_tickets) != (loss.refunded, loss.voids_tickets) {
-            let (own, amount) = (
-                self.paid_order(id)?.payment_key(),
-                loss.refunded - known.refunded,
-            );
+        let amount = loss.returned().saturating_sub(known.returned());
+        if amount > 0 || known.voids_tickets != loss.voids_tickets {
+            let own = self.paid_order(id)?.payment_key();
             self.post_foreign_refund(own, amount, loss.voids_tickets, &report.carried)?;
             self.withdraw_unpaid_credit(id);
         }

@@ -83,15 +83,14 @@ impl Ledger {
         if self.version < version::JOURNAL {
             return Err(Rejection::VersionOld);
         }
-        let is_second = |it: &Attempt| {
-            it.is_refunded_twice()
-                && it.opened_s.fits(Some(opened_s))
-                && it.refund_failures() == failures
-        };
+        let is_meant =
+            |it: &&Attempt| it.opened_s.fits(Some(opened_s)) && it.refund_failures() == failures;
+        let meant = self.payments.get(key).filter(is_meant);
+        let meant = meant.filter(|it| it.is_online() && self.version >= version::PROVIDER_AMOUNTS);
+        let (amount, is_second) =
+            meant.map_or((0, false), |it| (it.amount, it.is_refunded_twice()));
         // The buyer has this money already, so nothing is owed.
-        if self.version >= version::PROVIDER_AMOUNTS
-            && self.payments.get(key).is_some_and(is_second)
-        {
+        if is_second {
             self.begin_posting(key.order);
             self.payments.change(key, |attempt| {
                 attempt.rare.change_refund(|refund| {
@@ -100,6 +99,14 @@ impl Ledger {
                 });
             });
             return self.payment_receipt(key.order);
+        }
+        // The new order of an exchange decides what is owed of its money.
+        let carried = self.uncarry_refund(key, amount)?;
+        if carried > 0 {
+            self.settle_disputes(key.order, &[]);
+            if carried == amount {
+                return self.payment_receipt(key.order);
+            }
         }
         let reason = reason.to_owned();
         let receipt = self.record_refund(
@@ -122,7 +129,7 @@ impl Ledger {
     }
 
     /// Sends the mail about a sold order again. Every mail states what has become of its refunds.
-    fn announce_refund_state(&mut self, id: OrderId) {
+    pub(crate) fn announce_refund_state(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id).filter(|order| order.is_sold()) {
             let reason = match order.mail {
                 OrderMail::Due(waiting) => waiting,

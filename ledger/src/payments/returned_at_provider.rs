@@ -46,7 +46,7 @@ impl Attempt {
     }
 
     /// Whether people have refunded this money in the dashboard although it was spent.
-    pub(super) fn is_refunded_twice(&self) -> bool {
+    pub(crate) fn is_refunded_twice(&self) -> bool {
         self.state == AttemptState::ReturnedOtherwise && self.is_foreign_refund()
     }
 

@@ -12,6 +12,26 @@ pub(crate) struct Share {
 }
 
 impl Share {
+    /// The first `amount` in the turns of [`Self::divide`], and what is left.
+    pub(crate) fn split(self, amount: u64) -> (Self, Self) {
+        let ([owed, held, credited], _) =
+            Self::divide(amount, [self.owed, self.held, self.credited], &[]);
+        let rest = self.rest.min(amount - owed - held - credited);
+        let first = Self {
+            owed,
+            held,
+            credited,
+            rest,
+        };
+        let left = Self {
+            owed: self.owed - owed,
+            held: self.held - held,
+            credited: self.credited - credited,
+            rest: self.rest - rest,
+        };
+        (first, left)
+    }
+
     /// Takes `amount` from debts, then from the money of tickets, then from credit, and last from the rest. In the first three turns the
     /// order's `own` money comes first. Returns what is taken of that in each turn, and of each share altogether.
     pub(crate) fn divide(mut amount: u64, own: [u64; 3], shares: &[Self]) -> ([u64; 3], Vec<u64>) {

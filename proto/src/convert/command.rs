@@ -38,7 +38,7 @@ messages! {
     PayOut = PayOut { order, clerk, request, amount, way }
     RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried }
     CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }
-    CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets }
+    CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets, cancelled }
     CarryLoss = CarryLoss { order, earlier, loss, reason, carried }
 }
 

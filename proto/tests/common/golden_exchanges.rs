@@ -40,6 +40,7 @@ pub const LOSS: CarriedLoss = CarriedLoss {
     charged_back: 18,
     failed: 19,
     refunded: 20,
+    cancelled: 5,
     voids_tickets: true,
 };
 

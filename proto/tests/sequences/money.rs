@@ -124,12 +124,13 @@ fn carry_loss(world: &mut World) -> Option<()> {
     let old = world.ledger(link.order.home()).order(link.order);
     let stated =
         old.and_then(|old| Some(old.later_exchanges().find(|it| it.order == order.id)?.loss));
-    let [charged_back, failed, refunded] =
-        [(); 3].map(|()| world.one_of(&[0, 0, 0, 1, 300, 700, u64::MAX]));
+    let [charged_back, failed, refunded, cancelled] =
+        [(); 4].map(|()| world.one_of(&[0, 0, 0, 1, 300, 700, u64::MAX]));
     let any = CarriedLoss {
         charged_back,
         failed,
         refunded,
+        cancelled,
         voids_tickets: world.rng.one_in(8),
     };
     let report = CarryLoss {
