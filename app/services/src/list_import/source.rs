@@ -52,6 +52,10 @@ pub fn open(
         FindingCode::SheetsSkipped,
         sheets.iter().map(|other| &other.name),
     ));
+    let guests = source.text().filter(|_| choices.kind == ListKind::Guests);
+    if let Some(recipients) = guests.and_then(of_recipients) {
+        return Ok((recipients, false));
+    }
     match source.text() {
         Some(text) if json.is_none() && is_free_form(text, &sheet, choices) => {
             Ok((of_lines(text, &sheet), false))
@@ -88,6 +92,20 @@ fn of_lines(text: &str, divided: &Sheet) -> Sheet {
         sheet.push(number, [line]);
     }
     sheet
+}
+
+/// The recipients of an email, if the text is one line such as `Ada <ada@example.org>; Ben <ben@example.org>`. Each counts as a line.
+fn of_recipients(text: &str) -> Option<Sheet> {
+    let text = text.trim().trim_end_matches([';', ',']);
+    let separator = if text.contains(';') { ';' } else { ',' };
+    let mut sheet = Sheet::default();
+    for (line, recipient) in (1..).zip(text.split(separator).map(str::trim)) {
+        if !recipient.ends_with('>') || !recipient.contains('@') {
+            return None;
+        }
+        sheet.push(line, [recipient]);
+    }
+    (sheet.rows().len() > 1 && !text.contains(['\n', '\r'])).then_some(sheet)
 }
 
 #[derive(Deserialize)]
