@@ -53,6 +53,12 @@ pub fn is_time(text: &str) -> bool {
     is_listed(OTHER_WORDS, &unit.to_lowercase())
 }
 
+/// Whether a text has a time such as `18:10` in it.
+pub fn has_time(text: &str) -> bool {
+    let mut parts = text.as_bytes().windows(4);
+    parts.any(|part| matches!(part, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']))
+}
+
 /// Whether a text is a date and nothing else.
 pub fn is_date(text: &str) -> bool {
     words(text).iter().all(|word| is_date_word(word)) && has_date(text)

@@ -8,7 +8,7 @@ use spreadsheets::Row;
 
 use super::columns::Columns;
 use super::content::{count, has_digit, is_listed, tidy};
-use super::dates::{has_date, is_date};
+use super::dates::{has_date, has_time, is_date};
 use super::doubts::Doubt;
 use super::guest_line::{Line, without_bullet};
 use super::layout::{Layout, is_lone};
@@ -168,11 +168,14 @@ impl<'a> GuestPattern<'a> {
         // If one block of lines starts with a title, the others may do so as well.
         let has_titles =
             (1..self.entries.len()).any(|at| self.starts_block(at) && self.may_be_title(at));
+        // Every line of a copied chat has a time, so none is unlike its neighbours.
+        let timed = self.entries.iter().filter(|it| has_time(&it.name)).count();
         let odd = self.entries.iter().enumerate().filter_map(|(at, entry)| {
             let doubt = Doubt::new(FindingCode::GuestUnclear, self.key, &entry.text);
             let doubt = match self.series_length(entry) {
                 Some(length) => doubt.among(length, "numbered"),
                 None if self.may_be_title(at) || self.is_total(at) => doubt,
+                None if has_time(&entry.name) => doubt.blocking_if(false).among(timed, "times"),
                 None if self.is_unusual(entry) || has_titles && self.starts_block(at) => {
                     doubt.blocking_if(false)
                 }
