@@ -10,18 +10,23 @@ use std::{env, fs};
 use crate::{Definition, File, FileError, parse, read_folder};
 
 /// Writes `texts.rs` into Cargo's `OUT_DIR`, from the package's folder `texts`. A faulty file fails the build.
-#[expect(clippy::print_stdout, reason = "Cargo reads a build script's output")]
 pub fn generate() {
+    generate_with_public(&[]);
+}
+
+/// As [`generate`]. Other crates can use the tables `public`, so the compiler does not find their unused messages.
+#[expect(clippy::print_stdout, reason = "Cargo reads a build script's output")]
+pub fn generate_with_public(public: &[&str]) {
     let from_cargo = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));
     println!("cargo::rerun-if-changed=texts");
-    match module(&from_cargo("CARGO_MANIFEST_DIR").join("texts")) {
+    match module(&from_cargo("CARGO_MANIFEST_DIR").join("texts"), public) {
         Ok(code) => fs::write(from_cargo("OUT_DIR").join("texts.rs"), code)
             .expect("Cargo's folder is writable"),
         Err(error) => println!("cargo::error={error}"),
     }
 }
 
-fn module(folder: &Path) -> Result<String, FileError> {
+fn module(folder: &Path, public: &[&str]) -> Result<String, FileError> {
     let files = read_folder(folder)?;
     let (mut structs, mut tables) = (Vec::new(), Vec::new());
     for file in &files {
@@ -39,7 +44,11 @@ fn module(folder: &Path) -> Result<String, FileError> {
             Ok((*id, variables(definition).ok_or_else(unlisted)?))
         });
         let messages = messages.collect::<Result<Vec<_>, FileError>>()?;
-        structs.push(table_struct(&file.table, tables.len(), &messages));
+        let scope = match public.contains(&file.table.as_str()) {
+            true => "pub",
+            false => "pub(crate)",
+        };
+        structs.push(table_struct(&file.table, tables.len(), &messages, scope));
         tables.push(table(&file.table, &messages, &versions));
     }
     let (count, tables, structs) = (tables.len(), tables.join(",\n"), structs.concat());
@@ -68,7 +77,7 @@ fn table(name: &str, messages: &[(&str, Vec<&str>)], versions: &[&File]) -> Stri
     format!("locale::Table {{ name: {name:?}, messages: &[{messages}], files: &{files:?} }}")
 }
 
-fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)]) -> String {
+fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)], scope: &str) -> String {
     let stem = table.rsplit('/').next().unwrap_or(table);
     let capitalized = |word: &str| word[..1].to_uppercase() + &word[1..];
     let name: String = stem.split('-').map(capitalized).collect();
@@ -79,7 +88,7 @@ fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)]) -> St
             0 => ("&'static str".to_owned(), "text"),
             count => (format!("locale::Message<{count}>"), "message"),
         };
-        fields.push(format!("pub(crate) {field}: {kind},\n"));
+        fields.push(format!("{scope} {field}: {kind},\n"));
         values.push(format!("{field}: all[{at}].{getter}(),\n"));
     }
     let (fields, values) = (fields.concat(), values.concat());
@@ -88,7 +97,7 @@ fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)]) -> St
         pub struct {name}Texts {{ {fields} }}
         impl {name}Texts {{
             pub(crate) const TABLE: &'static locale::Table = &TABLES[{index}];
-            pub(crate) fn of(language: locale::Language) -> &'static Self {{
+            {scope} fn of(language: locale::Language) -> &'static Self {{
                 static CACHE: locale::TableCache<{name}Texts> = locale::TableCache::empty();
                 CACHE.get(Self::TABLE, language, |all| Self {{ {values} }})
             }}

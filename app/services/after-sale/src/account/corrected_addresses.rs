@@ -1,0 +1,131 @@
+//! Erasure of email addresses that a clerk has entered in place of the buyer's.
+//!
+//! Such an address is stored under the id of the order's buyer, so the people's store cannot find it for its owner. It is found here
+//! by decrypting all of them, which also covers those of earlier releases. Few orders have one.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use bytes::Bytes;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::version::CUSTOMERS_ERASED;
+use ledger::{BuyerId, OrderId, Timestamp};
+use people::{AccountKind, PeopleCommand};
+use people::address::Address;
+use sale::orders::recipient::{MailTo, open_mail_to};
+
+/// Files of orders that are read under one lock.
+const PAGE_FILES: usize = 2_000;
+
+pub struct CorrectedAddress {
+    /// The person whose address it is.
+    pub owner: BuyerId,
+    pub order: OrderId,
+    buyer: BuyerId,
+    mail_to: MailTo,
+}
+
+/// All corrected addresses in the local replica.
+pub async fn all(context: &Context) -> Result<Vec<CorrectedAddress>, Problem> {
+    let (mut found, mut next) = (Vec::new(), Some((BuyerId(0), OrderId(0))));
+    while let Some(from) = next {
+        let mut sealed = Vec::new();
+        next = read_people(&*context.backend, |people, _| {
+            let mut files = people.order_files_from(from);
+            let page = files.by_ref().take(PAGE_FILES);
+            let page = page.filter(|(_, file)| !file.mail_to.is_empty());
+            sealed.extend(page.map(|(key, file)| (key, file.mail_to.clone())));
+            files.next().map(|(key, _)| key)
+        });
+        for ((buyer, order), sealed) in sealed {
+            found.extend(open_mail_to(context, &sealed)?.and_then(|mail_to| {
+                let address = Address::parse(&mail_to.email)?;
+                Some(CorrectedAddress {
+                    owner: context.config.people.person_id(&address),
+                    order,
+                    buyer,
+                    mail_to,
+                })
+            }));
+        }
+        tokio::task::yield_now().await;
+    }
+    Ok(found)
+}
+
+/// Erases the addresses of a person who is about to be erased.
+pub(crate) async fn erase_of(context: &Context, owner: BuyerId) -> Result<(), Problem> {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    for address in all(context).await? {
+        if address.owner == owner {
+            address.erase(context).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Erases the addresses whose owners were erased after the entry: by an earlier release, below cluster version 6, or after the backup
+/// from which this cluster was restored.
+pub async fn erase_left_over(context: &Context) -> Result<(), Problem> {
+    for address in all(context).await? {
+        if address.is_left_over(context)? {
+            address.erase(context).await?;
+        }
+    }
+    Ok(())
+}
+
+impl CorrectedAddress {
+    pub fn email(&self) -> &str {
+        &self.mail_to.email
+    }
+
+    fn is_left_over(&self, context: &Context) -> Result<bool, Problem> {
+        let (erased_at, has_account) = read_people(&*context.backend, |people, _| {
+            let has_account = people.person(self.owner).is_some();
+            (people.erased_at(self.owner), has_account)
+        });
+        let Some(erased_at) = erased_at else {
+            return Ok(false);
+        };
+        if let Some(earlier_ms) = self.mail_to.after_erasure_ms {
+            return Ok(erased_at.0 > earlier_ms);
+        }
+        // An earlier release has stored it, at an unknown time after the order was opened.
+        let opened_at = context.read(self.order.home(), |ledger, _| {
+            ledger.order(self.order).map(|order| order.opened_at())
+        })?;
+        Ok(!has_account && opened_at.is_none_or(|opened_at| opened_at <= erased_at))
+    }
+
+    /// Whether the owner is the order's customer, for whom the clerk had entered a wrong address or none. A buyer who has signed in
+    /// or bought online is another person, whose data stays.
+    fn is_of_customer(&self, context: &Context) -> Result<bool, Problem> {
+        let activity = read_people(&*context.backend, |people, _| people.activity(self.buyer));
+        let is_by_office = context.read(self.order.home(), |ledger, _| {
+            let order = ledger.order(self.order);
+            order.is_none_or(|order| order.is_by_office())
+        })?;
+        Ok(is_by_office && activity.is_none_or(|it| it.kind == AccountKind::Unclaimed))
+    }
+
+    async fn erase(&self, context: &Context) -> Result<(), Problem> {
+        let (person, order) = (self.buyer, self.order);
+        let command = match self.is_of_customer(context)? {
+            false => PeopleCommand::SetMailTo {
+                person,
+                order,
+                address: Bytes::new(),
+                until: Timestamp(0),
+            },
+            true if context.backend.version() >= CUSTOMERS_ERASED => {
+                PeopleCommand::EraseCustomer { person, order }
+            }
+            // Left for after the upgrade. Without the address, the name could not be found any more, and emails would go to the
+            // mistyped one.
+            true => return Ok(()),
+        };
+        context.propose_people(command).await.map(drop)
+    }
+}

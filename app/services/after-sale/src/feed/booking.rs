@@ -1,0 +1,112 @@
+//! Rendering of a paid order with its tickets, payments, postings and documents.
+
+
+use api_types::feed::{BookingView, DocumentNumberView, ItemView, PaymentView, PostingView};
+use base::Context;
+use catalogue::{EventRecord, text};
+use ledger::invoices::Issued;
+use ledger::journal::{Account, BookedItem, BookedPayment, Booking, Posting};
+use ledger::office::Till;
+use ledger::payments::AttemptState;
+use sale::orders::type_name;
+use sale::receipts::number::Series;
+
+use super::view::{seat_name, section_name};
+
+/// Sections, seats and ticket types have their present names.
+pub fn booking_view(
+    context: &Context,
+    record: Option<&EventRecord>,
+    booking: &Booking,
+) -> BookingView {
+    let (event, home) = (booking.order.event, booking.order.order.home());
+    let restores = context.backend.restores();
+    let series = Series::new(&restores, event, home);
+    let document = |number: String, issued: &Issued| DocumentNumberView {
+        number,
+        issued_at: text::time(issued.at()),
+    };
+    let (invoices, corrections) = (booking.invoices.iter(), booking.corrections.iter());
+    let items = (1..).zip(&booking.items);
+    let postings = (booking.earlier_postings + 1..).zip(&booking.postings);
+    BookingView {
+        currency: booking.currency.into_iter().map(char::from).collect(),
+        items: items
+            .map(|(position, item)| item_view(record, position, item))
+            .collect(),
+        payments: booking.payments.iter().map(payment_view).collect(),
+        postings: postings
+            .map(|(position, posting)| posting_view(&booking.items, position, posting))
+            .collect(),
+        invoices: invoices
+            .map(|issued| document(series.invoice(*issued), issued))
+            .collect(),
+        credit_notes: corrections
+            .map(|issued| document(series.correction(*issued), issued))
+            .collect(),
+    }
+}
+
+fn item_view(record: Option<&EventRecord>, position: u32, item: &BookedItem) -> ItemView {
+    ItemView {
+        position,
+        ticket_id: text::id(item.ticket.0),
+        section: section_name(record, item.section),
+        seat_id: item.seat.map(|seat| seat_name(record, item.section, seat)),
+        ticket_type: record.and_then(|record| type_name(record, item.price.ticket_type)),
+        price: item.price.price,
+        discount: item.price.discount,
+        credit: item.price.credit,
+        is_valid: item.is_valid,
+    }
+}
+
+fn payment_view(payment: &BookedPayment) -> PaymentView {
+    let till = Till::parse(&payment.reference);
+    let account = Account::of_reference(&payment.reference);
+    let has_reference = account == Account::Provider && !payment.reference.is_empty();
+    PaymentView {
+        number: payment.number,
+        amount: payment.amount,
+        state: state_name(payment.state).to_owned(),
+        method: account.name().to_owned(),
+        reference: has_reference.then(|| payment.reference.to_string()),
+        clerk_id: till.map(|till| text::id(till.clerk.0)),
+    }
+}
+
+/// Clients depend on these names, so they never change.
+fn state_name(state: AttemptState) -> &'static str {
+    match state {
+        AttemptState::Authorizing
+        | AttemptState::AwaitingBuyer
+        | AttemptState::Resuming
+        | AttemptState::Capturing => "pending",
+        AttemptState::Declined => "declined",
+        AttemptState::Cancelling | AttemptState::Cancelled | AttemptState::Settled => "cancelled",
+        AttemptState::Captured => "captured",
+        AttemptState::Refunding | AttemptState::RefundAccepted => "refund_pending",
+        AttemptState::RefundFailed => "refund_failed",
+        AttemptState::Refunded => "refunded",
+        AttemptState::ReturnedOtherwise => "refunded_otherwise",
+        AttemptState::Kept => "retained",
+        AttemptState::Owed => "owed",
+        AttemptState::ChargedBack => "charged_back",
+    }
+}
+
+fn posting_view(items: &[BookedItem], position: u32, posting: &Posting) -> PostingView {
+    let places = (0..u64::BITS).zip(items);
+    let tickets = places.filter(|(place, _)| (posting.seats >> place) & 1 == 1);
+    PostingView {
+        position,
+        at: text::time(posting.at),
+        kind: posting.kind.name().to_owned(),
+        is_reversal: posting.is_reversal,
+        debit: posting.debit.name().to_owned(),
+        credit: posting.credit.name().to_owned(),
+        amount: posting.amount,
+        ticket_ids: tickets.map(|(_, item)| text::id(item.ticket.0)).collect(),
+        clerk_id: posting.till().map(|till| text::id(till.clerk.0)),
+    }
+}

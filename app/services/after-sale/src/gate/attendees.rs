@@ -1,0 +1,119 @@
+//! The attendee list of an event, which can be printed as a fallback for scanners.
+
+
+use api_types::gate::{Attendee, Attendees, AttendeesQuery};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::auth::Task;
+use base::events::parse_event_id;
+use base::identity::Caller;
+use base::input::file_kind;
+use catalogue::text;
+use locale::Language;
+use locale::format::{LocalTime, has_number};
+use spreadsheets::{Cell, Kind, Table};
+
+use super::expected::expected;
+use super::list_cache::{Expected, TicketLists};
+
+/// Characters of a code that tell tickets on paper apart, and admit nobody.
+const CODE_END: usize = 4;
+
+/// A serialized attendee list. A stadium's list takes too long to serialize on a thread that serves requests.
+pub enum AttendeeList {
+    /// An [`Attendees`] document.
+    Json(Vec<u8>),
+    Spreadsheet(Kind, Vec<u8>),
+}
+
+/// The valid tickets of an event with their holders, by last name.
+pub async fn list(
+    context: &Context,
+    lists: &TicketLists,
+    caller: &Caller,
+    event_id: &str,
+    query: AttendeesQuery,
+) -> Result<AttendeeList, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(caller, Task::Doors, &record)?;
+    let format = file_kind(query.format.as_deref())?;
+    let expected = expected(context, lists, &record).await?;
+    let write = move || match format {
+        None => {
+            let attendees = expected.iter().map(attendee).collect();
+            let json = serde_json::to_vec(&Attendees { attendees });
+            json.map(AttendeeList::Json)
+                .map_err(|error| error.to_string())
+        }
+        Some(format) => {
+            let file = table(&expected, &record.details.time_zone).write(format);
+            file.map(|file| AttendeeList::Spreadsheet(format, file))
+                .map_err(|error| error.to_string())
+        }
+    };
+    let written = context.calculations.run(None, write).await?;
+    written.map_err(|why| Problem::new(Code::INTERNAL, why))
+}
+
+fn attendee(expected: &Expected) -> Attendee {
+    Attendee {
+        ticket_id: text::id(expected.ticket.0),
+        order_id: expected.order.map(|order| text::id(order.0)),
+        name: expected.name.clone(),
+        seat: expected.seat.clone(),
+        section: expected.section.clone(),
+        ticket_type: expected.ticket_type.clone(),
+        code_end: code_end(expected).to_owned(),
+        came_at: expected.came.as_ref().map(|(at, _)| text::time(*at)),
+        door: expected.came.as_ref().map(|(_, door)| door.clone()),
+    }
+}
+
+fn code_end(expected: &Expected) -> &str {
+    let end = expected.code.char_indices().rev().nth(CODE_END - 1);
+    &expected.code[end.map_or(0, |(at, _)| at)..]
+}
+
+/// The seat with words that tell a numbered row from the seat.
+fn seat_in_words(seat: &str) -> String {
+    match seat.split_once(' ') {
+        Some((row, number)) if has_number(row) && has_number(number) => {
+            format!("Row {row} Seat {number}")
+        }
+        _ => seat.to_owned(),
+    }
+}
+
+/// Times are those of the clock at the venue.
+fn table(expected: &[Expected], time_zone: &str) -> Table {
+    let line = |expected: &Expected| {
+        let came = expected.came.as_ref();
+        let texts = [
+            // To tick with a pen.
+            None,
+            expected.name.clone(),
+            expected.seat.as_deref().map(seat_in_words),
+            expected.section.clone(),
+            expected.ticket_type.clone(),
+            Some(code_end(expected).to_owned()),
+            came.map(|(at, _)| LocalTime::new(*at, time_zone).clock(Language::EN)),
+            came.map(|(_, door)| door.clone()),
+        ];
+        texts
+            .map(|text| Cell::from(text.unwrap_or_default()))
+            .into()
+    };
+    Table {
+        columns: vec![
+            "here",
+            "name",
+            "seat",
+            "section",
+            "ticket type",
+            "code ends with",
+            "came at",
+            "door",
+        ],
+        lines: expected.iter().map(line).collect(),
+    }
+}

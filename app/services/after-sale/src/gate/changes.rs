@@ -1,0 +1,190 @@
+//! The feed of ticket changes that scanners follow.
+
+
+use api_types::gate::{ChangesAnswer, ChangesQuery, DoorCount, DoorQuery};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use base::identity::Caller;
+use base::keys::code::ShortCode;
+use catalogue::EventRecord;
+use catalogue::feed::FeedLine;
+use ledger::{EventId, ShardId, TicketId};
+use ledger::change::Change;
+use ledger::scan::DoorNo;
+use ledger::seats::ticket_id;
+use sale::tickets::forms::{CodeForms, code_forms, refuses_old_codes};
+use sale::tickets::scans::change_by;
+use serde_json::{Value, json};
+
+use crate::history::feed::ShardPage;
+use super::door::{Door, Passed};
+use super::imported_details::open_details;
+use super::list::{cursor_text, parse_cursor};
+
+/// Lines of a shard's feed that one request reads. Sales are among them.
+const LINES_MAX: usize = 1_000;
+
+/// Changes of the event's tickets.
+pub async fn list(
+    context: &Context,
+    caller: Caller,
+    asked: ChangesQuery,
+) -> Result<ChangesAnswer, Problem> {
+    let door = DoorQuery {
+        event_id: asked.event_id,
+        door: asked.door,
+    };
+    let event = Door::of(context, &caller, &door)?.event;
+    let refuses_old = refuses_old_codes(context, &event);
+    let mut cursor = parse_cursor(&asked.after, refuses_old)?;
+    let known = super::door::shards(&event);
+    let (mut changes, mut more) = (Vec::new(), false);
+    for (shard, next) in &mut cursor {
+        let (of, from) = (*shard, *next);
+        if !known.contains(&of) {
+            return Err(Problem::field("after", "a cursor of another event"));
+        }
+        let page = ShardPage::read(context, of, from, LINES_MAX).await?;
+        if page.kept.start > from {
+            let detail = "these changes are not kept any more; load the list again";
+            return Err(Problem::new(Code::FEED_GONE, detail));
+        }
+        if let Some(last) = page.lines.last() {
+            *next = last.number + 1;
+            more |= *next < page.kept.end;
+        }
+        for change in page.lines.iter().filter_map(FeedLine::change) {
+            add(context, &event, of, change, &mut changes)?;
+        }
+    }
+    let passed = Passed::read(context, &event)?;
+    Ok(ChangesAnswer {
+        cursor: cursor_text(&cursor, refuses_old),
+        more,
+        event_version: event.plan.version,
+        people_in: passed.people_in,
+        doors: counts(&passed),
+        changes,
+    })
+}
+
+pub(super) fn counts(passed: &Passed) -> Vec<DoorCount> {
+    let count = |(name, door): (&String, &ledger::gate::Door)| DoorCount {
+        name: name.clone(),
+        entered: door.entered,
+        left: door.left,
+        clashes: door.clashes,
+    };
+    passed.doors.iter().map(count).collect()
+}
+
+/// Adds what a change of `event` means for its tickets.
+fn add(
+    context: &Context,
+    event: &EventRecord,
+    shard: ShardId,
+    change: &Change,
+    changes: &mut Vec<Value>,
+) -> Result<(), Problem> {
+    let id = event.plan.event;
+    if change.event() != id {
+        return Ok(());
+    }
+    let forms = |ticket: TicketId| code_forms(context, event, ticket);
+    match change {
+        Change::SeatsSold(seats) => {
+            for ordinal in 0..seats.seats.count() as u8 {
+                let forms = forms(ticket_id(shard, seats.leg, ordinal))?;
+                add_sold(forms, forms.revision, changes);
+            }
+        }
+        Change::SaleRevoked(seats) => {
+            for ordinal in 0..seats.seats.count() as u8 {
+                let forms = forms(ticket_id(shard, seats.leg, ordinal))?;
+                add_refused(forms, forms.revision, "void", changes);
+            }
+        }
+        Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
+            let forms = forms(ticket_id(shard, seat.leg, *ordinal))?;
+            add_refused(forms, forms.revision, "void", changes);
+        }
+        Change::TicketScanned { ticket, scan, .. } => {
+            let forms = forms(*ticket)?;
+            // An undone entry would make a void ticket valid on phones.
+            let own = || (!forms.is_void).then(|| forms.short(forms.revision));
+            let short = imported_code(context, id, *ticket)?.or_else(own);
+            let door = door_name(context, id, shard, scan.door)?;
+            changes.extend(short.and_then(|short| change_by(short.hash(), scan, || door)));
+        }
+        Change::TicketRenewed {
+            ticket, revision, ..
+        }
+        | Change::TicketPassedOn {
+            ticket, revision, ..
+        } => {
+            let forms = forms(*ticket)?;
+            add_refused(forms, revision.saturating_sub(1), "renewed", changes);
+            add_sold(forms, *revision, changes);
+        }
+        Change::TicketImported {
+            ticket, is_void, ..
+        } => {
+            let now = if *is_void { "void" } else { "sold" };
+            let hash = imported_code(context, id, *ticket)?.map(|short| short.hash());
+            changes.extend(hash.map(|hash| json!([URL_SAFE_NO_PAD.encode(hash), now])));
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn add_sold(forms: CodeForms, revision: u16, changes: &mut Vec<Value>) {
+    if forms.is_void {
+        return add_refused(forms, revision, "void", changes);
+    }
+    let hash = URL_SAFE_NO_PAD.encode(forms.short(revision).hash());
+    changes.push(match forms.signed_only(revision) {
+        // Scanners read the third and fourth value as door and time.
+        Some(signed) => json!([
+            hash,
+            "sold",
+            null,
+            null,
+            URL_SAFE_NO_PAD.encode(signed.link())
+        ]),
+        None => json!([hash, "sold"]),
+    });
+}
+
+fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Value>) {
+    let change = |short: ShortCode| json!([URL_SAFE_NO_PAD.encode(short.hash()), why]);
+    changes.extend(forms.refused(revision).map(change));
+}
+
+/// What stands for the code of a ticket that another system has sold.
+fn imported_code(
+    context: &Context,
+    event: EventId,
+    ticket: TicketId,
+) -> Result<Option<ShortCode>, Problem> {
+    let details = context.read(ticket.shard(), |ledger, _| {
+        let record = ledger.imported().get(event, ticket)?;
+        Some(record.ticket.details.clone())
+    })?;
+    let details = details.and_then(|sealed| open_details(context, &sealed));
+    Ok(details.map(|details| ShortCode::read(&details.code)))
+}
+
+fn door_name(
+    context: &Context,
+    event: EventId,
+    shard: ShardId,
+    door: DoorNo,
+) -> Result<Option<String>, Problem> {
+    context.read(shard, |ledger, _| {
+        let door = ledger.doors().of(event)?.door(door)?;
+        Some(door.name.as_str().to_owned())
+    })
+}

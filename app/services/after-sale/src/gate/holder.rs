@@ -1,0 +1,58 @@
+//! The seat and the holder's name that a scanner shows for a ticket.
+
+
+use std::collections::HashMap;
+
+use api_types::gate::Holder;
+use base::Context;
+use base::halls::Places;
+use base::people::profile::Profile;
+use catalogue::EventRecord;
+use ledger::{BuyerId, OrderId};
+use ledger::seats::Ticket;
+use sale::orders::answers::StoredAnswers;
+use sale::orders::answers::stored::answers_of;
+
+pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> Holder {
+    let (record, section) = (places.record(), ticket.section.section);
+    let place = ticket.seat.map(|seat| places.seat(section, seat));
+    let seat = place
+        .as_ref()
+        .map(|place| format!("{} {}", place.row_label, place.seat_label));
+    let block = place.map(|place| place.block);
+    Holder {
+        seat,
+        section: Some(block.unwrap_or_else(|| record.section_name(section).to_owned())),
+        entrance: places.entrance(section),
+        name: None,
+        ticket_type: sale::orders::type_name(record, ticket_type),
+    }
+}
+
+/// The names that people have given for single tickets.
+#[derive(Default)]
+pub(super) struct HolderNames {
+    /// By holder and order. Damaged answers are like none: the doors go on with the buyer's name.
+    answers: HashMap<(BuyerId, OrderId), StoredAnswers>,
+}
+
+impl HolderNames {
+    pub fn of(
+        &mut self,
+        context: &Context,
+        event: &EventRecord,
+        ticket: &Ticket,
+    ) -> Option<String> {
+        let answers = self.answers.entry((ticket.buyer, ticket.order));
+        let answers = answers.or_insert_with(|| {
+            answers_of(context, ticket.buyer, ticket.order)
+                .unwrap_or_default()
+        });
+        answers.name(event, ticket.leg.into(), ticket.ordinal)
+    }
+}
+
+/// `None` if the holder has no address, or was erased. A damaged profile is like none: the doors go on without it.
+pub(super) fn profile_of(context: &Context, ticket: &Ticket) -> Option<Profile> {
+    context.order_profile(ticket.buyer, ticket.order).ok()?
+}

@@ -1,0 +1,323 @@
+//! All tickets of an event, those that another system has sold included, for doors and for lists.
+
+
+use std::cell::OnceCell;
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use api_types::gate::{Details, Holder};
+use api_types::problem::Problem;
+use base::Context;
+use base::halls::Places;
+use base::keys::code::ShortCode;
+use base::people::profile::Profile;
+use base::pools::SharedResults;
+use catalogue::EventRecord;
+use ledger::{BuyerId, EventId, LegKey, OrderId, SectionNo, ShardId, TicketId};
+use ledger::gate::{Effect, ImportedRecord, Question, decide};
+use ledger::outcome::ScanResult;
+use ledger::scan::{FirstEntry, Movement, RecordedScan, Scan};
+use ledger::seats::{EventTickets, ListedTicket, Ticket, TicketState};
+use sale::tickets::forms::{CodeForms, code_forms};
+
+use super::door::{DoorNames, shards};
+use super::holder::{HolderNames, holder, profile_of};
+use super::imported_details::open_details;
+
+/// What the tickets follow from, as copied from the ledgers. [`EventCopy::tickets`] does the rest while they go on.
+pub(super) struct EventCopy {
+    sold: Vec<EventTickets>,
+    imported: Vec<ImportedRecord>,
+    types: Vec<(LegKey, u8, u8)>,
+    pub doors: DoorNames,
+    /// Number of the next change of each shard.
+    pub cursor: Vec<(ShardId, u64)>,
+}
+
+impl EventCopy {
+    pub fn read(context: &Context, record: &EventRecord) -> Result<Self, Problem> {
+        let event = record.plan.event;
+        let mut copy = Self {
+            sold: Vec::new(),
+            imported: Vec::new(),
+            types: Vec::new(),
+            doors: DoorNames::default(),
+            cursor: Vec::new(),
+        };
+        for shard in shards(record) {
+            context.read(shard, |ledger, _| {
+                copy.sold.extend(ledger.tickets().of_event(event));
+                copy.imported
+                    .extend(ledger.imported().of_event(event).cloned());
+                copy.doors.add(shard, ledger, event);
+                copy.cursor.push((shard, ledger.feed_sequence() + 1));
+            })?;
+        }
+        if !record.details.ticket_types.is_empty() {
+            for shard in context.router()?.shards() {
+                let types = context.read(shard, |ledger, _| ledger.ticket_types_of(event))?;
+                copy.types.extend(types);
+            }
+        }
+        Ok(copy)
+    }
+
+    /// The copy has none afterwards.
+    pub fn tickets(&mut self) -> impl Iterator<Item = KnownTicket> + use<> {
+        let types = std::mem::take(&mut self.types).into_iter();
+        let types: HashMap<(LegKey, u8), u8> = types
+            .map(|(leg, ordinal, kind)| ((leg, ordinal), kind))
+            .collect();
+        let sold = std::mem::take(&mut self.sold).into_iter();
+        let sold = sold.flat_map(EventTickets::list).map(move |listed| {
+            let leg = LegKey {
+                order: listed.ticket.order,
+                leg: listed.ticket.leg,
+            };
+            let kind = types.get(&(leg, listed.ticket.ordinal)).copied();
+            KnownTicket::sold(listed, kind.unwrap_or(0))
+        });
+        let imported = std::mem::take(&mut self.imported).into_iter();
+        sold.chain(imported.map(KnownTicket::imported))
+    }
+}
+
+/// What `make` makes of the tickets of an event, at most a few seconds old.
+pub(super) async fn shared_list<T: Send + Sync + 'static>(
+    lists: &SharedResults<EventId, Arc<T>>,
+    context: &Context,
+    event: &EventRecord,
+    make: fn(&Context, &Places<'_>, EventCopy) -> Result<T, Problem>,
+) -> Result<Arc<T>, Problem> {
+    let (owned, record) = (context.clone(), event.clone());
+    let now = context.backend.now();
+    let calculate = move || {
+        let places = Places::of(&owned, &record)?;
+        let copy = EventCopy::read(&owned, &record)?;
+        Ok(Arc::new(make(&owned, &places, copy)?))
+    };
+    let calculations = (&context.calculations, None);
+    let list = lists.get(event.plan.event, now, calculations, calculate);
+    list.await
+}
+
+pub struct KnownTicket {
+    pub id: TicketId,
+    pub is_void: bool,
+    /// How often the ticket got a new code.
+    pub revision: u16,
+    /// Oldest first.
+    pub scans: Vec<RecordedScan>,
+    origin: Origin,
+}
+
+enum Origin {
+    Sold {
+        ticket: Ticket,
+        ticket_type: u8,
+    },
+    /// With the encrypted details.
+    Imported(Vec<u8>),
+}
+
+impl KnownTicket {
+    fn sold(listed: ListedTicket, ticket_type: u8) -> Self {
+        Self {
+            id: listed.ticket.id,
+            is_void: listed.ticket.state == TicketState::Void,
+            revision: listed.revision,
+            scans: listed.scans,
+            origin: Origin::Sold {
+                ticket: listed.ticket,
+                ticket_type,
+            },
+        }
+    }
+
+    fn imported(record: ImportedRecord) -> Self {
+        Self {
+            id: record.ticket.id,
+            is_void: record.ticket.is_void,
+            revision: 0,
+            scans: record.scans,
+            origin: Origin::Imported(record.ticket.details),
+        }
+    }
+
+    /// A ticket that this node knows. Its shard decides whether it exists.
+    pub fn find(
+        context: &Context,
+        event: &EventRecord,
+        id: TicketId,
+    ) -> Result<Option<Self>, Problem> {
+        let found = context.read(id.shard(), |ledger, _| {
+            let tickets = ledger.tickets();
+            let sold = tickets.get(id).map(|ticket| ListedTicket {
+                revision: tickets.revision(id),
+                scans: tickets.scans(&ticket),
+                ticket,
+            });
+            let imported = ledger.imported().get(event.plan.event, id);
+            (sold, imported.cloned())
+        })?;
+        Ok(match found {
+            (Some(listed), _) => {
+                let order = listed.ticket.order;
+                let price = context.read(order.home(), |ledger, _| {
+                    ledger.order(order)?.ticket_price(id)
+                })?;
+                let ticket_type = price.map_or(0, |price| price.ticket_type);
+                Some(Self::sold(listed, ticket_type))
+            }
+            (None, imported) => imported.map(Self::imported),
+        })
+    }
+
+    /// The ticket with the number of its type; `None` if another system has sold it.
+    pub fn sold_here(&self) -> Option<(&Ticket, u8)> {
+        match &self.origin {
+            Origin::Sold {
+                ticket,
+                ticket_type,
+            } => Some((ticket, *ticket_type)),
+            Origin::Imported(_) => None,
+        }
+    }
+
+    /// Whether the ticket's shard will let somebody in for a scan, as far as this node knows.
+    pub fn would_admit(&self, scan: &Scan, re_entry: bool) -> bool {
+        let question = Question {
+            id: scan.id,
+            action: scan.action,
+            is_offline: scan.is_offline,
+            re_entry,
+        };
+        let is_refused = self.is_void || scan.revision != self.revision;
+        let refusal = is_refused.then_some(ScanResult::Void);
+        let (_, effect) = decide(&question, refusal, &self.scans, |_| FirstEntry::default());
+        effect == Effect::Record(Movement::Entry)
+    }
+
+    /// `None` if another system has sold the ticket.
+    pub fn order(&self) -> Option<OrderId> {
+        match &self.origin {
+            Origin::Sold { ticket, .. } => Some(ticket.order),
+            Origin::Imported(_) => None,
+        }
+    }
+
+    /// The event's section. `None` if another system has sold the ticket.
+    pub fn section<'a>(&self, event: &'a EventRecord) -> Option<&'a str> {
+        match &self.origin {
+            Origin::Sold { ticket, .. } => Some(event.section_name(ticket.section.section)),
+            Origin::Imported(_) => None,
+        }
+    }
+
+    /// The names by which rules for doors can mean the ticket's part of the hall.
+    pub fn parts(&self, event: &EventRecord, holder: &Holder) -> Vec<String> {
+        let block = holder.section.clone().into_iter();
+        block
+            .chain(self.section(event).map(str::to_owned))
+            .collect()
+    }
+}
+
+/// What a ticket says.
+pub struct OpenedTicket {
+    pub holder: Holder,
+    /// The buyer's address. `None` if another system has sold the ticket.
+    pub email: Option<String>,
+    pub buyer_name: Option<String>,
+    /// Stands for the newest code.
+    pub short_code: ShortCode,
+    /// `None` if another system has sold the ticket.
+    pub forms: Option<CodeForms>,
+    /// As people read it on the ticket.
+    pub code: String,
+}
+
+/// Tells whose tickets are, and what is printed on them.
+pub struct Opener<'a> {
+    context: &'a Context,
+    places: &'a Places<'a>,
+    buyers: HashMap<(BuyerId, OrderId), Option<Profile>>,
+    names: HolderNames,
+    /// Names of the event's sections and blocks.
+    parts: OnceCell<HashSet<String>>,
+}
+
+impl<'a> Opener<'a> {
+    pub fn new(context: &'a Context, places: &'a Places<'a>) -> Self {
+        Self {
+            context,
+            places,
+            buyers: HashMap::new(),
+            names: HolderNames::default(),
+            parts: OnceCell::new(),
+        }
+    }
+
+    /// `None` if the details of an imported ticket were damaged.
+    pub fn open(&mut self, known: &KnownTicket) -> Result<Option<OpenedTicket>, Problem> {
+        Ok(match &known.origin {
+            Origin::Sold {
+                ticket,
+                ticket_type,
+            } => {
+                let buyer = self.buyers.entry((ticket.buyer, ticket.order));
+                let buyer = buyer.or_insert_with(|| profile_of(self.context, ticket));
+                let forms = code_forms(self.context, self.places.record(), known.id)?;
+                let short_code = forms.short(known.revision);
+                let named = self.names.of(self.context, self.places.record(), ticket);
+                Some(OpenedTicket {
+                    holder: Holder {
+                        name: named.or_else(|| buyer.as_ref()?.name.clone()),
+                        ..holder(self.places, ticket, *ticket_type)
+                    },
+                    email: buyer.as_ref().map(|buyer| buyer.email.clone()),
+                    buyer_name: buyer.as_ref().and_then(|buyer| buyer.name.clone()),
+                    short_code,
+                    forms: Some(forms),
+                    code: short_code.text(),
+                })
+            }
+            Origin::Imported(sealed) => {
+                open_details(self.context, sealed).map(|details| OpenedTicket {
+                    short_code: ShortCode::read(&details.code),
+                    code: details.code.clone(),
+                    holder: self.holder(details),
+                    email: None,
+                    buyer_name: None,
+                    forms: None,
+                })
+            }
+        })
+    }
+
+    /// Rules for doors name parts of this hall. Any other name belongs to the seat.
+    fn holder(&self, details: Details) -> Holder {
+        let is_part = |name: &String| self.parts.get_or_init(|| parts(self.places)).contains(name);
+        let (section, other) = match details.section {
+            Some(name) if is_part(&name) => (Some(name), None),
+            other => (None, other),
+        };
+        let seat = [other, details.seat].into_iter().flatten();
+        let seat = seat.collect::<Vec<_>>().join(" ");
+        Holder {
+            seat: Some(seat).filter(|seat| !seat.is_empty()),
+            section,
+            entrance: None,
+            name: details.name,
+            ticket_type: details.ticket_type,
+        }
+    }
+}
+
+fn parts(places: &Places<'_>) -> HashSet<String> {
+    let sections = (0..).map(SectionNo).zip(&places.record().plan.sections);
+    let blocks = sections.filter_map(|(section, _)| places.in_hall(section)?.block);
+    blocks
+        .chain(places.record().section_names.iter().cloned())
+        .collect()
+}

@@ -1,0 +1,219 @@
+//! The tickets of an event with their holders, encrypted for doors.
+//!
+//! Each ticket is named by a hash of its short code, and its details can be decrypted only with the short code: a lost phone tells
+//! nothing about people whom it has not scanned. The list is made once for all doors that ask at the same time.
+
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use api_types::gate::{DoorQuery, Holder, TicketsDocument};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use base::gzip::gzip;
+use base::halls::Places;
+use base::identity::Caller;
+use base::keys::code::ShortCode;
+use bytes::Bytes;
+use catalogue::EventRecord;
+use flate2::Compression;
+use ledger::{ShardId, TicketId};
+use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
+use sale::tickets::forms::refuses_old_codes;
+use sale::tickets::scans::use_of;
+use serde_json::{Value, json};
+
+use super::door::{Door, DoorNames};
+use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
+use super::list_cache::{TicketList, TicketLists};
+
+/// Details end at this length, which one byte states. The tag belongs to it.
+const DETAILS_MAX: usize = 255;
+
+const TAG: usize = 16;
+
+/// End of the cursor of a list without old typed codes.
+const KEYED: &str = ".keyed";
+
+impl TicketList {
+    /// The ticket of a typed code, with the revision that the code has.
+    pub fn find(&self, short: ShortCode) -> Option<(TicketId, u16)> {
+        self.by_hash.get(&short.hash()).copied()
+    }
+}
+
+/// The [`TicketsDocument`] of a scanner's event, as compressed JSON.
+pub async fn gzipped_document(
+    context: &Context,
+    lists: &TicketLists,
+    caller: &Caller,
+    query: &DoorQuery,
+) -> Result<Bytes, Problem> {
+    let door = Door::of(context, caller, query)?;
+    Ok(tickets(context, lists, &door.event).await?.gzipped.clone())
+}
+
+/// The list of an event, at most a few seconds old.
+pub(super) async fn tickets(
+    context: &Context,
+    lists: &TicketLists,
+    event: &EventRecord,
+) -> Result<Arc<TicketList>, Problem> {
+    shared_list(&lists.tickets, context, event, make).await
+}
+
+/// The rows of a list while it is made.
+#[derive(Default)]
+struct Rows {
+    hashes: Vec<u8>,
+    links: Vec<u8>,
+    details: Vec<u8>,
+    states: Vec<Value>,
+    by_hash: HashMap<[u8; 8], (TicketId, u16)>,
+}
+
+impl Rows {
+    /// Adds a code of a ticket's revision, and returns the number of its row.
+    fn add(
+        &mut self,
+        short: ShortCode,
+        of: (TicketId, u16),
+        link: Option<ShortCode>,
+        sealed: &[u8],
+    ) -> usize {
+        let (hash, row) = (short.hash(), self.count());
+        self.by_hash.insert(hash, of);
+        self.hashes.extend(hash);
+        self.links.extend(link.map_or([0; 8], ShortCode::link));
+        self.details.push(sealed.len() as u8);
+        self.details.extend(sealed);
+        row
+    }
+
+    fn count(&self) -> usize {
+        self.hashes.len() / 8
+    }
+}
+
+fn make(
+    context: &Context,
+    places: &Places<'_>,
+    mut copy: EventCopy,
+) -> Result<TicketList, Problem> {
+    let record = places.record();
+    // Before the tickets: a list with old typed codes must not get the cursor of one without.
+    let refuses_old = refuses_old_codes(context, record);
+    let mut opener = Opener::new(context, places);
+    let nonce: [u8; 12] = context.random_bytes();
+    let mut rows = Rows::default();
+    for known in copy.tickets() {
+        let Some(opened) = opener.open(&known)? else {
+            continue;
+        };
+        let (forms, newest) = (opened.forms, (known.id, known.revision));
+        let refused = |revision| {
+            forms
+                .into_iter()
+                .flat_map(move |forms| forms.refused(revision))
+        };
+        let seal = |short| seal(short, nonce, &opened.holder, known.section(record));
+        for revision in ledger::shard_generation::revisions_before(known.revision) {
+            for short in refused(revision) {
+                let row = rows.add(short, (known.id, revision), None, &[]);
+                rows.states.push(json!([row, "renewed"]));
+            }
+        }
+        if forms.is_some_and(|forms| forms.is_void) {
+            for short in refused(known.revision) {
+                // A form that can be calculated must not open the holder's name.
+                let sealed = match short == ShortCode::of(known.id, known.revision) {
+                    true => Vec::new(),
+                    false => seal(short),
+                };
+                let row = rows.add(short, newest, None, &sealed);
+                rows.states.push(json!([row, "void"]));
+            }
+            continue;
+        }
+        let link = forms.and_then(|forms| forms.signed_only(known.revision));
+        let row = rows.add(opened.short_code, newest, link, &seal(opened.short_code));
+        rows.states.extend(state_of(row, &known, &copy.doors));
+    }
+    let document = TicketsDocument {
+        cursor: cursor_text(&copy.cursor, refuses_old),
+        nonce: URL_SAFE_NO_PAD.encode(nonce),
+        count: rows.count() as u64,
+        hashes: URL_SAFE_NO_PAD.encode(rows.hashes),
+        links: URL_SAFE_NO_PAD.encode(rows.links),
+        details: URL_SAFE_NO_PAD.encode(rows.details),
+        states: rows.states,
+    };
+    let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
+    Ok(TicketList {
+        gzipped: gzip(&document, Compression::fast()),
+        by_hash: rows.by_hash,
+    })
+}
+
+/// `None` for a ticket that was not used.
+fn state_of(row: usize, known: &KnownTicket, doors: &DoorNames) -> Option<Value> {
+    if known.is_void {
+        return Some(json!([row, "void"]));
+    }
+    let (state, first) = use_of(&known.scans)?;
+    let door = doors.get(known.id.shard(), first.door);
+    Some(json!([row, state, door, first.at_s]))
+}
+
+/// `section` is the event's section, which is the last line if the holder's part of the hall has another name.
+fn seal(short: ShortCode, nonce: [u8; 12], holder: &Holder, section: Option<&str>) -> Vec<u8> {
+    let texts = [
+        &holder.seat,
+        &holder.name,
+        &holder.ticket_type,
+        &holder.section,
+    ];
+    let texts = texts.map(|text| text.as_deref().unwrap_or_default());
+    let other = section.filter(|section| holder.section.as_deref() != Some(section));
+    let lines = texts.into_iter().chain(other);
+    let lines: Vec<String> = lines.map(|text| text.replace('\n', " ")).collect();
+    let mut plain = lines.join("\n");
+    let mut end = plain.len().min(DETAILS_MAX - TAG);
+    while !plain.is_char_boundary(end) {
+        end -= 1;
+    }
+    plain.truncate(end);
+    let key = UnboundKey::new(&AES_128_GCM, &short.key()).expect("the key has 16 bytes");
+    let mut sealed = plain.into_bytes();
+    // Each key encrypts one text in a list, and each list has a nonce of its own.
+    let nonce = Nonce::assume_unique_for_key(nonce);
+    LessSafeKey::new(key)
+        .seal_in_place_append_tag(nonce, Aad::empty(), &mut sealed)
+        .expect("the text is short");
+    sealed
+}
+
+/// As in `1-345.2-88`: shard and number of its next change. It ends with [`KEYED`] if the house refuses old typed codes.
+pub(super) fn cursor_text(cursor: &[(ShardId, u64)], refuses_old: bool) -> String {
+    let parts = cursor.iter().map(|(shard, next)| format!("{shard}-{next}"));
+    parts.collect::<Vec<_>>().join(".") + if refuses_old { KEYED } else { "" }
+}
+
+/// # Errors
+/// [`cursor_text`] has not made the text, or `FEED_GONE` if the list names tickets by other codes since.
+pub(super) fn parse_cursor(text: &str, refuses_old: bool) -> Result<Vec<(ShardId, u64)>, Problem> {
+    let part = |part: &str| {
+        let (shard, next) = part.split_once('-')?;
+        Some((ShardId(shard.parse().ok()?), next.parse().ok()?))
+    };
+    let parts: Option<Vec<(ShardId, u64)>> =
+        text.trim_end_matches(KEYED).split('.').map(part).collect();
+    let parts = parts.ok_or_else(|| Problem::field("after", "the cursor of an earlier answer"))?;
+    if text.ends_with(KEYED) != refuses_old {
+        let detail = "the house has turned old typed codes off; load the list again";
+        return Err(Problem::new(Code::FEED_GONE, detail));
+    }
+    Ok(parts)
+}

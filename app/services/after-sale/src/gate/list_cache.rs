@@ -1,0 +1,57 @@
+//! Short-lived cache of ticket lists, shared by all doors of an event.
+
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use base::pools::SharedResults;
+use bytes::Bytes;
+use ledger::{EventId, OrderId, TicketId, Timestamp};
+
+use super::matching::SearchTerms;
+
+const LIFETIME_MS: u64 = 5_000;
+
+const LISTS_MAX: usize = 16;
+
+/// The newest lists by event.
+pub struct TicketLists {
+    pub(super) tickets: SharedResults<EventId, Arc<TicketList>>,
+    pub(super) expected: SharedResults<EventId, Arc<Vec<Expected>>>,
+}
+
+impl Default for TicketLists {
+    fn default() -> Self {
+        Self {
+            tickets: SharedResults::new(LIFETIME_MS, LISTS_MAX),
+            expected: SharedResults::new(LIFETIME_MS, LISTS_MAX),
+        }
+    }
+}
+
+pub struct TicketList {
+    /// The answer to doors, compressed.
+    pub gzipped: Bytes,
+    pub(super) by_hash: HashMap<[u8; 8], (TicketId, u16)>,
+}
+
+/// A valid ticket with its holder.
+pub struct Expected {
+    pub ticket: TicketId,
+    /// `None` if another system has sold the ticket.
+    pub order: Option<OrderId>,
+    /// The e-mail address if the buyer has given no name.
+    pub name: Option<String>,
+    pub seat: Option<String>,
+    pub section: Option<String>,
+    pub ticket_type: Option<String>,
+    /// As people read it on the ticket.
+    pub code: String,
+    /// When the ticket was used first, and at which door.
+    pub came: Option<(Timestamp, String)>,
+    /// Whether the holder has gone out since.
+    pub has_left: bool,
+    /// The buyer's name, if the ticket has another one.
+    pub buyer: Option<String>,
+    pub terms: SearchTerms,
+}

@@ -1,0 +1,37 @@
+//! The doors of an event: phones of stewards, and other scanners.
+//!
+//! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It loads the
+//! event's tickets once (`list`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
+//! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
+//! finds people who have no ticket at hand. Tickets that another system has sold can be `imported`. The house lists and
+//! revokes its `scanners`, sees their last `contact`, and turns `old_codes` off.
+
+pub mod attendance;
+pub mod attendees;
+pub mod changes;
+mod contact;
+pub mod devices;
+mod door;
+pub mod door_rules;
+pub mod event;
+mod expected;
+mod holder;
+pub mod imported;
+pub mod imported_details;
+mod known_tickets;
+pub mod list;
+mod list_cache;
+mod matching;
+mod next_event;
+pub mod old_codes;
+mod read_code;
+pub mod scanners;
+pub mod scans;
+pub mod search;
+pub mod setups;
+
+pub use door::DoorNames;
+pub use known_tickets::{KnownTicket, Opener};
+pub use list_cache::TicketLists;
+pub use next_event::next_event;
+pub use setups::set_up;

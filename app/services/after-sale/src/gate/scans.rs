@@ -1,0 +1,214 @@
+//! Recording of scans. Admission is decided in the log.
+
+
+use std::collections::BTreeMap;
+
+use api_types::gate::{DoorQuery, ScanKind, ScanRequest, ScanView, ScansAnswer, ScansRequest};
+use api_types::problem::Problem;
+use base::{Context, rejections};
+use base::halls::Places;
+use base::identity::Caller;
+use catalogue::text;
+use futures::future::join_all;
+use ledger::{ShardId, Timestamp, version};
+use ledger::command::{Command, RecordScans, Scan};
+use ledger::outcome::{Receipt, ScanResult};
+use ledger::scan::{ScanAction, ScanId};
+use sale::tickets::scans::{COPIED, refusal_of, result_name, scan_id};
+use sale::tickets::shown_code::code_key;
+
+use super::door::{Door, Passed, shards};
+use super::known_tickets::{KnownTicket, Opener};
+use super::list_cache::TicketLists;
+use super::read_code::{CodeContent, self};
+
+const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
+
+/// The longest codes have 600 characters.
+pub const BATCH_BYTES_MAX: usize = 512 << 10;
+
+/// The scan's number, what the door wants, and when it was scanned. `at` is the place in the request.
+fn parse_scan(
+    request: &ScanRequest,
+    at: usize,
+) -> Result<(ScanId, ScanAction, Timestamp), Problem> {
+    let field = |name: &str| format!("scans[{at}].{name}");
+    let id = |name: &str, text: Option<&String>| {
+        let id = text.and_then(|text| scan_id(text));
+        id.ok_or_else(|| Problem::field(field(name), "a UUID"))
+    };
+    let scanned_at = text::parse_time(&request.at)
+        .ok_or_else(|| Problem::field(field("at"), "an RFC 3339 time since 1970"))?;
+    let number = id("scan_id", Some(&request.scan_id))?;
+    let action = match request.kind {
+        ScanKind::Entry => ScanAction::Entry,
+        ScanKind::Exit => ScanAction::Exit,
+        ScanKind::Undo => ScanAction::Undo(id("undoes", request.undoes.as_ref())?),
+    };
+    Ok((number, action, scanned_at))
+}
+
+/// Records scans of tickets at a door.
+pub async fn record(
+    context: &Context,
+    lists: &TicketLists,
+    caller: Caller,
+    request: ScansRequest,
+) -> Result<ScansAnswer, Problem> {
+    let query = DoorQuery {
+        event_id: request.event_id,
+        door: request.door,
+    };
+    let door = Door::of(context, &caller, &query)?;
+    if !(1..=SCANS_MAX).contains(&request.scans.len()) {
+        return Err(Problem::field("scans", format!("1 to {SCANS_MAX}")));
+    }
+    for shard in shards(&door.event) {
+        context.require_version(shard, version::TICKETS_SCANNED)?;
+    }
+    let batch = Batch::read(context, lists, &door, &request.scans).await?;
+    let results = batch.record(context, &door).await?;
+    let people_in = Passed::read(context, &door.event)?.people_in;
+    Ok(ScansAnswer { results, people_in })
+}
+
+/// The answers that are known, and what the shards have to decide.
+struct Batch {
+    results: Vec<ScanView>,
+    /// With the place of each scan in the request.
+    undecided: BTreeMap<ShardId, Vec<(usize, Scan)>>,
+}
+
+impl Batch {
+    /// # Errors
+    /// The first field that is not valid. Codes that cannot be read are no errors.
+    async fn read(
+        context: &Context,
+        lists: &TicketLists,
+        door: &Door,
+        scans: &[ScanRequest],
+    ) -> Result<Self, Problem> {
+        let places = Places::of(context, &door.event)?;
+        let mut opener = Opener::new(context, &places);
+        let (details, now) = (&door.event.details, context.backend.now());
+        let (plan, re_entry) = (details.door_plan(), details.re_entry);
+        let code_key = code_key(context, &door.event);
+        let mut batch = Self {
+            results: Vec::with_capacity(scans.len()),
+            undecided: BTreeMap::new(),
+        };
+        for (at, request) in scans.iter().enumerate() {
+            let (number, action, scanned_at) = parse_scan(request, at)?;
+            let mut view = ScanView {
+                scan_id: request.scan_id.clone(),
+                ..ScanView::default()
+            };
+            match read_code::read(context, lists, &door.event, &request.code).await? {
+                CodeContent::Unknown => view.result = "unknown".into(),
+                CodeContent::OtherEvent(other) => {
+                    view.result = "other_event".into();
+                    if let Some(other) = other {
+                        view.event = Some(other.name().to_owned());
+                        view.event_starts_at = other.starts_at().map(text::time);
+                        view.event_time_zone = locale::format::known(other.time_zone());
+                    }
+                }
+                CodeContent::Ticket {
+                    ticket,
+                    revision,
+                    short,
+                    digits,
+                } => {
+                    let known = KnownTicket::find(context, &door.event, ticket)?;
+                    let mut parts = Vec::new();
+                    if let Some(known) = &known
+                        && let Some(opened) = opener.open(known)?
+                    {
+                        parts = known.parts(&door.event, &opened.holder);
+                        view.holder = opened.holder;
+                    }
+                    let scan = Scan {
+                        id: number,
+                        ticket,
+                        revision,
+                        action,
+                        // Clocks of phones can be ahead.
+                        at: scanned_at.min(now),
+                        is_offline: request.offline,
+                    };
+                    // Other systems print their codes.
+                    let is_ours = known
+                        .as_ref()
+                        .is_none_or(|known| known.sold_here().is_some());
+                    let secret = code_key.filter(|_| is_ours);
+                    let secret = secret.map(|key| key.secret(short));
+                    let is_copied = secret.is_some_and(|secret| {
+                        let digits = digits.unwrap_or_default();
+                        // The request can be late, and the clock of the door wrong.
+                        let times = [scanned_at, now];
+                        !times.iter().any(|at| secret.accepts(&digits, *at))
+                    });
+                    // Everybody else is in or out already, or would be refused at each door and at any time.
+                    let wants_in = action == ScanAction::Entry
+                        && !request.offline
+                        && known.is_none_or(|known| known.would_admit(&scan, re_entry));
+                    let refusal = plan.refusal(&door.name, &parts, now);
+                    match refusal.filter(|_| wants_in) {
+                        _ if wants_in && is_copied => view.result = COPIED.into(),
+                        Some(refusal) => {
+                            let (result, instead) = refusal_of(refusal);
+                            (view.result, view.instead) = (result.into(), instead);
+                        }
+                        None => {
+                            let shard = batch.undecided.entry(ticket.shard()).or_default();
+                            shard.push((at, scan));
+                        }
+                    }
+                }
+            }
+            batch.results.push(view);
+        }
+        Ok(batch)
+    }
+
+    /// Lets the shards decide. If one does not answer, the others have recorded their scans, and a repetition gets the same results.
+    async fn record(mut self, context: &Context, door: &Door) -> Result<Vec<ScanView>, Problem> {
+        let shards = shards(&door.event);
+        let (known, unknown): (Vec<_>, Vec<_>) = std::mem::take(&mut self.undecided)
+            .into_iter()
+            .partition(|(shard, _)| shards.contains(shard));
+        for (at, _) in unknown.into_iter().flat_map(|(_, scans)| scans) {
+            self.results[at].result = "unknown".into();
+        }
+        let proposals = known.into_iter().map(async |(shard, scans)| {
+            let (places, scans): (Vec<usize>, Vec<Scan>) = scans.into_iter().unzip();
+            let command = Command::RecordScans(Box::new(RecordScans {
+                event: door.event.plan.event,
+                door: door.name.as_str().into(),
+                re_entry: door.event.details.re_entry,
+                scans,
+            }));
+            let deadline = context.config.limits.deadline;
+            let committed = context.backend.propose(shard, command, deadline).await?;
+            match committed.outcome.map_err(rejections::problem)? {
+                Receipt::ScansRecorded { results } => Ok((places, results)),
+                _ => Err(rejections::unexpected_receipt()),
+            }
+        });
+        for decided in join_all(proposals).await {
+            let (places, results) = decided?;
+            for (at, result) in places.into_iter().zip(results) {
+                set_result(&mut self.results[at], result);
+            }
+        }
+        Ok(self.results)
+    }
+}
+
+fn set_result(view: &mut ScanView, result: ScanResult) {
+    view.result = result_name(&result).into();
+    if let ScanResult::AlreadyIn(first) | ScanResult::Clash(first) = result {
+        view.first_door = Some(first.door.as_str().to_owned());
+        view.first_at = Some(text::time(first.at));
+    }
+}

@@ -1,0 +1,178 @@
+//! Single-use setup codes that enroll a phone as the scanner of a door.
+//!
+//! The code is encrypted and contains everything, so that no node has to remember it. It works once: the phone's key gets the
+//! code's id, and a second phone finds that id taken.
+
+
+use api_types::gate::{SetupAnswer, SetupRequest};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use base::auth::{AuditContext, Task};
+use base::auth::rights::runs_doors;
+use base::events::parse_event_id;
+use base::identity::{Caller, Role};
+use catalogue::{AuditEntry, EventRecord, KeyId, text, version};
+use catalogue::backend::read_people;
+use ledger::{BuyerId, EventId, Timestamp};
+use people::HouseId;
+use people::secrets::Purpose;
+
+use super::door::check_name;
+
+const HOUR_MS: u64 = 3_600_000;
+
+/// How long a scanner works after the event has begun, if its end is not known.
+const EVENING_MS: u64 = 12 * HOUR_MS;
+
+/// Separates the door from the member in a setup code. UTF-8 never contains it.
+const MEMBER_FOLLOWS: u8 = 0xff;
+
+/// The content of a setup code.
+pub(super) struct Setup {
+    pub id: KeyId,
+    pub event: EventId,
+    pub until: Timestamp,
+    pub door: String,
+    /// See [`catalogue::KeyRecord::set_up_by`].
+    pub member: Option<BuyerId>,
+    /// The revision of their membership, so that the code does not return with them. 0 without one.
+    pub revision: u64,
+}
+
+impl Setup {
+    fn seal(&self, context: &Context) -> String {
+        let mut plain = self.id.0.to_be_bytes().to_vec();
+        plain.extend(self.event.0.to_be_bytes());
+        plain.extend(self.until.0.to_be_bytes());
+        plain.extend(self.door.as_bytes());
+        if let Some(member) = self.member {
+            plain.push(MEMBER_FOLLOWS);
+            plain.extend(member.0.to_be_bytes());
+            plain.extend(self.revision.to_be_bytes());
+        }
+        let secrets = &context.config.people;
+        URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::GateSetup, context.random_bytes(), &plain))
+    }
+
+    pub fn open(context: &Context, code: &str) -> Option<Self> {
+        let sealed = URL_SAFE_NO_PAD.decode(code.trim()).ok()?;
+        let plain = context.config.people.open(Purpose::GateSetup, &sealed)?;
+        let (id, rest) = plain.split_first_chunk()?;
+        let (event, rest) = rest.split_first_chunk()?;
+        let (until, rest) = rest.split_first_chunk()?;
+        let mut parts = rest.splitn(2, |byte| *byte == MEMBER_FOLLOWS);
+        let door = parts.next()?;
+        let (member, revision) = match parts.next() {
+            Some(membership) => {
+                let (member, revision) = membership.split_first_chunk()?;
+                (
+                    Some(BuyerId(u128::from_be_bytes(*member))),
+                    u64::from_be_bytes(revision.try_into().ok()?),
+                )
+            }
+            None => (None, 0),
+        };
+        Some(Self {
+            id: KeyId(u64::from_be_bytes(*id)),
+            event: EventId(u128::from_be_bytes(*event)),
+            until: Timestamp(u64::from_be_bytes(*until)),
+            door: String::from_utf8(door.to_vec()).ok()?,
+            member,
+            revision,
+        })
+    }
+
+    /// Whether the membership of the person who made the code has changed since.
+    pub fn is_outdated(&self, context: &Context, record: &EventRecord) -> bool {
+        self.revision > 0 && self.revision != revision_of(context, record, self.member)
+    }
+}
+
+fn revision_of(context: &Context, record: &EventRecord, member: Option<BuyerId>) -> u64 {
+    member.map_or(0, |member| {
+        read_people(&*context.backend, |people, _| {
+            people.member_revision(HouseId(record.organizer), member)
+        })
+    })
+}
+
+/// Makes a setup code for a door.
+pub async fn create(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    event_id: &str,
+    request: SetupRequest,
+) -> Result<SetupAnswer, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(&caller, Task::Doors, &record)?;
+    if context.is_archive() {
+        return Err(Problem::new(
+            Code::EVENT_ARCHIVED,
+            "restore the event first",
+        ));
+    }
+    let entry = |action: &str, about| audit.entry(context, action, about);
+    // Operators and keys are no members. Nodes of earlier releases cannot read a code that names one.
+    let house = HouseId(record.organizer);
+    let is_member = caller.role == Role::Organizer
+        && caller.event.is_none()
+        && read_people(&*context.backend, |people, _| {
+            runs_doors(people, house, record.plan.event, caller.person)
+        });
+    let member =
+        (is_member && context.backend.version() >= version::SCANNERS).then_some(caller.person);
+    let answer = set_up(context, &record, &request.door, member, entry).await?;
+    Ok(answer)
+}
+
+/// Makes a setup code for a door, which ends when `member` no longer runs the doors. `audit_entry` makes the audit log entry from an action and what it is about.
+///
+/// # Errors
+/// The name of the door is not valid.
+pub async fn set_up(
+    context: &Context,
+    record: &EventRecord,
+    door: &str,
+    member: Option<BuyerId>,
+    audit_entry: impl FnOnce(&str, String) -> AuditEntry,
+) -> Result<SetupAnswer, Problem> {
+    let door = door.trim().to_owned();
+    check_name(&door)?;
+    let setup = Setup {
+        id: KeyId(u64::from_be_bytes(context.random_bytes())),
+        event: record.plan.event,
+        until: end_of_evening(record)
+            .unwrap_or_default()
+            .max(context.backend.now().plus_ms(EVENING_MS)),
+        door,
+        member,
+        revision: revision_of(context, record, member),
+    };
+    let setup_code = setup.seal(context);
+    let shop = context.config.shop.public_url.as_ref();
+    let url = shop.map(|shop| format!("{shop}/gate#{setup_code}"));
+    let content = url.as_ref().unwrap_or(&setup_code);
+    let qr_svg = ticket_files::code_svg(content);
+    let qr_svg = qr_svg.map_err(|_| Problem::new(Code::INTERNAL, "the address is too long"))?;
+    let about = format!("{} {:?}", text::id(setup.event.0), setup.door);
+    let entry = audit_entry("gate.setup", about);
+    context.add_audit_entry(entry).await?;
+    Ok(SetupAnswer {
+        door: setup.door,
+        qr_svg,
+        setup_code,
+        url,
+        until: text::time(setup.until),
+    })
+}
+
+/// When the scanners of an event end: hours after it, so that nobody has to renew them during the evening. `None` if its date is not
+/// known.
+pub(super) fn end_of_evening(record: &EventRecord) -> Option<Timestamp> {
+    let details = &record.details;
+    let end = details.ends_at.map(|end| end.plus_ms(6 * HOUR_MS));
+    end.or(details.starts_at.map(|start| start.plus_ms(EVENING_MS)))
+}

@@ -1,0 +1,297 @@
+//! Reconciliation of a restored cluster, or of a repaired shard, with its payment provider.
+//!
+//! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the same money
+//! again, so no refund begins until [`reconcile`] has recorded them, or an operator has skipped it. Every step can be repeated.
+//!
+//! An archived event is restored only if its file lacks such money.
+
+mod findings;
+mod lost_orders;
+mod shard_repair;
+
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use catalogue::{Actor, AuditEntry, text};
+use catalogue::restores::{RECONCILE_ACTION, end_reconciliation};
+use ledger::{Command, OrderId, Rejection, Timestamp, version};
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{AttemptKey, DisputeStatus, ReturnedSum};
+use payments::{AttemptName, Dispute, DisputeNotice, ListedPayment, PaymentOrigin, PaymentPage, attempt_of_key};
+use sale::checkout::credit::gather_granted;
+use sale::orders::origin::{Loss, carried_money};
+use sale::payment_reports::{carry_losses, current_sum, recorded_dispute, report_unpaid_credit};
+
+pub use shard_repair::repair_shards;
+
+/// Pause between two looks at a sale that was in progress at the cut.
+const SALE_PAUSE: Duration = Duration::from_millis(200);
+
+const PAGE_TRIES_MAX: u32 = 6;
+/// Pause after the first failure of a page. Later ones are longer.
+const PAGE_PAUSE: Duration = Duration::from_millis(500);
+
+/// A payment of this cluster in the provider's list.
+struct Returned {
+    order: OrderId,
+    attempt: AttemptName,
+    payment: ListedPayment,
+}
+
+/// Records the provider's refunds and chargebacks, informs the buyers of lost orders, and allows refunds again.
+///
+/// # Errors
+/// The provider or a group has not answered. The call has to be repeated.
+pub async fn reconcile(context: &Context) -> Result<(), Problem> {
+    let has_returned = |it: &Returned| it.payment.refunded > 0 || !it.payment.disputes.is_empty();
+    let mut returned = list_payments(context, Timestamp(0), has_returned).await?;
+    let deadline = context.config.limits.deadline;
+    // Shards learn of a raised version a moment after the catalogue, and would leave out chargebacks until then.
+    let cluster_version = context.backend.version();
+    for shard in context.router()?.shards() {
+        context.backend.catch_up(shard, deadline).await?;
+        context.require_version(shard, cluster_version)?;
+    }
+    let drops_before = drops(context).await?;
+    // A sale that was in progress at the cut can refund the seller of a resale ticket, whose refunds have to be recorded by then.
+    returned.sort_by_cached_key(|it| {
+        it.judge(context)
+            .is_ok_and(|sum| sum == Some(ReturnedSum::Early))
+    });
+    let mut lost = Vec::new();
+    for returned in &returned {
+        lost.extend(lost_orders::find(context, returned)?);
+    }
+    let mut refunded = 0;
+    for returned in &returned {
+        let archive = context.for_order(returned.order).await?;
+        let context = archive.as_ref().unwrap_or(context);
+        while returned.judge(context)? == Some(ReturnedSum::Early) {
+            returned.complete_sale(context).await?;
+            tokio::time::sleep(SALE_PAUSE).await;
+        }
+        gather_granted(context, returned.order).await?;
+        // A dispute that was won has made money refundable again, and a bank takes only what was not refunded.
+        let disputes = returned.payment.disputes.iter();
+        let (won, taken): (Vec<_>, Vec<_>) =
+            disputes.partition(|it| it.status == DisputeStatus::Won);
+        returned.record_disputes(context, &won).await?;
+        refunded += usize::from(returned.record_refunds(context).await?);
+        returned.record_disputes(context, &taken).await?;
+        carry_losses(context, returned.order).await?;
+    }
+    if drops(context).await? != drops_before {
+        let detail = "an event was archived meanwhile, so some of its orders may have been missed";
+        return Err(Problem::new(Code::NOT_READY, detail));
+    }
+    for lost in &lost {
+        lost.inform_buyer(context).await?;
+    }
+    let entry = AuditEntry {
+        id: context.random_id(),
+        actor: Actor::CommandLine,
+        request: String::new(),
+        action: RECONCILE_ACTION.to_owned(),
+        about: format!("{refunded} payments were refunded after the cut"),
+    };
+    let command = end_reconciliation(cluster_version);
+    let added = context.backend.propose_catalogue(entry, command, deadline);
+    added.await?.outcome.map(drop).map_err(|rejection| {
+        Problem::new(
+            Code::INTERNAL,
+            format!("the end of the reconciliation was rejected: {rejection:?}"),
+        )
+    })
+}
+
+/// How often the shards have dropped an event.
+async fn drops(context: &Context) -> Result<u64, Problem> {
+    let mut drops = 0;
+    for shard in context.router()?.shards() {
+        context
+            .backend
+            .catch_up(shard, context.config.limits.deadline)
+            .await?;
+        drops += context.read(shard, |ledger, _| ledger.drops())?;
+    }
+    Ok(drops)
+}
+
+async fn list_payments(
+    context: &Context,
+    since: Timestamp,
+    is_wanted: impl Fn(&Returned) -> bool,
+) -> Result<Vec<Returned>, Problem> {
+    let router = context.router()?;
+    let own = |payment: ListedPayment| {
+        let order = text::parse_order(&payment.order)?;
+        router.order_home(order)?;
+        Some(Returned {
+            order,
+            attempt: attempt_of_key(&context.config.cluster, order, &payment.key)?,
+            payment,
+        })
+    };
+    let (mut returned, mut after) = (Vec::new(), None);
+    loop {
+        let page = list_page(context, since, after.as_deref()).await?;
+        returned.extend(page.payments.into_iter().filter_map(own).filter(&is_wanted));
+        after = page.next;
+        if after.is_none() {
+            return Ok(returned);
+        }
+    }
+}
+
+/// One page of the provider's list. It is asked for several times, because a failure makes the whole list begin again.
+async fn list_page(
+    context: &Context,
+    since: Timestamp,
+    after: Option<&str>,
+) -> Result<PaymentPage, Problem> {
+    let mut tries = 1;
+    loop {
+        match context.gateway.list(since, after).await {
+            Ok(page) => return Ok(page),
+            Err(why) if tries == PAGE_TRIES_MAX => {
+                let detail = format!("the provider does not list its payments: {why}");
+                return Err(Problem::new(Code::NOT_READY, detail));
+            }
+            Err(why) => tracing::debug!(why, "a page of the provider's list is requested again"),
+        }
+        tokio::time::sleep(PAGE_PAUSE * tries).await;
+        tries += 1;
+    }
+}
+
+impl Returned {
+    fn judge(&self, context: &Context) -> Result<Option<ReturnedSum>, Problem> {
+        let (order, attempt) = (self.order, self.attempt.number);
+        context.read(order.home(), |ledger, _| {
+            ledger.judge_returned(AttemptKey { order, attempt }, self.payment.refunded, &[])
+        })
+    }
+
+    /// Records that the payment was authorized, as its refund or dispute proves. For a resale ticket, the payment worker's own report
+    /// waits for the end of the reconciliation.
+    async fn complete_sale(&self, context: &Context) -> Result<(), Problem> {
+        let (order, attempt) = (self.order, self.attempt.number);
+        let is_open = context.read(order.home(), |ledger, _| {
+            let known = ledger
+                .order(order)
+                .filter(|_| ledger.version() >= version::ARCHIVE);
+            known.is_some_and(|it| ledger.may_buy_resale_ticket(it))
+        })?;
+        if is_open {
+            let command = Command::RecordLatePayment {
+                order,
+                step: PaymentStep::Authorize,
+                attempt,
+                opened_s: Some(self.attempt.opened_s),
+                result: PaymentResult::Done {
+                    reference: self.payment.reference.clone(),
+                },
+                drops: 0,
+            };
+            record(context, order, command).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns whether the ledger has lacked a refund.
+    async fn record_refunds(&self, context: &Context) -> Result<bool, Problem> {
+        let is_new = matches!(
+            self.judge(context)?,
+            Some(ReturnedSum::Rest | ReturnedSum::Part(_))
+        );
+        // The local replica may not have applied a dispute that was just recorded.
+        if !is_new && self.payment.disputes.is_empty() {
+            return Ok(false);
+        }
+        let payment = &self.payment;
+        let sum = current_sum(context, self.order, &payment.reference, payment.refunded).await?;
+        let command = Command::RecordReturned {
+            order: self.order,
+            attempt: self.attempt.number,
+            opened_s: Some(self.attempt.opened_s),
+            total: sum.total,
+            failures: sum.failures,
+            carried: carried_money(context, self.order, Loss::Refund).await?,
+        };
+        let is_recorded = record(context, self.order, command).await?;
+        if is_recorded {
+            report_unpaid_credit(context, self.order).await?;
+        }
+        Ok(is_recorded)
+    }
+
+    async fn current_dispute(
+        &self,
+        context: &Context,
+        listed: &Dispute,
+    ) -> Result<Dispute, Problem> {
+        let notice = DisputeNotice {
+            reference: self.payment.reference.clone(),
+            origin: Some(PaymentOrigin {
+                order: self.payment.order.clone(),
+                key: self.payment.key.clone(),
+            }),
+            dispute: listed.clone(),
+        };
+        let current = context.gateway.current_dispute(&notice).await;
+        current.map_err(|why| {
+            Problem::new(Code::NOT_READY, format!("a dispute cannot be read: {why}"))
+        })
+    }
+
+    async fn record_disputes(
+        &self,
+        context: &Context,
+        disputes: &[&Dispute],
+    ) -> Result<(), Problem> {
+        let version = context.read(self.order.home(), |ledger, _| ledger.version())?;
+        if version < version::JOURNAL {
+            return Ok(());
+        }
+        for &listed in disputes {
+            let known = recorded_dispute(context, self.order, &listed.id).await?;
+            if known
+                .as_ref()
+                .is_some_and(|it| listed.is_recorded_as(it, version))
+            {
+                continue;
+            }
+            // A webhook may have recorded a newer status since the list was read.
+            let (dispute, reports) = match known {
+                Some(known) => (self.current_dispute(context, listed).await?, known.reports),
+                None => (listed.clone(), 0),
+            };
+            let opened_s = Some(self.attempt.opened_s);
+            let carried = carried_money(context, self.order, Loss::Dispute).await?;
+            let command =
+                dispute.command(self.order, self.attempt.number, opened_s, reports, carried);
+            record(context, self.order, command).await?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns whether the command has changed the ledger. Rejections that a repetition cannot change are left to an operator.
+async fn record(context: &Context, order: OrderId, command: Command) -> Result<bool, Problem> {
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(order.home(), command, deadline);
+    match committed.await?.outcome {
+        Ok(_) => Ok(true),
+        Err(Rejection::PaymentStale) => Ok(false),
+        Err(Rejection::OrderInPayment | Rejection::EventSealed) => {
+            let detail = format!("order {order} is being paid or archived");
+            Err(Problem::new(Code::NOT_READY, detail))
+        }
+        Err(rejection) => {
+            context.metrics.payments.count_alarm();
+            tracing::error!(%order, ?rejection, "money that the provider has returned cannot be recorded");
+            Ok(false)
+        }
+    }
+}

@@ -1,0 +1,234 @@
+//! The rounds in which repaired shards are compared with the others and with the payment provider ([`ledger::repair`]).
+
+
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use base::{Context, blocking};
+use catalogue::CatalogueCommand;
+use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::repairs::Finding;
+use cluster::route::{own_shards, registrar};
+use ledger::{Command, Ledger, OrderId, ShardId, Timestamp};
+use ledger::command::RepairStep;
+use ledger::repair::{ProviderPayment, Round, next_round};
+use payments::ProviderState;
+use sale::payment_reports::current_sum;
+
+use super::{Returned, findings, list_payments, record};
+
+/// The lost entries can continue a payment that has begun this long before the copy's clock.
+const PAYMENT_AGE_MS_MAX: u64 = 3_600_000;
+const FINDINGS_PER_COMMAND_MAX: usize = 200;
+/// Rounds after which a repair reports that it is stuck, and begins again with the provider's list.
+const ROUNDS_MAX: usize = 1_000;
+/// Pause after a round that has to wait for another shard.
+const ROUND_PAUSE: Duration = Duration::from_millis(20);
+const DEADLINE: Duration = Duration::from_secs(5);
+
+/// Reconciles and opens all shards that are being repaired.
+///
+/// # Errors
+/// The provider or a group has not answered. The call has to be repeated, and continues where it has stopped.
+pub async fn repair_shards(context: &Context) -> Result<(), Problem> {
+    let closed = closed_shards(&copy_ledgers(context).await?);
+    let listed = list_own_payments(context, &closed).await?;
+    let payments: Vec<_> = listed.iter().filter_map(provider_payment).collect();
+    let mut rejected = None;
+    for _ in 0..ROUNDS_MAX {
+        let ledgers = copy_ledgers(context).await?;
+        let now_closed = closed_shards(&ledgers);
+        if now_closed.is_empty() {
+            return propose(context, CatalogueCommand::EndRepair).await;
+        }
+        if !now_closed.iter().all(|shard| closed.contains(shard)) {
+            return Err(not_ready("a further shard is being repaired".to_owned()));
+        }
+        if install_plans(context, &ledgers).await? {
+            continue;
+        }
+        let payments = payments.clone();
+        let plan = move || next_round(&Vec::from_iter(&ledgers), &payments, registrar);
+        let round = blocking::run(plan).await;
+        let round = round.ok_or_else(|| Problem::new(Code::INTERNAL, "a round has failed"))?;
+        if record_findings(context, &round).await? {
+            // Seats are blocked in their shards before a step frees them.
+            install_plans(context, &copy_ledgers(context).await?).await?;
+        }
+        rejected = apply_steps(context, round.steps, &listed).await?;
+        if round.waits || rejected.is_some() {
+            tokio::time::sleep(ROUND_PAUSE).await;
+        }
+    }
+    let cause = rejected.unwrap_or_else(|| "messages are not delivered".to_owned());
+    Err(not_ready(format!("the shards do not agree: {cause}")))
+}
+
+fn not_ready(detail: String) -> Problem {
+    Problem::new(Code::NOT_READY, detail)
+}
+
+/// Each with its generation and the clock of its copy.
+fn closed_shards(ledgers: &[Ledger]) -> Vec<(ShardId, u8, Timestamp)> {
+    let closed = |it: &Ledger| Some((it.shard(), it.generation(), it.closed_since()?));
+    ledgers.iter().filter_map(closed).collect()
+}
+
+/// All shards, with everything that they have acknowledged.
+async fn copy_ledgers(context: &Context) -> Result<Vec<Ledger>, Problem> {
+    context.backend.catch_up(SYSTEM, DEADLINE).await?;
+    let generations = read_catalogue(&*context.backend, |it| it.repairs().generations.clone());
+    let mut ledgers = Vec::new();
+    for shard in context.router()?.shards() {
+        context.backend.catch_up(shard, DEADLINE).await?;
+        let ledger = context.read(shard, |ledger, _| ledger.clone())?;
+        if generations
+            .get(&shard)
+            .is_some_and(|it| ledger.generation() < it.number)
+        {
+            return Err(not_ready(format!(
+                "shard {shard} has not begun its generation"
+            )));
+        }
+        ledgers.push(ledger);
+    }
+    Ok(ledgers)
+}
+
+/// Gives the shards the catalogue's plans. A copy can lack a plan that its shard has confirmed. Returns whether any was missing.
+async fn install_plans(context: &Context, ledgers: &[Ledger]) -> Result<bool, Problem> {
+    let mut has_installed = false;
+    for record in context.backend.events() {
+        let (plan, shards) = (&record.plan, own_shards(&record.plan));
+        for ledger in ledgers.iter().filter(|it| shards.contains(&it.shard())) {
+            let known = ledger.event(plan.event);
+            if known.is_none_or(|it| it.plan.version < plan.version) {
+                let install = Command::InstallEvent(Box::new(plan.clone()));
+                let installed = context.backend.propose(ledger.shard(), install, DEADLINE);
+                // An event that is being archived or deleted refuses it, and is not on sale.
+                has_installed |= installed.await?.outcome.is_ok();
+            }
+        }
+    }
+    Ok(has_installed)
+}
+
+/// The payments that the lost entries can have begun.
+async fn list_own_payments(
+    context: &Context,
+    closed: &[(ShardId, u8, Timestamp)],
+) -> Result<Vec<Returned>, Problem> {
+    let Some(cut) = closed.iter().map(|(_, _, since)| *since).min() else {
+        return Ok(Vec::new());
+    };
+    let since = Timestamp(cut.0.saturating_sub(PAYMENT_AGE_MS_MAX));
+    let is_wanted = |it: &Returned| closed.iter().any(|(shard, ..)| *shard == it.order.home());
+    let mut listed = Vec::new();
+    for payment in list_payments(context, since, is_wanted).await? {
+        if context.for_order(payment.order).await?.is_none() {
+            listed.push(payment);
+        }
+    }
+    Ok(listed)
+}
+
+fn provider_payment(listed: &Returned) -> Option<ProviderPayment> {
+    let is_captured = match listed.payment.state {
+        ProviderState::Captured => true,
+        ProviderState::Authorized | ProviderState::AwaitingBuyer | ProviderState::Processing => {
+            false
+        }
+        ProviderState::Cancelled | ProviderState::Refunded | ProviderState::Declined => {
+            return None;
+        }
+    };
+    Some(ProviderPayment {
+        order: listed.order,
+        attempt: listed.attempt.number,
+        opened_s: listed.attempt.opened_s,
+        reference: listed.payment.reference.clone(),
+        amount: listed.payment.amount,
+        is_captured,
+    })
+}
+
+/// Records what the lost entries have refunded of an order, so that the buyer does not get it twice.
+async fn record_refunds(
+    context: &Context,
+    order: OrderId,
+    listed: &[Returned],
+) -> Result<(), Problem> {
+    let payment = context.read(order.home(), |ledger, _| {
+        let attempts = ledger.closed_since().and(ledger.order(order))?.attempts;
+        ledger
+            .attempt(order, attempts)
+            .filter(|it| it.is_online() && it.captured)
+            .cloned()
+    })?;
+    let Some(payment) = payment else {
+        return Ok(());
+    };
+    let listed = listed
+        .iter()
+        .find(|it| it.payment.reference == *payment.reference);
+    let reported = listed.map_or(0, |it| it.payment.refunded);
+    let sum = current_sum(context, order, &payment.reference, reported).await?;
+    let command = Command::RecordReturned {
+        order,
+        attempt: payment.number,
+        opened_s: Some(payment.opened_s.seconds()),
+        total: sum.total,
+        failures: sum.failures,
+        // Other shards may be closed too. The reconciliation after the repair passes the loss on.
+        carried: Vec::new(),
+    };
+    record(context, order, command).await.map(drop)
+}
+
+/// Returns whether any finding changes a plan.
+async fn record_findings(context: &Context, round: &Round) -> Result<bool, Problem> {
+    let all = round.findings.iter();
+    let all: Vec<Finding> = all
+        .filter_map(|it| findings::describe(context, it))
+        .collect();
+    let opens = matches!(round.steps.last(), Some((_, RepairStep::Open { .. })));
+    // The last round records even an empty list, which makes refunds wait for the provider's disputes.
+    let batches = all
+        .chunks(FINDINGS_PER_COMMAND_MAX)
+        .chain(opens.then_some(&[][..]));
+    for findings in batches.map(<[Finding]>::to_vec) {
+        findings
+            .iter()
+            .for_each(|it| tracing::warn!(finding = it.text, "shard repair"));
+        propose(context, CatalogueCommand::RecordFindings { findings }).await?;
+    }
+    Ok(all.iter().any(|it| it.measure.is_some()))
+}
+
+async fn propose(context: &Context, command: CatalogueCommand) -> Result<(), Problem> {
+    let committed = context
+        .backend
+        .propose_own_change(command, DEADLINE)
+        .await?;
+    let outcome = committed.outcome.map(drop);
+    outcome.map_err(|rejection| Problem::new(Code::INTERNAL, rejection.to_string()))
+}
+
+/// Stops at a step that is rejected, and describes it.
+async fn apply_steps(
+    context: &Context,
+    steps: Vec<(ShardId, RepairStep)>,
+    listed: &[Returned],
+) -> Result<Option<String>, Problem> {
+    for (shard, step) in steps {
+        if let RepairStep::Refund { order, .. } = step {
+            record_refunds(context, order, listed).await?;
+        }
+        let command = Command::Repair(Box::new(step.clone()));
+        let committed = context.backend.propose(shard, command, DEADLINE).await?;
+        if let Err(rejection) = committed.outcome {
+            return Ok(Some(format!("shard {shard} rejects {step:?}: {rejection}")));
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,63 @@
+//! The email to a person whose wait has ended without an offer.
+
+
+use base::Context;
+use bytes::Bytes;
+use catalogue::EventRecord;
+use catalogue::backend::read_people;
+use ledger::BuyerId;
+use ledger::event::Sale;
+use locale::Language;
+use locale::format::fill;
+use mail::Message;
+use sale::tickets::words::dated_name;
+
+use crate::texts::WaitingListEndTexts;
+
+fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool) -> Message {
+    let t = WaitingListEndTexts::of(language);
+    let text = match is_cancelled {
+        true => t.cancelled,
+        false => t.closed,
+    };
+    Message {
+        subject: fill(t.subject, &[dated]),
+        text: format!("{}\n", fill(text, &[event])),
+        ..Message::default()
+    }
+}
+
+/// The mail, encrypted. Empty if the person has no address here.
+pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -> Bytes {
+    let known = read_people(&*context.backend, |people, _| {
+        people.person(person).cloned()
+    });
+    let profile = known.and_then(|known| context.open_profile(&known.profile).ok());
+    let Some(profile) = profile.filter(|_| context.config.shop.sends_mail) else {
+        return Bytes::new();
+    };
+    let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    let dated = dated_name(record, profile.language);
+    let (sender, reply_to) = context.mail_sender(record);
+    let message = Message {
+        sender,
+        reply_to,
+        to: profile.email,
+        ..message(profile.language, [&record.name, &dated], is_cancelled)
+    };
+    message.seal(&context.config.people, context.random_bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_mail_says_why_nobody_has_to_wait() {
+        let closed = message(Language::EN, ["Gala", "Gala, 1 May"], false);
+        assert_eq!(closed.subject, "Waiting list closed: Gala, 1 May");
+        assert!(closed.text.contains("The waiting list is now closed"));
+        let cancelled = message(Language::DE, ["Gala", "Gala, 1 May"], true);
+        assert!(cancelled.text.starts_with("Gala ist abgesagt"));
+    }
+}

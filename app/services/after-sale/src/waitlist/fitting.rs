@@ -1,0 +1,173 @@
+//! Search for available seats that suit an entry of the waiting list.
+
+
+use std::collections::BTreeMap;
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::EventRecord;
+use ledger::{SectionNo, ShardId};
+use ledger::command::{LegWant, Want};
+use ledger::limits::LEGS_PER_ORDER_MAX;
+use ledger::outcome::LegSeats;
+use people::StandbyWish;
+
+/// The distance that the ledger's search states for seats that are not side by side.
+const SCATTERED: usize = usize::MAX.isqrt();
+
+/// The number of available seats of each section that has any.
+pub(crate) fn available(
+    context: &Context,
+    record: &EventRecord,
+) -> Result<BTreeMap<SectionNo, u32>, Problem> {
+    let mut free = BTreeMap::new();
+    for shard in record.plan.shards() {
+        context.read(shard, |ledger, _| {
+            let sections = ledger.seats().sections(record.plan.event);
+            let counts = sections.map(|it| (it.key().section, it.counts().available));
+            free.extend(counts.filter(|(_, available)| *available > 0));
+        })?;
+    }
+    Ok(free)
+}
+
+/// What to request for a wish. `None` if no free seats suit it. `free` is the result of [`available`].
+pub(crate) fn legs(
+    context: &Context,
+    record: &EventRecord,
+    free: &BTreeMap<SectionNo, u32>,
+    wish: &StandbyWish,
+) -> Result<Option<Vec<LegWant>>, Problem> {
+    let (event, mut sections) = (record.plan.event, accepted(record, wish));
+    sections.retain(|section| free.contains_key(section));
+    let mut found = Vec::new();
+    for (shard, sections) in by_shard(record, &sections) {
+        let best = context.read(shard, |ledger, _| {
+            ledger
+                .seats()
+                .best_free(event, &sections, wish.count, wish.is_accessible)
+        })?;
+        found.extend(best.map(|rank| (rank.2 >= SCATTERED, rank, shard, sections)));
+    }
+    if let Some((is_scattered, _, shard, sections)) = found.into_iter().min()
+        && !(is_scattered && wish.is_together)
+    {
+        return Ok(Some(one_leg(
+            shard,
+            sections,
+            wish.count,
+            wish.is_accessible,
+        )));
+    }
+    if wish.is_together || wish.is_accessible {
+        return Ok(None);
+    }
+    let free = sections
+        .iter()
+        .map(|section| (*section, free[section]))
+        .collect();
+    let leg = |(section, count)| {
+        Some(one_leg(
+            record.plan.section(section)?.shard,
+            vec![section],
+            count,
+            false,
+        ))
+    };
+    Ok(spread(free, wish.count).map(|parts| parts.into_iter().filter_map(leg).flatten().collect()))
+}
+
+fn by_shard(record: &EventRecord, sections: &[SectionNo]) -> BTreeMap<ShardId, Vec<SectionNo>> {
+    let mut shards: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for section in sections {
+        if let Some(plan) = record.plan.section(*section) {
+            shards.entry(plan.shard).or_default().push(*section);
+        }
+    }
+    shards
+}
+
+/// A request for the wish, whatever is free. The ledger refuses it if it has no such seats.
+pub(crate) fn any_legs(record: &EventRecord, wish: &StandbyWish) -> Vec<LegWant> {
+    let first = by_shard(record, &accepted(record, wish)).pop_first();
+    first.map_or(Vec::new(), |(shard, sections)| {
+        one_leg(shard, sections, wish.count, wish.is_accessible)
+    })
+}
+
+/// Whether seats are side by side, in a hall whose row has `seats_per_row` cells. Places without numbers always are.
+pub(crate) fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
+    let LegSeats::Numbered(seats) = seats else {
+        return true;
+    };
+    let mut cells: Vec<u16> = seats.as_slice().iter().map(|seat| seat.0).collect();
+    cells.sort_unstable();
+    let row = |cell: u16| cell / seats_per_row.max(1);
+    cells
+        .windows(2)
+        .all(|pair| pair[1] == pair[0] + 1 && row(pair[0]) == row(pair[1]))
+}
+
+/// The sections in which somebody wants to sit, the best ones first.
+fn accepted(record: &EventRecord, wish: &StandbyWish) -> Vec<SectionNo> {
+    let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
+    let mut accepted: Vec<_> = numbered
+        .filter(|(section, _)| wish.accepts(*section))
+        .map(|(section, plan)| (record.seat_rank(plan.tier, plan.price), section))
+        .collect();
+    accepted.sort_unstable();
+    accepted.into_iter().map(|(.., section)| section).collect()
+}
+
+fn one_leg(shard: ShardId, sections: Vec<SectionNo>, count: u8, accessible: bool) -> Vec<LegWant> {
+    let want = Want::Best {
+        sections,
+        count,
+        accessible,
+    };
+    vec![LegWant { shard, want }]
+}
+
+/// Takes `count` seats from as few sections as possible. `None` if there are not enough.
+fn spread(mut free: Vec<(SectionNo, u32)>, count: u8) -> Option<Vec<(SectionNo, u8)>> {
+    free.sort_by_key(|(_, free)| std::cmp::Reverse(*free));
+    let (mut parts, mut left) = (Vec::new(), count);
+    for (section, free) in free.into_iter().take(LEGS_PER_ORDER_MAX) {
+        let part = left.min(u8::try_from(free).unwrap_or(u8::MAX));
+        if part > 0 {
+            parts.push((section, part));
+            left -= part;
+        }
+    }
+    (left == 0).then_some(parts)
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::SeatNo;
+    use ledger::seat_list::SeatList;
+
+    use super::*;
+
+    #[test]
+    fn friends_who_do_not_mind_get_seats_of_several_sections() {
+        let free = |seats: &[u32]| (0..).map(SectionNo).zip(seats.iter().copied()).collect();
+        let parts = spread(free(&[1, 0, 3, 1]), 5);
+        let expected = [(SectionNo(2), 3), (SectionNo(0), 1), (SectionNo(3), 1)];
+        assert_eq!(parts.as_deref(), Some(&expected[..]));
+        assert_eq!(spread(free(&[1, 1]), 3), None);
+        assert_eq!(spread(free(&[1; 20]), 9), None, "too many for one order");
+    }
+
+    #[test]
+    fn seats_at_the_end_and_at_the_beginning_of_rows_are_not_side_by_side() {
+        let seats = |cells: &[u16]| {
+            let cells: Vec<SeatNo> = cells.iter().copied().map(SeatNo).collect();
+            LegSeats::Numbered(SeatList::new(&cells).expect("few seats"))
+        };
+        assert!(are_together(&seats(&[5, 4, 3]), 10));
+        assert!(!are_together(&seats(&[3, 5]), 10));
+        assert!(!are_together(&seats(&[9, 10]), 10));
+        assert!(are_together(&LegSeats::Standing(3), 1));
+    }
+}

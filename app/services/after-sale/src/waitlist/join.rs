@@ -1,0 +1,255 @@
+//! Joining and leaving the waiting list of a sold-out event.
+//!
+//! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore one entry, also
+//! from two phones.
+
+
+use api_types::events::CountsView;
+use api_types::problem::{Code, Problem};
+use api_types::standby::{StandbyEntries, StandbyEntryView, StandbyRequest, StandbyView};
+use base::Context;
+use base::context::replicas::CURRENT_MS_MAX;
+use base::events::parse_event_id;
+use base::halls::Places;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use catalogue::backend::{SYSTEM, read_people};
+use ledger::{BuyerId, EventId, SectionNo, version};
+use ledger::event::Layout;
+use ledger::limits::SEATS_PER_LEG_MAX;
+use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};
+use sale::events::browse::{counts_by_section, sale_state};
+
+use super::{kept, terms};
+
+/// Whether an event has a standby list that people can join.
+pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Problem> {
+    let record = context.event(parse_event_id(event_id)?)?;
+    let rules = read_people(&*context.backend, |people, _| {
+        let list = people.standby_list(record.plan.event);
+        list.map(|list| list.rules).unwrap_or_default()
+    });
+    let all = (0..).map(SectionNo).take(record.plan.sections.len());
+    Ok(StandbyView {
+        open: check_standby(context, &record).is_ok(),
+        closes_at: terms::closes_at(&record, rules).map(text::time),
+        max: tickets_max(&record),
+        accessible: has_wheelchair_space(&record, all.clone()),
+        categories: Places::of(context, &record)?.categories(all),
+    })
+}
+
+/// Puts the caller on the standby list of a sold-out event.
+pub async fn join(
+    context: &Context,
+    caller: Caller,
+    event_id: &str,
+    request: StandbyRequest,
+) -> Result<StandbyEntryView, Problem> {
+    let person = caller.require_buyer()?;
+    let event = parse_event_id(event_id)?;
+    let record = context.event_on_sale(event)?;
+    let wish = read_wish(&request, &Places::of(context, &record)?)?;
+    let known = read_people(&*context.backend, |people, _| {
+        let list = people.standby_list(event)?;
+        list.entry(person).cloned()
+    });
+    if known.is_none() {
+        check_standby(context, &record)?;
+    }
+    let has_offer = known.is_some_and(|known| known.offer.is_some());
+    let limit = record.plan.rules.buyer_seats_max;
+    let has = context.tickets_of(&record.plan, person)?;
+    if !has_offer && has.saturating_add(wish.count.into()) > limit.into() {
+        let detail =
+            format!("a person can have {limit} tickets for this event, and you have {has}");
+        return Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail));
+    }
+    let command = PeopleCommand::JoinStandby {
+        event,
+        person,
+        wish,
+    };
+    context.store_for(event, None, command).await?;
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    // The leader does the same a second later.
+    if let Err(problem) = kept::keep_seats(context, &record).await {
+        tracing::debug!(?problem, "free seats are not kept yet");
+    }
+    let entry = standby_of(context, person)?.into_iter();
+    let mut entry = entry.filter(|entry| entry.event_id == text::id(event.0));
+    let entry = entry.next().ok_or_else(|| {
+        let detail = "the entry was removed at the same time";
+        Problem::new(Code::VERSION_CONFLICT, detail)
+    })?;
+    Ok(entry)
+}
+
+/// Takes the caller off the list, and gives back the seats that are reserved for them.
+pub async fn leave(context: &Context, caller: Caller, event_id: &str) -> Result<(), Problem> {
+    let persons = vec![caller.require_buyer()?];
+    let event = parse_event_id(event_id)?;
+    context.event(event)?;
+    let command = PeopleCommand::LeaveStandby { event, persons };
+    context.propose_people(command).await?;
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    Ok(())
+}
+
+/// The standby lists on which the caller is.
+pub async fn own(context: &Context, caller: Caller) -> Result<StandbyEntries, Problem> {
+    let person = caller.require_buyer()?;
+    let age_ms = read_people(&*context.backend, |_, freshness| freshness.age_ms);
+    if age_ms > CURRENT_MS_MAX {
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(SYSTEM, deadline).await?;
+    }
+    let entries = standby_of(context, person)?;
+    Ok(StandbyEntries { entries })
+}
+
+fn read_wish(request: &StandbyRequest, places: &Places<'_>) -> Result<StandbyWish, Problem> {
+    let max = tickets_max(places.record());
+    if !(1..=max).contains(&request.count) {
+        return Err(Problem::field("count", format!("1 to {max}")));
+    }
+    let sections = places.sections_called(&request.categories).map_err(|at| {
+        let detail = "no such category, or named twice";
+        Problem::field(format!("categories[{at}]"), detail)
+    })?;
+    let all = || {
+        (0..)
+            .map(SectionNo)
+            .take(places.record().plan.sections.len())
+    };
+    let wanted: Vec<SectionNo> = match sections.is_empty() {
+        true => all().collect(),
+        false => sections.clone(),
+    };
+    if request.accessible && !has_wheelchair_space(places.record(), wanted) {
+        let detail = "there are no wheelchair spaces";
+        return Err(Problem::field("accessible", detail));
+    }
+    let is_all = sections.len() == places.record().plan.sections.len();
+    Ok(StandbyWish {
+        count: request.count,
+        // One seat is always beside itself.
+        is_together: request.together && request.count > 1,
+        is_accessible: request.accessible,
+        sections: if is_all { Vec::new() } else { sections },
+    })
+}
+
+fn has_wheelchair_space(
+    record: &EventRecord,
+    sections: impl IntoIterator<Item = SectionNo>,
+) -> bool {
+    let mut plans = sections
+        .into_iter()
+        .filter_map(|section| record.plan.section(section));
+    plans.any(|plan| match &plan.layout {
+        Layout::Seated(grid) => !grid.accessible.is_empty(),
+        Layout::Standing { .. } => false,
+    })
+}
+
+fn tickets_max(record: &EventRecord) -> u8 {
+    let rules = &record.plan.rules;
+    let max = rules.order_seats_max.min(rules.buyer_seats_max);
+    u8::try_from(max)
+        .unwrap_or(u8::MAX)
+        .min(SEATS_PER_LEG_MAX as u8)
+}
+
+/// Checks that the waiting list of an event accepts a new entry.
+fn check_standby(context: &Context, record: &EventRecord) -> Result<(), Problem> {
+    context.require_feature(&record.plan, version::STANDBY_LISTS)?;
+    let now = context.backend.now();
+    let rules = read_people(&*context.backend, |people, _| {
+        let list = people.standby_list(record.plan.event);
+        list.map(|list| list.rules).unwrap_or_default()
+    });
+    if !terms::is_open(record, rules, now) {
+        let detail = "nobody gets an offer any more";
+        return Err(Problem::new(Code::STANDBY_CLOSED, detail));
+    }
+    let counts = CountsView::total(&counts_by_section(context, record)?);
+    match sale_state(record, now, &counts) {
+        "sold_out" => Ok(()),
+        _ => {
+            let detail = "people can join when all tickets are sold";
+            Err(Problem::new(Code::NOT_SOLD_OUT, detail))
+        }
+    }
+}
+
+/// What somebody waits for, as far as they have not left.
+pub(crate) fn standby_of(context: &Context, person: BuyerId) -> Result<Vec<StandbyEntryView>, Problem> {
+    struct OwnEntry {
+        event: EventId,
+        entry: StandbyEntry,
+        places: Option<(u32, u32)>,
+        rules: StandbyRules,
+    }
+    let found: Vec<OwnEntry> = read_people(&*context.backend, |people, _| {
+        let entries = people.standby_of(person);
+        let entries = entries.filter(|(.., entry)| !entry.is_leaving);
+        let copy = |(event, list, entry): (EventId, &StandbyList, &StandbyEntry)| OwnEntry {
+            event,
+            entry: entry.clone(),
+            places: list.places(person),
+            rules: list.rules,
+        };
+        entries.map(copy).collect()
+    });
+    let now = context.backend.now();
+    let view = |found: OwnEntry| -> Result<Option<StandbyEntryView>, Problem> {
+        let OwnEntry {
+            event,
+            entry,
+            places,
+            rules,
+        } = found;
+        let Some(known) = context.any_event(event) else {
+            return Ok(None);
+        };
+        let record = context.backend.event(event);
+        let offer = entry.offer.filter(|offer| offer.is_announced);
+        let places = places.filter(|_| offer.is_none());
+        let sections = entry.wish.sections.iter().copied();
+        Ok(Some(StandbyEntryView {
+            event_id: text::id(event.0),
+            name: known.name().to_owned(),
+            count: entry.wish.count,
+            together: entry.wish.is_together,
+            accessible: entry.wish.is_accessible,
+            // Their names are in the file of an archived event.
+            categories: match &record {
+                Some(record) => Places::of(context, record)?.categories(sections),
+                None => Vec::new(),
+            },
+            joined_at: text::time(entry.joined_at),
+            status: match offer {
+                Some(_) => "offered".into(),
+                None if record
+                    .as_ref()
+                    .is_some_and(|it| terms::is_open(it, rules, now)) =>
+                {
+                    "waiting".into()
+                }
+                None => "closed".into(),
+            },
+            place_from: places.map(|(from, _)| from),
+            place_to: places.map(|(_, to)| to),
+            order_id: offer.map(|offer| text::id(offer.order.0)),
+            until: offer.map(|offer| text::time(offer.until)),
+        }))
+    };
+    found
+        .into_iter()
+        .map(view)
+        .filter_map(Result::transpose)
+        .collect()
+}

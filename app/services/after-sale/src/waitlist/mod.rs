@@ -1,0 +1,15 @@
+//! Waiting lists: seats of a sold-out event that become available are offered to one person after the other.
+//!
+//! Routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves (ADR 0058).
+
+mod end_mail;
+mod fitting;
+pub mod join;
+mod kept;
+pub mod manage;
+mod offer_mail;
+mod offers;
+mod terms;
+mod waiting;
+
+pub use offers::{process_waitlist, serve_waitlists};

@@ -1,0 +1,159 @@
+//! The email about an offer. Its subject has everything that matters.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::halls::Places;
+use base::people::profile::Profile;
+use bytes::Bytes;
+use catalogue::{EventRecord, text};
+use catalogue::backend::read_people;
+use ledger::{BuyerId, OrderId, Timestamp};
+use locale::Language;
+use locale::format::{LocalTime, fill};
+use mail::Message;
+use people::StandbyEntry;
+use sale::orders::unknown_order;
+use sale::tickets::words::{Words, dated_name};
+
+use crate::texts::WaitingListOfferTexts;
+
+struct Offered<'a> {
+    to: String,
+    language: Language,
+    count: u8,
+    event: &'a str,
+    /// The event's name with its date.
+    dated: &'a str,
+    until: String,
+    /// Date, place, seats and price, one in each line.
+    facts: Vec<String>,
+    /// Address of the order, if that of the shop is configured.
+    link: Option<String>,
+}
+
+impl Offered<'_> {
+    fn message(self) -> Message {
+        let t = WaitingListOfferTexts::of(self.language);
+        let tickets = fill(t.several, &[&self.count.to_string()]);
+        let opening = fill(t.opening, &[self.event, &tickets, &self.until]);
+        let way = match self.link {
+            Some(link) => format!("{}\n{link}", t.pay),
+            None => t.pay_there.to_owned(),
+        };
+        Message {
+            to: self.to,
+            subject: fill(t.subject, &[&tickets, self.dated, &self.until]),
+            text: format!(
+                "{opening}\n\n{}\n\n{way}\n\n{}\n",
+                self.facts.join("\n"),
+                t.ending
+            ),
+            ..Message::default()
+        }
+    }
+}
+
+/// When and where the event is, the seats of the order, and what they cost.
+fn facts(
+    context: &Context,
+    record: &EventRecord,
+    profile: &Profile,
+    order: OrderId,
+) -> Result<Vec<String>, Problem> {
+    let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
+    let order = found.ok_or_else(unknown_order)?;
+    let words = Words {
+        places: &Places::of(context, record)?,
+        order: &order,
+        holder: order.buyer,
+        for_house: false,
+        profile,
+        page: None,
+    };
+    let price = match order.amount() {
+        0 => WaitingListOfferTexts::of(profile.language).free.to_owned(),
+        amount => words.amount(amount),
+    };
+    let facts = [words.when(), words.place(), words.seats(), price];
+    Ok(facts.into_iter().filter(|fact| !fact.is_empty()).collect())
+}
+
+/// The mail, encrypted. Empty if the person has no address here, or has left the list.
+pub(crate) fn sealed(
+    context: &Context,
+    record: &EventRecord,
+    person: BuyerId,
+    entry: &StandbyEntry,
+) -> Result<Bytes, Problem> {
+    let shop = &context.config.shop;
+    let known = read_people(&*context.backend, |people, _| {
+        people.person(person).cloned()
+    });
+    let profile = known.and_then(|known| context.open_profile(&known.profile).ok());
+    let (Some(profile), Some(offer), true) = (profile, entry.offer, shop.sends_mail) else {
+        return Ok(Bytes::new());
+    };
+    let facts = facts(context, record, &profile, offer.order)?;
+    let order = text::id(offer.order.0);
+    let dated = dated_name(record, profile.language);
+    let mail = Offered {
+        facts,
+        to: profile.email,
+        language: profile.language,
+        count: entry.wish.count,
+        event: &record.name,
+        dated: &dated,
+        until: clock(context, record, offer.until, profile.language),
+        link: shop
+            .public_url
+            .as_ref()
+            .map(|url| format!("{url}/o/{order}")),
+    };
+    let (sender, reply_to) = context.mail_sender(record);
+    let message = Message {
+        sender,
+        reply_to,
+        ..mail.message()
+    };
+    Ok(message.seal(&context.config.people, context.random_bytes()))
+}
+
+/// A deadline in venue time with its zone, without the day if it is today.
+fn clock(context: &Context, record: &EventRecord, at: Timestamp, language: Language) -> String {
+    let zone = &record.details.time_zone;
+    let (now, at) = (
+        LocalTime::new(context.backend.now(), zone),
+        LocalTime::new(at, zone),
+    );
+    at.with_zone(match now.civil_date() == at.civil_date() {
+        true => at.clock(language),
+        false => at.short(language, now.civil_date().year()),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_subject_says_what_there_is_for_whom_and_until_when() {
+        let mail = |language, count| {
+            let offered = Offered {
+                to: "ann@example.org".to_owned(),
+                language,
+                count,
+                event: "The Night {1} Ferry",
+                dated: "The Night {1} Ferry, 1 May",
+                until: "18:40".to_owned(),
+                facts: Vec::new(),
+                link: None,
+            };
+            offered.message().subject
+        };
+        let english = "2 tickets for The Night {1} Ferry, 1 May (reserved until 18:40)";
+        assert_eq!(mail(Language::EN, 2), english);
+        let german = "1 Ticket für The Night {1} Ferry, 1 May (reserviert bis 18:40)";
+        assert_eq!(mail(Language::DE, 1), german);
+    }
+}

@@ -1,0 +1,157 @@
+//! A ticket as wallets show it: the same facts as on the printed one.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::halls::Places;
+use base::houses::colour::Colour;
+use base::houses::public::{legal_links, public_house};
+use base::legal::LegalPage;
+use base::people::profile::Profile;
+use catalogue::{EventRecord, House, text};
+use ledger::event::Sale;
+use locale::Language;
+use locale::format::{LocalTime, chair_name};
+use sale::events::about::place_line;
+use sale::mails::holder_rules;
+use sale::orders::type_label;
+use sale::orders::answers::stored::answers_of;
+use sale::tickets::show::{FoundTicket, describe};
+use sale::tickets::words::{Words, order_name};
+use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
+
+use crate::texts::WalletTexts;
+
+/// The ground of tickets whose house has no colour.
+const GROUND: Colour = Colour([0x14, 0x17, 0x1c]);
+
+/// A ticket in its buyer's language.
+pub async fn content(
+    context: &Context,
+    found: &FoundTicket,
+) -> Result<(Ticket, Language), Problem> {
+    let view = describe(context, found, false).await?;
+    let (ticket, record) = (&found.ticket, &found.record);
+    // Buyers with a token of another issuer have no profile here.
+    let profile = context.order_profile(ticket.buyer, ticket.order)?;
+    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
+    let answers = answers_of(context, ticket.buyer, ticket.order)?;
+    let holder = answers.name(record, ticket.leg.into(), ticket.ordinal);
+    let t = WalletTexts::of(profile.language);
+    let shop = context.config.shop.public_url.as_ref();
+    let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    let place = match view.place {
+        None => Place {
+            section: view.section,
+            ..Place::default()
+        },
+        Some(place) => Place {
+            door: place.entrance,
+            label: Some(chair_name(
+                &place.row_label,
+                &place.seat_label,
+                [t.row, t.seat],
+            )),
+            section: place.block,
+            row: Some(place.row_label),
+            seat: Some(place.seat_label),
+        },
+    };
+    let content = Ticket {
+        id: text::id(ticket.id.0),
+        event: event(
+            context,
+            record,
+            profile.language,
+            rules(context, found, &profile)?,
+        ),
+        order: Order {
+            name: order_name(ticket.order),
+            page: shop.map(|url| format!("{url}/o/{}", text::id(ticket.order.0))),
+        },
+        place,
+        kind: type_label(profile.language, view.ticket_type, view.complimentary),
+        holder: holder.or(profile.name).unwrap_or(profile.email),
+        code: view.code,
+        short_code: view.short_code,
+        changing: view.changing_code.map(|changing| ChangingDigits {
+            secret: changing.secret,
+            period_ms: changing.period_seconds * 1_000,
+            length: changing.digits,
+        }),
+        is_void: view.status == "void" || is_cancelled,
+    };
+    Ok((content, profile.language))
+}
+
+/// The holder's options for transfer, return and resale. Without the order, only the organizer's own policy is known.
+fn rules(context: &Context, found: &FoundTicket, profile: &Profile) -> Result<String, Problem> {
+    let id = found.ticket.order;
+    let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())? else {
+        return Ok(found.record.details.refund_rules.clone());
+    };
+    let words = Words {
+        places: &Places::of(context, &found.record)?,
+        order: &order,
+        holder: found.ticket.buyer,
+        for_house: false,
+        profile,
+        page: None,
+    };
+    holder_rules::text(context, &words)
+}
+
+fn event(context: &Context, record: &EventRecord, language: Language, rules: String) -> Event {
+    let details = &record.details;
+    let time = |at| LocalTime::new(at, &details.time_zone).rfc3339();
+    let house = context.house_of(record);
+    let public = house
+        .as_ref()
+        .map(|house| public_house(house, record.plan.event));
+    let shop = &context.config.shop;
+    let site = shop.public_url.as_deref().unwrap_or_default();
+    let links = legal_links(&shop.legal, public.as_ref(), language, site);
+    // Without the shop's address there are no links to its own pages.
+    let link = |page: LegalPage| {
+        let mut links = links.iter();
+        let link = links
+            .find(|(title, address)| *title == page.title(language) && !address.starts_with('/'));
+        link.map(|(_, address)| address.trim_start_matches("mailto:").to_owned())
+    };
+    let terms: Vec<String> = [Some(rules), link(LegalPage::Terms)]
+        .into_iter()
+        .flatten()
+        .collect();
+    Event {
+        id: text::id(record.plan.event.0),
+        name: record.name.clone(),
+        seller: context.seller(record),
+        venue: record.venue.clone(),
+        address: place_line([Some(&details.address), Some(&details.town), None]),
+        starts_at: details.starts_at.map(time),
+        doors_at: details.doors_at.map(time),
+        ends_at: details.ends_at.map(time),
+        terms: terms.join("\n"),
+        terms_continued: match site {
+            "" => WalletTexts::of(language).terms_in_shop.to_owned(),
+            site => {
+                let event = text::id(record.plan.event.0);
+                format!(
+                    "{} {site}/e/{event}",
+                    WalletTexts::of(language).terms_in_shop
+                )
+            }
+        },
+        contact: link(LegalPage::Contact).unwrap_or_default(),
+        colours: colours(house.as_deref()),
+    }
+}
+
+fn colours(house: Option<&House>) -> Colours {
+    let own = house.and_then(|house| Colour::parse(&house.colour));
+    let ground = own.unwrap_or(GROUND);
+    Colours {
+        ground: ground.0,
+        text: ground.text().0,
+    }
+}

@@ -1,0 +1,16 @@
+//! Tickets in Apple Wallet and Google Wallet, if the operator has configured signing keys (`docs/operators/wallets.md`).
+//!
+//! The formats are in the crate `wallets`. Passes in Google Wallet are not updated: the holder adds the ticket again.
+
+mod content;
+pub mod files;
+mod notices;
+mod pictures;
+mod signing;
+mod texts;
+pub mod updates;
+mod versions;
+
+pub use notices::{PassPushes, PushAnswer, serve_notices};
+pub use pictures::WalletPictures;
+pub use versions::PassVersions;

@@ -1,0 +1,28 @@
+//! Availability of the wallets: a key is configured and has not expired.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use wallets::apple::PassCertificate;
+use wallets::google::ServiceAccount;
+
+/// What signs tickets for Apple Wallet, until it expires.
+pub fn apple_wallet(context: &Context) -> Option<&PassCertificate> {
+    let certificate = context.config.wallets.apple.as_ref();
+    certificate.filter(|certificate| now_s(context) < certificate.expires_at_s())
+}
+
+/// What signs tickets for Google Wallet.
+pub fn google_wallet(context: &Context) -> Option<&ServiceAccount> {
+    context.config.wallets.google.as_ref()
+}
+
+/// In seconds since the Unix epoch.
+pub(super) fn now_s(context: &Context) -> u64 {
+    context.backend.now().0 / 1_000
+}
+
+pub fn unavailable() -> Problem {
+    let detail = "the operator of this shop has not set it up, or its certificate has expired";
+    Problem::new(Code::WALLET_UNAVAILABLE, detail)
+}

@@ -1,0 +1,168 @@
+//! Corrections of a published event: prices, limits, seats that are for sale, numbers of places, and the begin of the sale.
+//!
+//! A corrected event is checked like a new one. Whoever has reserved seats pays what was shown, and tickets stay valid.
+
+
+use api_types::events::{ChangeRequest, CreateRequest, SectionCorrection, SectionRequest};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::halls::Places;
+use base::input::at_most;
+use catalogue::{EventDetails, EventRecord, text};
+use charts::Hall;
+use ledger::Timestamp;
+use ledger::event::{EventRules, Grid, Layout, Sale, SectionPlan};
+use ledger::limits::SECTIONS_PER_EVENT_MAX;
+
+use super::copy::request_like;
+use super::create::check_end;
+use super::request::{ValidSection, validate_event};
+use super::ticket_types::set_prices;
+
+/// Rules and sections after the correction.
+///
+/// # Errors
+/// The first field that a new event could not have either.
+pub(crate) fn corrected_plan(
+    change_request: &ChangeRequest,
+    context: &Context,
+    record: &EventRecord,
+    details: &EventDetails,
+) -> Result<(EventRules, Vec<SectionPlan>), Problem> {
+    let rules = &record.plan.rules;
+    let start = record.details.starts_at.unwrap_or(rules.opens_at);
+    let mut request = request_like(context, record, start)?;
+    let hall = context.hall_of(record)?;
+    apply_corrections(
+        change_request,
+        &mut request,
+        hall.as_ref().map(|loaded| &loaded.hall),
+    )?;
+    let draw = rules.queue.as_ref().map(|queue| queue.draw.clone());
+    let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
+    let opens_at = match &change_request.opens_at {
+        Some(_) => valid.rules.opens_at,
+        None => rules.opens_at,
+    };
+    check_opening(rules, opens_at, context.backend.now())?;
+    let rules = EventRules {
+        opens_at,
+        order_seats_max: valid.rules.order_seats_max,
+        buyer_seats_max: valid.rules.buyer_seats_max,
+        ..rules.clone()
+    };
+    check_end(details, &rules)?;
+    let sections = record.plan.sections.iter().zip(valid.sections);
+    let sections = sections.map(|(known, (_, section))| corrected(known, section));
+    let mut sections: Vec<SectionPlan> = sections.collect();
+    let places = Places::of(context, record)?;
+    set_prices(
+        &change_request.ticket_types,
+        &places,
+        details,
+        &mut sections,
+    )?;
+    Ok((rules, sections))
+}
+
+fn apply_corrections(
+    change_request: &ChangeRequest,
+    request: &mut CreateRequest,
+    hall: Option<&Hall>,
+) -> Result<(), Problem> {
+    at_most(
+        "sections",
+        change_request.sections.len(),
+        SECTIONS_PER_EVENT_MAX,
+    )?;
+    at_most(
+        "prices",
+        change_request.prices.len(),
+        SECTIONS_PER_EVENT_MAX,
+    )?;
+    if let Some(opens_at) = &change_request.opens_at {
+        request.opens_at.clone_from(opens_at);
+    }
+    request.max_per_order = change_request
+        .max_per_order
+        .unwrap_or(request.max_per_order);
+    request.max_per_buyer = change_request
+        .max_per_buyer
+        .unwrap_or(request.max_per_buyer);
+    for (name, price) in &change_request.prices {
+        // The present price stands under the category's key, and would come before one under its name.
+        let mut categories = hall.iter().flat_map(|hall| &hall.categories);
+        let category = categories.find(|category| category.is_called(name));
+        let key = category.map_or(name, |category| &category.key);
+        request.prices.insert(key.clone(), price.clone());
+    }
+    if let Some(held_back) = &change_request.held_back {
+        request.held_back.clone_from(held_back);
+    }
+    let mut known = request.sections.as_mut();
+    for (at, correction) in change_request.sections.iter().enumerate() {
+        let sections = known.iter_mut().flat_map(|sections| sections.iter_mut());
+        let mut sections = sections.filter(|section| section.name == correction.name);
+        let section = sections.next().ok_or_else(|| {
+            let detail = "the event has no section of this name";
+            Problem::field(format!("sections[{at}].name"), detail)
+        })?;
+        apply_section_correction(correction, section, at)?;
+    }
+    Ok(())
+}
+
+fn apply_section_correction(
+    correction: &SectionCorrection,
+    section: &mut SectionRequest,
+    at: usize,
+) -> Result<(), Problem> {
+    section.price = correction.price.unwrap_or(section.price);
+    if let Some(prices) = &correction.type_prices {
+        section.type_prices.clone_from(prices);
+    }
+    if let Some(blocked) = &correction.blocked {
+        section.blocked.clone_from(blocked);
+    }
+    match (correction.capacity, section.capacity) {
+        (Some(_), None) => {
+            let detail = "this section has numbered seats, which stay where they are";
+            Err(Problem::field(format!("sections[{at}].capacity"), detail))
+        }
+        (capacity, known) => {
+            section.capacity = capacity.or(known);
+            Ok(())
+        }
+    }
+}
+
+fn corrected(known: &SectionPlan, section: ValidSection) -> SectionPlan {
+    let layout = match (&known.layout, section.layout) {
+        (Layout::Seated(grid), Layout::Seated(corrected)) => Layout::Seated(Grid {
+            blocked: corrected.blocked,
+            ..grid.clone()
+        }),
+        (Layout::Standing { .. }, places @ Layout::Standing { .. }) => places,
+        (known, _) => known.clone(),
+    };
+    SectionPlan {
+        layout,
+        price: section.price,
+        type_prices: section.type_prices,
+        ..known.clone()
+    }
+}
+
+fn check_opening(rules: &EventRules, opens_at: Timestamp, now: Timestamp) -> Result<(), Problem> {
+    if opens_at != rules.opens_at {
+        if rules.sale != Sale::Scheduled || rules.opens_at <= now {
+            let detail = "the sale has opened";
+            return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("opens_at"));
+        }
+        if opens_at <= now {
+            let detail = format!("a time after {}", text::time(now));
+            return Err(Problem::field("opens_at", detail));
+        }
+    }
+    Ok(())
+}

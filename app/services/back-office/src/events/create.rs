@@ -1,0 +1,310 @@
+//! Creation of an event, or a dry run of it. Its sections are assigned to shards, which never changes afterwards.
+
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use api_types::events::{CreateRequest, CreatedAnswer, EventView, TicketTypeRequest};
+use api_types::problem::{Code, FieldCause, Problem};
+use base::{Context, rejections};
+use base::auth::{AuditContext, ChosenHouse, Task};
+use base::caches::halls::LoadedHall;
+use base::events::wait_until_installed;
+use base::halls::load_hall;
+use base::identity::Caller;
+use base::input::id_of_key;
+use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
+use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
+use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
+use ledger::{EventId, ShardId, version};
+use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
+use ledger::queue::beacon::Beacon;
+use ledger::queue::draw::commitment;
+use sale::events::browse::EventSnapshot;
+use sale::receipts::facts;
+use sha2::{Digest, Sha256};
+
+use crate::tax::{check_rates, house_tax};
+use super::payment_rate;
+use super::about::apply_about;
+use super::holder_rules::check_rules;
+use super::request::{ValidSection, validate_event};
+
+/// The result of [`create`].
+pub enum Creation {
+    Created(CreatedAnswer),
+    /// A dry run: the event as it would be.
+    Valid(Box<EventView>),
+}
+
+/// Creates an event in the chosen house. A repeated request with the same `key` returns the same event.
+pub async fn create(
+    context: &Context,
+    caller: &Caller,
+    chosen: ChosenHouse,
+    audit: &AuditContext,
+    key: Option<&str>,
+    request: CreateRequest,
+    is_dry_run: bool,
+) -> Result<Creation, Problem> {
+    caller.require_all_events()?;
+    let house = context.rights(caller).house(chosen, Task::Sale)?;
+    let mut random = [0; 48];
+    context.backend.entropy(&mut random);
+    let (secret, id) = random.split_at(32);
+    let request_hash = Some(request_hash(&request));
+    let (mut details, hall) = described(context, &request).await?;
+    check_rates(&details)?;
+    let event = match key {
+        Some(key) => event_of_key(house.0, key),
+        None => EventId(u128::from_be_bytes(id.try_into().expect("16 bytes"))),
+    };
+    if let Some(known) = context.any_record(event).await?
+        && known.request_hash == request_hash
+        && !is_dry_run
+    {
+        // A repeated request needs no log entry.
+        if context.backend.event(event).is_some() {
+            wait_until_installed(context, event, known.plan.version).await;
+        }
+        return Ok(Creation::Created(created_answer(&known)));
+    }
+    if request
+        .about
+        .as_ref()
+        .is_none_or(|about| about.tax.is_none())
+    {
+        details.tax = house_tax(context, house).await?;
+    }
+    let (waiting_room_shard, shards) = choose_shards(context, event)?;
+    let draw = match request.queue {
+        Some(_) => {
+            let secret = secret.try_into().expect("32 bytes");
+            Some(draw_rules(context, waiting_room_shard, secret).await?)
+        }
+        None => None,
+    };
+    let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
+    check_end(&details, &valid.rules)?;
+    let (section_names, sections) = in_shards(context, &shards, request.spread, valid.sections);
+    let mut rules = EventRules {
+        waiting_room_shard,
+        after_sale: details.after_sale,
+        claimed_homes: context.backend.version() >= TRANSACTIONS
+            && sections.iter().any(|it| it.shard != sections[0].shard),
+        ..valid.rules
+    };
+    if rules.release_window_ms > 0 {
+        context.require_version(waiting_room_shard, version::DRAW_BY_BEACON)?;
+    }
+    payment_rate::fit(context, event, &mut rules, "queue.admit_per_minute")?;
+    let mut record = EventRecord {
+        plan: EventPlan {
+            event,
+            version: 1,
+            rules,
+            sections,
+        },
+        name: request.name,
+        venue: request.venue,
+        section_names,
+        organizer: house.0,
+        created_at: context.backend.now(),
+        details,
+        request_hash,
+    };
+    if let Some(original) = &request.date_of {
+        super::production::inherit(context, caller, original, &mut record).await?;
+    }
+    check_rules(context, &record.plan, &record.details)?;
+    Ok(match is_dry_run {
+        true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view())),
+        false => Creation::Created(store(context, audit, record).await?),
+    })
+}
+
+async fn store(
+    context: &Context,
+    audit: &AuditContext,
+    record: EventRecord,
+) -> Result<CreatedAnswer, Problem> {
+    let event = record.plan.event;
+    let about = format!("{} {:?}", text::id(event.0), record.name);
+    let audit_entry = audit.entry(context, "event.create", about);
+    let command = CatalogueCommand::CreateEvent(Box::new(record));
+    let committed = context
+        .backend
+        .propose_catalogue(audit_entry, command, context.config.limits.deadline)
+        .await?;
+    committed.outcome.map_err(rejections::catalogue)?;
+    wait_until_installed(context, event, 1).await;
+    let record = context.event(event).map_err(|_| {
+        Problem::new(
+            Code::OUTCOME_UNKNOWN,
+            "the event was created; this node has not applied that yet",
+        )
+        .with("event_id", text::id(event.0))
+    })?;
+    Ok(created_answer(&record))
+}
+
+pub(crate) fn created_answer(record: &EventRecord) -> CreatedAnswer {
+    let secret = record.plan.rules.draw_secret();
+    CreatedAnswer {
+        event_id: text::id(record.plan.event.0),
+        draw_commitment: secret.map(|secret| text::hex(&commitment(secret))),
+    }
+}
+
+/// What people read about the event, and its hall.
+async fn described(
+    context: &Context,
+    request: &CreateRequest,
+) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
+    let mut details = EventDetails {
+        returns_end_with_doors: context.backend.version() >= RETURNS_END,
+        shop_name: facts::shop_name(context).unwrap_or_default(),
+        ..EventDetails::default()
+    };
+    if let Some(about) = &request.about {
+        apply_about(about, context, &mut details)?;
+    }
+    let ticket_type = |requested: &TicketTypeRequest| TicketType {
+        name: requested.name.clone(),
+        is_companion: requested.companion,
+        ..TicketType::default()
+    };
+    details.ticket_types = request.ticket_types.iter().map(ticket_type).collect();
+    let Some(chart) = &request.chart else {
+        return Ok((details, None));
+    };
+    let unknown = || Problem::invalid("chart", FieldCause::ChartUnknown);
+    let id = text::parse_id(chart).map(DocumentId).ok_or_else(unknown)?;
+    details.chart = Some(id);
+    let hall = load_hall(context, None, chart).await;
+    let hall = hall.map_err(|problem| match problem.code() == Code::DOCUMENT_UNKNOWN {
+        true => unknown(),
+        false => problem,
+    })?;
+    Ok((details, Some(hall)))
+}
+
+/// # Errors
+/// The sale would end before it opens.
+pub(super) fn check_end(details: &EventDetails, rules: &EventRules) -> Result<(), Problem> {
+    match details.sale_ends_at {
+        Some(end) if end <= rules.opens_at => Err(Problem::invalid(
+            "about.sale_ends_at",
+            FieldCause::SaleEndsBeforeOpening,
+        )),
+        _ => Ok(()),
+    }
+}
+
+/// The shard of a new event's waiting room, and all shards in the order in which its sections use them.
+fn choose_shards(context: &Context, event: EventId) -> Result<(ShardId, Vec<ShardId>), Problem> {
+    let (router, offset) = (context.router()?, event.0 as u64);
+    // Nodes of earlier releases recognize a repeated request by its shards.
+    if context.backend.version() < ROLES {
+        let shards = least_loaded(router, &BTreeMap::new(), offset);
+        return Ok((router.waiting_room_shard(event), shards));
+    }
+    let now = context.backend.now();
+    let load = read_catalogue(&*context.backend, |it| it.places_on_sale(now));
+    let mut shards = least_loaded(router, &load, offset);
+    read_catalogue(&*context.backend, |it| {
+        alternate_leaders(&mut shards, it.registry().placement())
+    });
+    Ok((shards[0], shards))
+}
+
+/// Names and plans of the sections, which are assigned to the first of `shards` for ever.
+fn in_shards(
+    context: &Context,
+    shards: &[ShardId],
+    spread: Option<u16>,
+    sections: Vec<(String, ValidSection)>,
+) -> (Vec<String>, Vec<SectionPlan>) {
+    let (names, sections): (Vec<String>, Vec<ValidSection>) = sections.into_iter().unzip();
+    // Nodes of earlier releases recognize a repeated request by its shards, and know neither zones nor nodes.
+    let is_current = context.backend.version() >= TRANSACTIONS;
+    let zone = |it: &ValidSection| {
+        (
+            is_current.then_some((it.tier, it.price)),
+            it.layout.capacity(),
+        )
+    };
+    let capacities: Vec<_> = sections.iter().map(zone).collect();
+    let capacity = capacities.iter().map(|(_, it)| u64::from(*it)).sum();
+    let nodes = match is_current {
+        true => read_catalogue(&*context.backend, |it| {
+            it.registry().placement().shard_voters().len()
+        }),
+        false => 1,
+    };
+    let spread = spread.unwrap_or_else(|| default_shard_count(capacity, nodes));
+    let used = &shards[..usize::from(spread).clamp(1, shards.len())];
+    let shards = assign_sections(used, &capacities);
+    let has_best_rows = context.backend.version() >= BEST_ROWS;
+    let plan = |(section, shard): (ValidSection, ShardId)| SectionPlan {
+        shard,
+        layout: match section.layout {
+            // Nodes of earlier releases apply the same log.
+            Layout::Seated(grid) if !has_best_rows => Layout::Seated(Grid {
+                best_row: 0,
+                behind: 0,
+                ..grid
+            }),
+            layout => layout,
+        },
+        price: section.price,
+        tier: section.tier,
+        type_prices: section.type_prices,
+    };
+    let plans = sections.into_iter().zip(shards).map(plan).collect();
+    (names, plans)
+}
+
+/// What decides the draw of a new event. Until the cluster version is raised, nodes of releases without a beacon apply the
+/// same log.
+async fn draw_rules(
+    context: &Context,
+    shard: ShardId,
+    secret: [u8; 32],
+) -> Result<DrawRules, Problem> {
+    let has_beacon = || context.backend.version() >= version::DRAW_BY_BEACON;
+    if !has_beacon() {
+        // This node may not know yet that the version was raised.
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(SYSTEM, deadline).await?;
+    }
+    if !has_beacon() {
+        return Ok(DrawRules::Secret {
+            secret,
+            public_value: Vec::new(),
+        });
+    }
+    context.require_version(shard, version::DRAW_BY_BEACON)?;
+    Ok(DrawRules::Public {
+        beacon: match context.config.dev {
+            true => Beacon::Test,
+            false => Beacon::Quicknet,
+        },
+        pseudonym_key: secret,
+    })
+}
+
+/// Tells a repeated request from a different one with the same `Idempotency-Key`. The event's rules cannot be
+/// compared instead: they may have been changed since (found by simulator seeds 15 and 60).
+fn request_hash(request: &CreateRequest) -> u128 {
+    let mut hash = Sha256::new();
+    hash.update(b"usher create 1");
+    hash.update(serde_json::to_vec(request).expect("plain data becomes JSON"));
+    text::id_of(hash.finalize().into())
+}
+
+/// The id of the event that a house creates with this `Idempotency-Key`.
+pub fn event_of_key(organizer: u128, key: &str) -> EventId {
+    EventId(id_of_key("usher event 1", organizer, key))
+}

@@ -1,0 +1,25 @@
+//! Management of events: creating and changing them, and running their sales.
+
+mod about;
+pub mod archive;
+pub mod blocking;
+pub(crate) mod change;
+mod changing_codes;
+pub(crate) mod copy;
+mod correct;
+pub mod create;
+pub mod delete;
+mod holder_rules;
+mod in_hall;
+pub mod own;
+mod payment_rate;
+pub(crate) mod production;
+mod questions;
+pub mod refunds;
+mod request;
+pub mod resale_laws;
+mod reschedule;
+pub mod sale;
+mod shift;
+pub(crate) mod ticket_types;
+

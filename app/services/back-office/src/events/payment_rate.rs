@@ -1,0 +1,68 @@
+//! Limit of a waiting room's admission rate: what the account at the payment provider can serve.
+
+
+use api_types::problem::{FieldCause, Problem};
+use base::Context;
+use ledger::EventId;
+use ledger::event::EventRules;
+
+/// Most people buy within this time after the opening.
+const RUSH_MS: u64 = 3_600_000;
+
+/// A rate that was lowered is at least this part of what the account serves, also if other events use all of it: payments
+/// above the limit are delayed and not lost.
+const LEAST_PART: u64 = 10;
+
+/// Lowers the rate at which a waiting room admits people to what the account can serve. Events that open at about the same time
+/// share the account's limit.
+///
+/// # Errors
+/// The rate is above what may be asked for. `field` names it in the request.
+pub(crate) fn fit(
+    context: &Context,
+    event: EventId,
+    rules: &mut EventRules,
+    field: &str,
+) -> Result<(), Problem> {
+    let gateway = &context.gateway;
+    let limits = gateway
+        .orders_per_minute()
+        .zip(gateway.orders_per_minute_accepted());
+    let Some((served, accepted)) = limits else {
+        return Ok(());
+    };
+    let events = context.backend.events();
+    let others = events.iter().map(|record| &record.plan);
+    let others = others.filter(|plan| {
+        let apart_ms = plan.rules.opens_at.0.abs_diff(rules.opens_at.0);
+        plan.event != event && !plan.rules.sale.is_over() && apart_ms < RUSH_MS
+    });
+    let others: u64 = others.map(|plan| rate_of(&plan.rules)).sum();
+    let left = |limit: u32| u64::from(limit).saturating_sub(others);
+    let asked = rate_of(rules);
+    if asked > left(accepted) {
+        let max = left(accepted);
+        return Err(Problem::invalid(
+            field,
+            FieldCause::AdmissionRateTooHigh { max, served },
+        ));
+    }
+    let least = u64::from(served).div_ceil(LEAST_PART);
+    let fitting = asked.min(left(served).max(least));
+    if let Some(queue) = &mut rules.queue
+        && fitting < asked
+    {
+        tracing::info!(
+            asked,
+            fitting,
+            "the payment account serves fewer people a minute"
+        );
+        queue.admit_per_minute = u32::try_from(fitting).unwrap_or(u32::MAX);
+    }
+    Ok(())
+}
+
+fn rate_of(rules: &EventRules) -> u64 {
+    let queue = rules.queue.as_ref();
+    queue.map_or(0, |queue| queue.admit_per_minute.into())
+}

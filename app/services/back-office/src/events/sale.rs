@@ -1,0 +1,196 @@
+//! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener, through
+//! [`change_sale`].
+
+
+use api_types::events::{SaleAnswer, SaleRequest};
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::{AuditContext, Task};
+use base::identity::Caller;
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord, text};
+use catalogue::backend::read_catalogue;
+use ledger::Timestamp;
+use ledger::event::{EventRules, Sale};
+use sale::events::sale_state::state;
+
+use super::request::ADMIT_PER_MINUTE_MAX;
+
+/// Attempts to change an event that is changed concurrently.
+const ATTEMPTS_MAX: usize = 8;
+
+/// Opens, pauses, resumes or closes the sale, or changes how fast people are admitted.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    event_id: &str,
+    request: SaleRequest,
+) -> Result<SaleAnswer, Problem> {
+    let audit_entry = |action: &str, about| audit.entry(context, action, about);
+    let authorize = |record: &EventRecord| context.require(&caller, Task::Sale, record);
+    change_sale(context, event_id, &request, authorize, audit_entry).await
+}
+
+/// Changes the sale of the event with the id `event`. `authorize` refuses callers who may not change this
+/// event; `audit_entry` makes the audit log entry from an action and what it is about.
+pub async fn change_sale(
+    context: &Context,
+    event: &str,
+    request: &SaleRequest,
+    authorize: impl Fn(&EventRecord) -> Result<(), Problem>,
+    audit_entry: impl FnOnce(&str, String) -> AuditEntry,
+) -> Result<SaleAnswer, Problem> {
+    let event = text::parse_event(event).ok_or_else(base::events::unknown)?;
+    check_sale_request(request)?;
+    let (action, change) = request.describe();
+    let audit_entry = audit_entry(action, format!("{}{change}", text::id(event.0)));
+    for _ in 0..ATTEMPTS_MAX {
+        let record = context.event_to_change(event).await?;
+        authorize(&record)?;
+        let now = context.backend.now();
+        let was_scheduled = read_catalogue(&*context.backend, |it| {
+            it.repairs().paused_unopened.contains(&event)
+        });
+        let mut rules = changed_rules(request, &record.plan.rules, was_scheduled, now)?;
+        if rules == record.plan.rules {
+            return Ok(answer(&rules, record.plan.version, now));
+        }
+        if request.admit_per_minute.is_some() {
+            super::payment_rate::fit(context, event, &mut rules, "admit_per_minute")?;
+        }
+        let expected = record.plan.version;
+        let command = CatalogueCommand::ChangeRules {
+            event,
+            expected,
+            rules: Box::new(rules.clone()),
+        };
+        let committed = context
+            .backend
+            .propose_catalogue(audit_entry.clone(), command, context.config.limits.deadline)
+            .await?;
+        match committed.outcome {
+            Ok(CatalogueReceipt::EventSaved { version }) => {
+                base::events::wait_until_installed(context, event, version).await;
+                return Ok(answer(&rules, version, now));
+            }
+            Ok(_) => return Err(rejections::unexpected_receipt()),
+            // The next attempt starts from the version that won.
+            Err(CatalogueRejection::VersionConflict { version }) => {
+                base::events::wait_until_installed(context, event, version).await
+            }
+            Err(why) => return Err(rejections::catalogue(why)),
+        }
+    }
+    Err(Problem::new(
+        Code::VERSION_CONFLICT,
+        "the event is being changed by others",
+    )
+    .retry_after_s(1))
+}
+
+fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
+    if request.action.is_none() && request.admit_per_minute.is_none() {
+        return Err(Problem::field(
+            "action",
+            "action or admit_per_minute is needed",
+        ));
+    }
+    let known = ["open", "pause", "resume", "close", "cancel"];
+    if request
+        .action
+        .as_deref()
+        .is_some_and(|action| !known.contains(&action))
+    {
+        return Err(Problem::field(
+            "action",
+            "open, pause, resume, close or cancel",
+        ));
+    }
+    if request
+        .admit_per_minute
+        .is_some_and(|rate| rate > ADMIT_PER_MINUTE_MAX)
+    {
+        return Err(Problem::field(
+            "admit_per_minute",
+            format!("0 to {ADMIT_PER_MINUTE_MAX}"),
+        ));
+    }
+    Ok(())
+}
+
+fn changed_rules(
+    request: &SaleRequest,
+    rules: &EventRules,
+    was_scheduled: bool,
+    now: Timestamp,
+) -> Result<EventRules, Problem> {
+    let mut rules = rules.clone();
+    if let Some(action) = &request.action {
+        rules.sale = next_state(&rules, action, was_scheduled, now)?;
+    }
+    if let Some(rate) = request.admit_per_minute {
+        let queue = rules.queue.as_mut();
+        let queue = queue.ok_or_else(|| {
+            Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at("admit_per_minute")
+        })?;
+        queue.admit_per_minute = rate;
+    }
+    Ok(rules)
+}
+
+/// The state after an action. Repeating an action changes nothing; `Closed` and `Cancelled` are final.
+///
+/// `was_scheduled`: the repair of a shard has paused a scheduled sale.
+fn next_state(
+    rules: &EventRules,
+    action: &str,
+    was_scheduled: bool,
+    now: Timestamp,
+) -> Result<Sale, Problem> {
+    let illegal =
+        |detail: &'static str| Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("action"));
+    let opened = match rules.sale {
+        Sale::Scheduled => now >= rules.opens_at,
+        Sale::Open => true,
+        Sale::Paused | Sale::Closed | Sale::Cancelled => false,
+    };
+    match (action, rules.sale) {
+        ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
+        ("close", _) => Ok(Sale::Closed),
+        (_, Sale::Closed | Sale::Cancelled) => illegal("a closed sale cannot be opened again"),
+        ("open", _) => Ok(Sale::Open),
+        ("resume", Sale::Paused) if was_scheduled && now < rules.opens_at => Ok(Sale::Scheduled),
+        ("resume", Sale::Paused) => Ok(Sale::Open),
+        ("resume", sale) if opened => Ok(sale),
+        ("pause", Sale::Paused) => Ok(Sale::Paused),
+        ("pause", _) if opened => Ok(Sale::Paused),
+        _ => illegal("the sale has not opened yet"),
+    }
+}
+
+fn answer(rules: &EventRules, version: u64, now: Timestamp) -> SaleAnswer {
+    SaleAnswer {
+        sale: state(rules, now).into(),
+        admit_per_minute: rules.queue.as_ref().map(|queue| queue.admit_per_minute),
+        version,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn resuming_does_not_open_a_sale_early_that_a_repair_has_paused() {
+        let mut rules = ledger::examples::rules();
+        (rules.sale, rules.opens_at) = (Sale::Paused, Timestamp(2));
+        for (was_scheduled, now, expected) in [
+            (true, 1, Sale::Scheduled),
+            (true, 2, Sale::Open),
+            (false, 1, Sale::Open),
+        ] {
+            let resumed = next_state(&rules, "resume", was_scheduled, Timestamp(now));
+            assert_eq!(resumed.ok(), Some(expected));
+        }
+    }
+}

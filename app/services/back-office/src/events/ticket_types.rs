@@ -1,0 +1,156 @@
+//! Changes to the ticket types of a published event.
+//!
+//! Orders store a type's number, so types are only appended, and retired instead of removed. Requests select them by name, because
+//! the numbers can differ between the dates of a production.
+
+
+use api_types::events::{PRICE_MAX, TicketTypeChange};
+use api_types::problem::Problem;
+use base::halls::Places;
+use base::input::at_most;
+use catalogue::{EventDetails, EventRecord, TicketType};
+use ledger::event::SectionPlan;
+use ledger::limits::{SECTIONS_PER_EVENT_MAX, TICKET_TYPES_MAX};
+
+use super::request::{SECTION_NAME_CHARS_MAX, require_printable};
+
+fn field(at: usize, name: &str) -> String {
+    format!("ticket_types[{at}].{name}")
+}
+
+fn number(change: &TicketTypeChange, details: &EventDetails) -> Option<usize> {
+    let mut known = details.ticket_types.iter();
+    match change.ordinary {
+        true => Some(0),
+        false => known.position(|it| it.name == change.name),
+    }
+}
+
+fn unknown(at: usize) -> Problem {
+    Problem::field(field(at, "name"), "the event has no such ticket type")
+}
+
+/// Names, adds and retires types. [`set_prices`] has to follow.
+pub(super) fn apply(
+    changes: &[TicketTypeChange],
+    details: &mut EventDetails,
+) -> Result<(), Problem> {
+    at_most("ticket_types", changes.len(), TICKET_TYPES_MAX)?;
+    for (at, change) in changes.iter().enumerate() {
+        if !(change.ordinary && change.name.is_empty()) {
+            require_printable(&field(at, "name"), &change.name, SECTION_NAME_CHARS_MAX)?;
+            if change.ordinary && details.ticket_types.is_empty() {
+                details.ticket_types.push(TicketType {
+                    name: change.name.clone(),
+                    is_named_later: true,
+                    ..TicketType::default()
+                });
+            }
+        }
+        let number = match number(change, details) {
+            Some(number) => number,
+            None if change.add => add(change, at, details)?,
+            None => return Err(unknown(at)),
+        };
+        if number == 0 && change.retired == Some(true) {
+            let detail = "the first type is the ordinary one, and stays on sale";
+            return Err(Problem::field(field(at, "retired"), detail));
+        }
+        if let Some(known) = details.ticket_types.get_mut(number) {
+            if (change.add || change.companion) && change.companion != known.is_companion {
+                let detail = "cannot be changed for an existing type";
+                return Err(Problem::field(field(at, "companion"), detail));
+            }
+            known.is_retired = change.retired.unwrap_or(known.is_retired);
+        }
+    }
+    Ok(())
+}
+
+/// Appends a type with the tax rate of the ordinary one, and returns its number.
+fn add(change: &TicketTypeChange, at: usize, details: &mut EventDetails) -> Result<usize, Problem> {
+    let number = details.ticket_types.len();
+    if number == 0 {
+        let detail = "name the present tickets first, in an entry with `ordinary`";
+        return Err(Problem::field(field(at, "add"), detail));
+    }
+    if number >= TICKET_TYPES_MAX {
+        let detail = format!("at most {TICKET_TYPES_MAX} types, including retired ones");
+        return Err(Problem::field("ticket_types", detail));
+    }
+    details.ticket_types.push(TicketType {
+        name: change.name.clone(),
+        is_companion: change.companion,
+        ..TicketType::default()
+    });
+    if let Some(tax) = details.tax.as_mut().filter(|it| it.rates.len() > 1) {
+        tax.rates.push(tax.rates[0].clone());
+    }
+    Ok(number)
+}
+
+/// Writes the prices into the event's `sections`. `details` has the types after [`apply`].
+pub(super) fn set_prices(
+    changes: &[TicketTypeChange],
+    places: &Places<'_>,
+    details: &EventDetails,
+    sections: &mut [SectionPlan],
+) -> Result<(), Problem> {
+    for (at, change) in changes.iter().enumerate() {
+        let number = number(change, details).ok_or_else(|| unknown(at))?;
+        let field = field(at, "prices");
+        let prices = by_section(change, places, &field)?;
+        for (section, price) in sections.iter_mut().zip(prices) {
+            let known = match number.checked_sub(1) {
+                None => Some(&mut section.price),
+                Some(further) => section.type_prices.get_mut(further),
+            };
+            match (known, price) {
+                (Some(known), price) => *known = price.unwrap_or(*known),
+                (None, Some(price)) => section.type_prices.push(price),
+                (None, None) => {
+                    let detail = "a new type needs a price for each category or section";
+                    return Err(Problem::field(field, detail));
+                }
+            }
+        }
+    }
+    Ok(())
+}
+
+fn by_section(
+    change: &TicketTypeChange,
+    places: &Places<'_>,
+    field: &str,
+) -> Result<Vec<Option<u64>>, Problem> {
+    at_most(field, change.prices.len(), SECTIONS_PER_EVENT_MAX)?;
+    let mut prices = vec![None; places.record().plan.sections.len()];
+    for (name, price) in &change.prices {
+        if price.0 > PRICE_MAX {
+            return Err(Problem::field(field, format!("at most {PRICE_MAX}")));
+        }
+        let unknown = |_| Problem::field(field, format!("no category or section {name:.64}"));
+        let sections = places.sections_called(std::slice::from_ref(name));
+        for section in sections.map_err(unknown)? {
+            prices[usize::from(section.0)] = Some(price.0);
+        }
+    }
+    Ok(prices)
+}
+
+/// The event as the model of a copy, which does not inherit retired types.
+pub(crate) fn without_retired(record: &EventRecord) -> EventRecord {
+    fn retain_on_sale<T>(values: &mut Vec<T>, types: &[TicketType]) {
+        let mut types = types.iter();
+        values.retain(|_| types.next().is_none_or(|it| !it.is_retired));
+    }
+    let (types, mut copy) = (&record.details.ticket_types, record.clone());
+    retain_on_sale(&mut copy.details.ticket_types, types);
+    if let Some(tax) = &mut copy.details.tax {
+        retain_on_sale(&mut tax.rates, types);
+    }
+    for section in &mut copy.plan.sections {
+        retain_on_sale(&mut section.type_prices, types.get(1..).unwrap_or_default());
+    }
+    copy
+}

@@ -1,0 +1,9 @@
+//! Upload and management of hall plans and pictures.
+
+pub mod charts;
+pub mod files;
+pub mod import;
+pub mod pictures;
+mod scale;
+pub mod upload;
+

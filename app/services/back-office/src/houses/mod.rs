@@ -1,0 +1,11 @@
+//! Management of a house: its members and its organizer profile. `base::auth` decides what members may do.
+
+mod invitation;
+mod member_events;
+mod member_view;
+pub mod members;
+pub mod own;
+pub(crate) mod profile;
+mod workspace;
+
+pub use workspace::{CurrentEvent, Workspace};

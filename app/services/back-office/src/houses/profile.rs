@@ -1,0 +1,98 @@
+//! Validation of changes to an organizer profile.
+
+
+use api_types::houses::Face;
+use api_types::problem::Problem;
+use base::Context;
+use base::houses::colour::Colour;
+use base::legal::Statement;
+use base::text_fields::lines;
+use catalogue::{DocumentId, House, text};
+use people::address::Address;
+
+const LINE_CHARS_MAX: usize = 100;
+const BANK_DETAILS_CHARS_MAX: usize = 500;
+
+/// Checks the given fields and writes them into `house`.
+///
+/// # Errors
+/// The first field that is not valid.
+pub(crate) fn apply_change(
+    change: &Face,
+    context: &Context,
+    house: &mut House,
+) -> Result<(), Problem> {
+    set("name", &change.name, &mut house.name, line)?;
+    set("sender", &change.sender, &mut house.sender, line)?;
+    set("colour", &change.colour, &mut house.colour, |given| {
+        let colour = Colour::parse(given).ok_or("a colour as in #1b5e7a")?;
+        Ok(colour.to_string())
+    })?;
+    set("imprint", &change.imprint, &mut house.imprint, statement)?;
+    set("privacy", &change.privacy, &mut house.privacy, statement)?;
+    set("terms", &change.terms, &mut house.terms, statement)?;
+    set("contact", &change.contact, &mut house.contact, statement)?;
+    set("reply_to", &change.reply_to, &mut house.reply_to, |given| {
+        let address = Address::typed(given).map_err(|why| why.to_string())?;
+        Ok(address.to_string())
+    })?;
+    set(
+        "bank_details",
+        &change.bank_details,
+        &mut house.bank_details,
+        bank_details,
+    )?;
+    match change.logo.as_deref() {
+        None => {}
+        Some("") => house.logo = None,
+        Some(logo) => {
+            let known = context.picture(logo).and_then(|_| text::parse_id(logo));
+            let detail = "no such picture; upload it to /api/v1/pictures first";
+            let known = known.ok_or_else(|| Problem::field("logo", detail))?;
+            house.logo = Some(DocumentId(known));
+        }
+    }
+    Ok(())
+}
+
+/// Sets a text if it is given. `read` says how it is stored, or what it has to be.
+fn set(
+    field: &'static str,
+    given: &Option<String>,
+    known: &mut String,
+    read: impl FnOnce(&str) -> Result<String, String>,
+) -> Result<(), Problem> {
+    let given = given.as_deref().map(str::trim);
+    *known = match given {
+        None => return Ok(()),
+        Some("") => String::new(),
+        Some(given) => read(given).map_err(|detail| Problem::field(field, detail))?,
+    };
+    Ok(())
+}
+
+fn line(given: &str) -> Result<String, String> {
+    let is_short = given.chars().count() <= LINE_CHARS_MAX;
+    match is_short && !given.chars().any(char::is_control) && charts::is_visible(given) {
+        true => Ok(given.to_owned()),
+        false => Err(format!(
+            "at most {LINE_CHARS_MAX} printable characters in one line"
+        )),
+    }
+}
+
+/// # Errors
+/// What the text has to be.
+pub(crate) fn bank_details(given: &str) -> Result<String, String> {
+    let text = lines(given, BANK_DETAILS_CHARS_MAX).filter(|text| charts::is_visible(text));
+    text.ok_or_else(|| format!("1 to {BANK_DETAILS_CHARS_MAX} characters"))
+}
+
+fn statement(given: &str) -> Result<String, String> {
+    let is_text = |letter: char| !letter.is_control() || letter == '\n';
+    if !given.chars().all(is_text) || !charts::is_visible(given) {
+        return Err("printable characters and ends of lines".to_owned());
+    }
+    Statement::parse(given)?;
+    Ok(given.to_owned())
+}

@@ -1,0 +1,93 @@
+//! The orders and tickets of an event, read one after the other, so that the ledgers never wait for a list.
+
+
+use after_sale::gate::DoorNames;
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::EventRecord;
+use ledger::{OrderId, TicketId, Timestamp};
+use ledger::journal::Posting;
+use ledger::orders::Order;
+use ledger::outcome::{LegSeats, OrderPhase};
+use sale::orders::every::orders_of_event;
+
+/// An order with its postings.
+pub struct PaidOrder {
+    pub order: Order,
+    /// Empty until the order is paid.
+    pub postings: Vec<Posting>,
+    /// The payment provider's id of the payment; empty without one.
+    pub reference: String,
+}
+
+/// Ids of the event's orders in the order of their time, without those that ended unpaid.
+pub fn orders(context: &Context, record: &EventRecord) -> Result<Vec<OrderId>, Problem> {
+    let event = record.plan.event;
+    let mut found: Vec<(Timestamp, OrderId)> = Vec::new();
+    for shard in context.router()?.shards() {
+        orders_of_event(context, shard, event, |order| {
+            found.push((order.ordered_at(), order.id));
+        })?;
+    }
+    found.sort_unstable();
+    Ok(found.into_iter().map(|(_, order)| order).collect())
+}
+
+/// `None` if the order has ended meanwhile.
+pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Problem> {
+    context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?.clone();
+        let payment = ledger.attempt(id, order.attempts);
+        let online = payment.filter(|payment| order.is_sold() && payment.is_online());
+        Some(PaidOrder {
+            postings: ledger.postings(&order).into_owned(),
+            reference: online.map_or("", |payment| &*payment.reference).to_owned(),
+            order,
+        })
+    })
+}
+
+/// Ids of the valid tickets by place, those of other systems at the end.
+pub fn tickets(context: &Context, record: &EventRecord) -> Result<Vec<TicketId>, Problem> {
+    let mut found = Vec::new();
+    for id in orders(context, record)? {
+        let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+        let Some(order) = order.filter(|order| order.phase() == OrderPhase::Paid) else {
+            continue;
+        };
+        for leg in order.held_legs() {
+            let returned = order.returned_seats(leg.leg.into());
+            let tickets = (0u8..).zip(order.leg_tickets(leg.leg.into()));
+            for (ordinal, ticket) in tickets.filter(|(at, _)| !returned.contains(*at)) {
+                let seat = match &leg.seats {
+                    LegSeats::Numbered(seats) => {
+                        seats.as_slice().get(usize::from(ordinal)).copied()
+                    }
+                    LegSeats::Standing(_) => None,
+                };
+                found.push((leg.section, seat, id, ticket));
+            }
+        }
+    }
+    found.sort_unstable();
+    let mut tickets: Vec<TicketId> = found.into_iter().map(|(.., ticket)| ticket).collect();
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, _| {
+            let imported = ledger.imported().of_event(record.plan.event);
+            let valid = imported.filter(|known| !known.ticket.is_void);
+            tickets.extend(valid.map(|known| known.ticket.id));
+        })?;
+    }
+    Ok(tickets)
+}
+
+/// The names of the event's doors.
+pub fn doors(context: &Context, record: &EventRecord) -> Result<DoorNames, Problem> {
+    let mut doors = DoorNames::default();
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, _| {
+            doors.add(shard, ledger, record.plan.event)
+        })?;
+    }
+    Ok(doors)
+}

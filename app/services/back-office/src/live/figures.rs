@@ -1,0 +1,210 @@
+//! Figures of a running sale. Only a few numbers are copied under the ledgers' locks.
+
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::events::CountsView;
+use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
+use api_types::orders::currency;
+use api_types::problem::Problem;
+use base::Context;
+use base::halls::Places;
+use catalogue::{EventRecord, text};
+use ledger::{Ledger, SectionNo, Timestamp};
+use ledger::event::{Layout, SectionPlan};
+use ledger::queue::{WaitingRoom, WaitingRoomState};
+use ledger::reports::Sold;
+use sale::events::browse::{counts_by_section, sale_state};
+use sale::queue::state_name;
+
+use super::attention::Attention;
+use super::days::SoldOverTime;
+use super::forecast::{Span, self};
+
+/// Time over which the speed of the waiting room is measured.
+const ADMISSION_MS: u64 = 300_000;
+
+/// What the home shards know about the event's orders.
+#[derive(Default)]
+struct Orders {
+    age_ms: u64,
+    paying: u64,
+    income: i128,
+    sold: Vec<(Timestamp, SectionNo, Sold)>,
+}
+
+impl Orders {
+    fn read(&mut self, ledger: &Ledger, record: &EventRecord) {
+        let event = record.plan.event;
+        self.paying += u64::from(ledger.counts(event).pinned);
+        if let Some(totals) = ledger.totals(event) {
+            self.income += totals.income();
+        }
+        if let Some(takings) = ledger.takings(event) {
+            self.sold.extend(takings.sold_from(Timestamp(0)));
+        }
+    }
+}
+
+/// # Errors
+/// This node has no replica of a shard.
+pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, Problem> {
+    let now = context.backend.now();
+    let (mut orders, mut attention) = (Orders::default(), Attention::new(now));
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, freshness| {
+            orders.age_ms = orders.age_ms.max(freshness.age_ms);
+            orders.read(ledger, record);
+            attention.read(ledger, record.plan.event);
+        })?;
+    }
+    let places = Places::of(context, record)?;
+    let by_section = counts_by_section(context, record)?;
+    let (categories, positions) = categories(&places, &by_section);
+    let details = &record.details;
+    let mut sold = SoldOverTime::new(&details.time_zone, now);
+    for (at, section, tickets) in &orders.sold {
+        if let Some(category) = positions.get(usize::from(section.0)) {
+            sold.add(*at, *category, *tickets);
+        }
+    }
+    let counts = CountsView::total(&by_section);
+    let sale = sale_state(record, now, &counts);
+    let left = counts.available + counts.held;
+    let sold_out = forecast::sold_out(left, &sold.by_minute, now);
+    Ok(LiveSale {
+        event_id: text::id(record.plan.event.0),
+        name: record.name.clone(),
+        at: text::time(now),
+        age_ms: orders.age_ms,
+        starts_at: details.starts_at.map(text::time),
+        time_zone: Some(details.time_zone.clone()).filter(|zone| !zone.is_empty()),
+        opens_at: text::time(record.plan.rules.opens_at),
+        chart_id: details.chart.map(|chart| text::id(chart.0)),
+        sale: sale.into(),
+        currency: currency(record),
+        income: ledger::journal::unsigned(orders.income),
+        counts,
+        paying: orders.paying,
+        days: days(&sold, &categories),
+        categories,
+        sold_out: sold_out.filter(|_| sale == "open").map(span_view),
+        by_minute: sold.by_minute,
+        queue: queue(context, record, now)?,
+        attention: attention.finish(context),
+    })
+}
+
+pub(crate) fn span_view(span: Span) -> SpanView {
+    SpanView {
+        from: text::time(span.from),
+        to: text::time(span.to),
+    }
+}
+
+/// The categories by zone, and the position of each section's. A standing area is a category of its own, because areas with the same
+/// price can be different days.
+fn categories(places: &Places<'_>, by_section: &[CountsView]) -> (Vec<CategoryView>, Vec<usize>) {
+    let record = places.record();
+    let key = |(number, plan): (u16, &SectionPlan)| {
+        let is_standing = matches!(plan.layout, Layout::Standing { .. });
+        (
+            places.zone(SectionNo(number)),
+            is_standing.then_some(number),
+        )
+    };
+    let keys: Vec<_> = (0..).zip(&record.plan.sections).map(key).collect();
+    let sorted = Vec::from_iter(BTreeSet::from_iter(keys.iter().copied()));
+    let positions: Vec<usize> = keys
+        .iter()
+        .map(|key| sorted.partition_point(|it| it < key))
+        .collect();
+    let mut categories = BTreeMap::new();
+    for ((number, counts), at) in (0..).map(SectionNo).zip(by_section).zip(&positions) {
+        let (zone, area) = sorted[*at];
+        let is_shared = || area.is_some() && sorted.iter().filter(|it| it.0 == zone).count() > 1;
+        let category = categories.entry(*at).or_insert_with(|| CategoryView {
+            zone,
+            name: places
+                .in_hall(number)
+                .and_then(|known| known.category_name)
+                .filter(|_| !is_shared()),
+            sections: Vec::new(),
+            counts: CountsView::default(),
+        });
+        category
+            .sections
+            .push(record.section_name(number).to_owned());
+        category.counts.add(*counts);
+    }
+    (categories.into_values().collect(), positions)
+}
+
+/// The latest day first.
+fn days(sold: &SoldOverTime, categories: &[CategoryView]) -> Vec<DayView> {
+    let days = sold.by_day.iter().rev();
+    let day = |(date, by_category): (&jiff::civil::Date, &BTreeMap<usize, Sold>)| DayView {
+        date: date.to_string(),
+        sold: by_category
+            .values()
+            .map(|sold| u64::from(sold.tickets))
+            .sum(),
+        price: by_category
+            .values()
+            .fold(0, |sum, sold| sum.saturating_add(sold.price)),
+        by_category: (0..categories.len())
+            .map(|category| by_category.get(&category).map_or(0, |sold| sold.tickets))
+            .collect(),
+    };
+    days.map(day).collect()
+}
+
+fn queue(
+    context: &Context,
+    record: &EventRecord,
+    now: Timestamp,
+) -> Result<Option<LiveQueueView>, Problem> {
+    let rules = &record.plan.rules;
+    if rules.queue.is_none() {
+        return Ok(None);
+    }
+    context.read(rules.waiting_room_shard, |ledger, _| {
+        let room = ledger.waiting_room(record.plan.event)?;
+        let status = room.status(rules);
+        let waiting = status.joined.saturating_sub(status.cursor);
+        let speed = admitted_per_minute(room, now);
+        let speed = speed.filter(|_| status.state == WaitingRoomState::Open);
+        let empty = speed.and_then(|speed| {
+            let most = f64::from(status.admit_per_minute);
+            forecast::span(waiting, [speed.min(most), speed.max(most)], now)
+        });
+        Some(LiveQueueView {
+            state: state_name(status.state).into(),
+            waiting,
+            admitted: status.cursor,
+            admit_per_minute: status.admit_per_minute,
+            empty: empty.map(span_view),
+        })
+    })
+}
+
+/// How fast people were admitted in the last minutes. Fewer are when few seats are left.
+fn admitted_per_minute(room: &WaitingRoom, now: Timestamp) -> Option<f64> {
+    let cursor = room.cursor();
+    let is_recent = |position: u64| {
+        let reached = room.reached(position);
+        reached.is_some_and(|at| now.since_ms(at) < ADMISSION_MS)
+    };
+    // Positions are admitted in their order.
+    let (mut old, mut recent) = (0, cursor);
+    while old < recent {
+        let middle = old + (recent - old) / 2;
+        match is_recent(middle) {
+            true => recent = middle,
+            false => old = middle + 1,
+        }
+    }
+    let began = room.reached(recent).filter(|_| recent < cursor)?;
+    let minutes = (now.since_ms(began).max(1_000)) as f64 / 60_000.0;
+    Some((cursor - recent) as f64 / minutes)
+}

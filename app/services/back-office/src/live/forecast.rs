@@ -1,0 +1,136 @@
+//! Estimated time ranges until an event is sold out and its waiting room is empty.
+
+
+use ledger::Timestamp;
+
+const MINUTE_MS: f64 = 60_000.0;
+
+/// The last minutes say most about the next ones. For slow sales the whole hour is needed.
+const RECENT_MINUTES: usize = 10;
+
+const MINUTES_MIN: usize = 3;
+
+/// From fewer tickets nothing follows.
+const TICKETS_MIN: u32 = 30;
+
+/// Speeds vary at least by this part, whatever the last minutes were like.
+const DOUBT_MIN: f64 = 0.1;
+
+/// Speeds that are in doubt by more than this part come from a few large orders, which say nothing about the next ones.
+const DOUBT_MAX: f64 = 0.6;
+
+/// Farther ahead, the present speed says nothing.
+const AHEAD_MS_MAX: f64 = 12.0 * 60.0 * MINUTE_MS;
+
+/// The earliest and the latest time that are likely.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Span {
+    pub from: Timestamp,
+    pub to: Timestamp,
+}
+
+/// When `left` tickets will be sold. `by_minute` ends with the present minute, which is not over. `None` if it cannot be said
+/// yet.
+pub fn sold_out(left: u64, by_minute: &[u32], now: Timestamp) -> Option<Span> {
+    let (_, over) = by_minute.split_last()?;
+    let first = over.iter().position(|tickets| *tickets > 0)?;
+    // The sale may have begun within the first minute.
+    let since_begin = &over[first + 1..];
+    let recent = &since_begin[since_begin.len().saturating_sub(RECENT_MINUTES)..];
+    span(left, speeds(recent).or_else(|| speeds(since_begin))?, now)
+}
+
+/// The lowest and the highest likely speed. `None` if these minutes show no steady sale.
+fn speeds(minutes: &[u32]) -> Option<[f64; 2]> {
+    if minutes.len() < MINUTES_MIN || minutes.iter().sum::<u32>() < TICKETS_MIN {
+        return None;
+    }
+    let count = minutes.len() as f64;
+    let mean = minutes.iter().map(|sold| f64::from(*sold)).sum::<f64>() / count;
+    let squares = minutes.iter().map(|sold| (f64::from(*sold) - mean).powi(2));
+    let deviation = (squares.sum::<f64>() / (count - 1.0)).sqrt();
+    // Two standard errors of the mean.
+    let doubt = 2.0 * deviation / count.sqrt();
+    let shown = doubt.min(mean / 2.0);
+    (doubt <= mean * DOUBT_MAX).then_some([mean - shown, mean + shown])
+}
+
+/// When `left` people or tickets will be gone at speeds between these, in a minute. `None` if that is too far ahead.
+pub fn span(left: u64, [slow, fast]: [f64; 2], now: Timestamp) -> Option<Span> {
+    let (slow, fast) = (slow * (1.0 - DOUBT_MIN), fast * (1.0 + DOUBT_MIN));
+    if left == 0 || slow <= 0.0 {
+        return None;
+    }
+    let after = |speed: f64| left as f64 / speed * MINUTE_MS;
+    if after(slow) > AHEAD_MS_MAX {
+        return None;
+    }
+    // Whole minutes, of which there are always two.
+    let minute = |at: Timestamp| at.0 / MINUTE_MS as u64 * MINUTE_MS as u64;
+    let from = minute(now.plus_ms(after(fast) as u64));
+    let to = minute(now.plus_ms(after(slow) as u64)) + MINUTE_MS as u64;
+    Some(Span {
+        from: Timestamp(from),
+        to: Timestamp(to),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: Timestamp = Timestamp(1_800_000_000_000);
+
+    fn minutes_ahead(span: Option<Span>) -> Option<(u64, u64)> {
+        span.map(|Span { from, to }| (from.since_ms(NOW) / 60_000, to.since_ms(NOW) / 60_000))
+    }
+
+    #[test]
+    fn a_steady_sale_has_a_narrow_span_and_an_unsteady_one_a_wide_one() {
+        let steady = [&[0; 40][..], &[100; 20]].concat();
+        let ahead = |left, by_minute: &[u32]| minutes_ahead(sold_out(left, by_minute, NOW));
+        assert_eq!(ahead(1_800, &steady), Some((16, 21)));
+        let unsteady: Vec<u32> = steady
+            .iter()
+            .enumerate()
+            .map(|(at, sold)| sold * (at as u32 % 3))
+            .collect();
+        assert_eq!(ahead(1_800, &unsteady), Some((10, 41)));
+        assert_eq!(ahead(1, &steady), Some((0, 1)), "never a single minute");
+        assert_eq!(ahead(0, &steady), None);
+    }
+
+    #[test]
+    fn a_few_groups_predict_no_sell_out() {
+        let trickle = [&[1; 20][..], &[31, 1, 1]].concat();
+        for sold in [
+            &[1, 30, 0, 0, 0][..],
+            &[1, 30, 30, 0, 0],
+            &[1, 40, 0, 25, 0, 0, 30, 0, 0],
+            &trickle,
+        ] {
+            let by_minute = [&[0; 30][..], sold].concat();
+            assert_eq!(sold_out(369, &by_minute, NOW), None, "{sold:?}");
+        }
+    }
+
+    #[test]
+    fn nothing_is_said_from_too_little() {
+        let ahead = |by_minute: &[u32]| minutes_ahead(sold_out(1_000, by_minute, NOW));
+        assert_eq!(ahead(&[0; 60]), None);
+        assert_eq!(
+            ahead(&[&[0; 56][..], &[500, 500, 500, 20]].concat()),
+            None,
+            "three minutes"
+        );
+        assert!(ahead(&[&[0; 55][..], &[500, 500, 500, 500, 20]].concat()).is_some());
+        assert_eq!(
+            ahead(&[&[0; 50][..], &[2; 10]].concat()),
+            None,
+            "a few tickets"
+        );
+        assert_eq!(ahead(&[1; 60]), None, "the day after tomorrow");
+        // The last ten minutes of a slow sale say little, and the hour says enough.
+        assert!(minutes_ahead(sold_out(100, &[1; 60], NOW)).is_some());
+    }
+}

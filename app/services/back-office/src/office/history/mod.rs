@@ -1,0 +1,170 @@
+//! The history of an order: all changes in chronological order, with their authors.
+//!
+//! It is assembled from several sources: the order and its postings, audit records for the actions of staff, the read model for
+//! transfers and new codes, the tickets for their scans, and the people's store for notes.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `entry` | one event as the API shows it |
+//! | `money` | reservation, payments, receipts and refunds |
+//! | `exchanges` | the other orders of exchanges |
+//! | `staff` | what people of the house did, from the audit log, and their notes |
+//! | `changes` | the changes that the read model has |
+//! | `scans` | scans at doors |
+
+mod changes;
+mod entry;
+mod exchanges;
+mod money;
+mod scans;
+mod staff;
+
+use api_types::office::{MailToView, OrderHistory, PassedOnTicket, RefundLimitsView};
+use api_types::orders::{Price, RefundPart};
+use api_types::problem::Problem;
+use base::Context;
+use base::auth::Task;
+use base::halls::Places;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use ledger::{Ledger, OrderId, version};
+use ledger::mail::OrderMail;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use sale::orders::{FoundOrder, find_visible, status};
+use sale::orders::contact::{Contact, order_contact};
+use sale::orders::origin::disputed_origin;
+use sale::orders::recipient::{is_walk_in, order_file_of};
+use sale::orders::reservation::expired;
+
+use entry::Entries;
+use super::booking::latest_debts;
+use super::order_file::mail_to_view;
+
+fn passed_on(
+    context: &Context,
+    order: &Order,
+    with_names: bool,
+) -> Result<Vec<PassedOnTicket>, Problem> {
+    if order.phase() != OrderPhase::Paid {
+        return Ok(Vec::new());
+    }
+    let mut passed_on = Vec::new();
+    for ticket in order.tickets() {
+        let own = context.read(ticket.shard(), |ledger, _| {
+            ledger.tickets().ownership(ticket)
+        })?;
+        if let Some(holder) = own.holder.filter(|holder| *holder != order.buyer) {
+            let known = order_contact(context, holder, order.id).filter(|_| with_names);
+            passed_on.push(PassedOnTicket {
+                ticket_id: text::id(ticket.0),
+                holder: known.map(Contact::called),
+            });
+        }
+    }
+    Ok(passed_on)
+}
+
+/// What a clerk has to pay out, and can refund.
+fn open_money(
+    ledger: &Ledger,
+    record: &EventRecord,
+    id: OrderId,
+) -> Option<(Vec<RefundPart>, RefundLimitsView)> {
+    let has_journal = ledger.version() >= version::JOURNAL;
+    let order = ledger
+        .order(id)
+        .filter(|order| has_journal && order.was_paid())?;
+    let limits = ledger.refund_limits(order);
+    let limits = RefundLimitsView {
+        amount: Price::of(record, limits.amount),
+        pay_out_credit: Price::of(record, limits.credit),
+        withdraw_credit: Price::of(record, limits.withdraw_credit),
+    };
+    Some((latest_debts(ledger, record, order, u64::MAX), limits))
+}
+
+/// What has happened to an order.
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHistory, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, false).await?;
+    let with_people = context.rights(&caller).may(Task::People, &record);
+    let mut entries = Entries::default();
+    let mail_to = match with_people {
+        true => {
+            let file = order_file_of(context, found.buyer(), found.id()).await?;
+            staff::notes(context, &file, &mut entries)?;
+            mail_to_view(context, &found, &file)?
+        }
+        false => MailToView {
+            email: None,
+            instead_of: None,
+        },
+    };
+    let log = staff::Log::of(context, found.id()).await;
+    let by_office = match &found {
+        FoundOrder::Open(order) => {
+            let changes = changes::of(context, order).await;
+            let places = Places::of(context, &record)?;
+            money::opened(order, &log, &mut entries);
+            // What was asked for stands before what became of it.
+            staff::requests(&log, &mut entries);
+            exchanges::add(context, &record, order, &mut entries)?;
+            money::paid(context, &places, order, &log, &changes, &mut entries)?;
+            changes::add(&changes, &mut entries);
+            staff::event_changes(context, order, &mut entries).await;
+            if !is_walk_in(context, order) {
+                mail(order, &mut entries);
+            }
+            scans::add(context, &places, order, &mut entries)?;
+            order.is_by_office()
+        }
+        FoundOrder::Closed(closed) => {
+            entries.add(closed.closed_at, "ended", |entry| {
+                entry.text = Some(status(found.phase()).to_owned());
+            });
+            staff::requests(&log, &mut entries);
+            log.has_reserved() || expired(context, closed.id)?.is_some()
+        }
+    };
+    let id = found.id();
+    let open = context.read(id.home(), |ledger, _| open_money(ledger, &record, id))?;
+    let (debts, refund_limits) = open.unzip();
+    Ok(OrderHistory {
+        debts: debts.unwrap_or_default(),
+        refund_limits,
+        disputed_origin: disputed_origin(context, id).await?.map(|it| text::id(it.0)),
+        history: entries.sorted(),
+        mail_to,
+        by_office,
+        passed_on: match &found {
+            FoundOrder::Open(order) => passed_on(context, order, with_people)?,
+            FoundOrder::Closed(_) => Vec::new(),
+        },
+    })
+}
+
+/// The order knows what became of its latest mail, but not when. So that stands behind the latest event about which a mail was written.
+fn mail(order: &Order, entries: &mut Entries) {
+    let kind = match order.mail {
+        OrderMail::None => return,
+        OrderMail::Due(_) => "mail_due",
+        OrderMail::Sent => "mail_sent",
+        OrderMail::Undeliverable => "mail_refused",
+    };
+    let at = entries.latest(|kind| {
+        let kinds = [
+            "paid",
+            "refunded",
+            "refund_owed",
+            "credited",
+            "payment_failed",
+            "mail_asked",
+            "event_changed",
+            "moved",
+            "type_changed",
+            "exchanged_to",
+        ];
+        kinds.contains(&kind)
+    });
+    entries.add(at.unwrap_or_else(|| order.ordered_at()), kind, |_| ());
+}

@@ -1,0 +1,150 @@
+//! History entries for staff actions: from audit records and from notes.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::auth::audit;
+use catalogue::{Actor, AuditRecord, text};
+use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::orders::Order;
+use people::OrderFile;
+use sale::orders::contact::{Contact, contact};
+
+use crate::office::order_file::open_note;
+use super::entry::Entries;
+
+/// Changes of a reservation that its history follows back.
+const REPLACED_MAX: usize = 50;
+
+/// The records about an order, oldest first.
+pub struct Log(Vec<Record>);
+
+pub struct Record {
+    pub at: Timestamp,
+    action: String,
+    about: String,
+    /// The name of whoever did it.
+    pub by: Option<String>,
+}
+
+impl Log {
+    pub async fn of(context: &Context, order: OrderId) -> Self {
+        let records = with_replaced(context, order).await.into_iter();
+        let record = |record: AuditRecord| Record {
+            at: record.at,
+            by: name(context, &record.entry.actor),
+            action: record.entry.action,
+            about: record.entry.about,
+        };
+        Self(records.map(record).collect())
+    }
+
+    fn reserved(&self) -> Option<&Record> {
+        let mut records = self.0.iter();
+        records.find(|record| record.action == "office.reserve")
+    }
+
+    pub fn has_reserved(&self) -> bool {
+        self.reserved().is_some()
+    }
+
+    /// When a reservation that was changed since was first made.
+    pub fn first_reserved_at(&self) -> Option<Timestamp> {
+        self.0.iter().find(|it| it.action == "reservation.change")?;
+        Some(self.reserved()?.at)
+    }
+
+    pub fn reserved_by(&self) -> Option<String> {
+        self.reserved()?.by.clone()
+    }
+
+    /// The record of tickets that were given away.
+    pub fn given_away(&self) -> Option<&Record> {
+        let mut records = self.0.iter();
+        records.find(|record| record.action == "office.pay" && record.about.ends_with(" free"))
+    }
+}
+
+/// The records about an order, and about the reservations that it has replaced.
+async fn with_replaced(context: &Context, mut order: OrderId) -> Vec<AuditRecord> {
+    let mut all = Vec::new();
+    for _ in 0..=REPLACED_MAX {
+        let records = audit::audit_records(context, order.0, None).await;
+        let into = format!(" into {}", text::id(order.0));
+        let mut changes = records
+            .iter()
+            .filter(|it| it.entry.action == "reservation.change");
+        let earlier =
+            changes.find_map(|it| text::parse_order(it.entry.about.strip_suffix(into.as_str())?));
+        all.extend(records);
+        let Some(earlier) = earlier else { break };
+        order = earlier;
+    }
+    all.sort_by_key(|record| record.number);
+    all.dedup_by_key(|record| record.number);
+    all
+}
+
+/// The person or the key behind a record.
+fn name(context: &Context, actor: &Actor) -> Option<String> {
+    match actor {
+        Actor::Person { id, .. } => contact(context, BuyerId(*id)).map(Contact::called),
+        Actor::Key { name, .. } | Actor::Certificate { name, .. } => Some(name.clone()),
+        Actor::Unproven | Actor::CommandLine | Actor::Cluster => None,
+    }
+}
+
+/// What somebody has asked for. The order itself says what became of it.
+pub fn requests(log: &Log, entries: &mut Entries) {
+    for record in &log.0 {
+        let kind = match record.action.as_str() {
+            "order.refund" => "refund_asked",
+            "order.mail" => "mail_asked",
+            "order.mail_address" => "mail_address",
+            "reservation.change" => "reservation_changed",
+            "reservation.extend" => "extended",
+            "reservation.confirm" => "confirmation",
+            "reservation.invoice" => "pro_forma",
+            "order.move" => "moved",
+            "order.change_type" => "type_changed",
+            "order.deliver_later" => "delivered_later",
+            "order.release" => "released",
+            "order.print" => "printed",
+            "order.names" => "names",
+            "order.first_answers" => "first_answers",
+            "order.answers" => "answers",
+            "order.split" => "split",
+            _ => continue,
+        };
+        entries.add(record.at, kind, |entry| entry.by = record.by.clone());
+    }
+}
+
+/// Changes of the event since the order was opened, if people with tickets were told of any.
+pub async fn event_changes(context: &Context, order: &Order, entries: &mut Entries) {
+    let record = context.backend.event(order.event);
+    if record.is_none_or(|record| record.plan.rules.notice == 0) {
+        return;
+    }
+    let records = audit::audit_records(context, order.event.0, Some("event.change")).await;
+    let changes = records
+        .iter()
+        .filter(|record| record.at > order.ordered_at());
+    for change in changes {
+        let by = name(context, &change.entry.actor);
+        entries.add(change.at, "event_changed", |entry| entry.by = by);
+    }
+}
+
+pub fn notes(context: &Context, file: &OrderFile, entries: &mut Entries) -> Result<(), Problem> {
+    for note in &file.notes {
+        let written = open_note(context, &note.content)?;
+        let author = contact(context, note.author);
+        entries.add(note.at, "note", |entry| {
+            entry.note_id = Some(text::id(note.id));
+            entry.text = Some(written);
+            entry.by = author.map(Contact::called);
+        });
+    }
+    Ok(())
+}

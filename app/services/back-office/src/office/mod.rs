@@ -1,0 +1,32 @@
+//! The box office.
+
+pub mod answers;
+pub(crate) mod booking;
+pub(crate) mod cancelled;
+pub mod closings;
+pub mod counter;
+mod customer;
+pub mod debts;
+pub mod find;
+mod find_archived;
+pub mod guest_list;
+pub mod history;
+mod named;
+pub mod order_file;
+pub mod pay;
+pub mod payout;
+mod people_index;
+mod people_search;
+pub mod print;
+pub mod refund;
+pub mod release;
+mod reminders;
+pub mod reservations;
+pub mod split;
+mod sums;
+pub mod takings;
+pub mod ticket_history;
+
+pub use people_index::PeopleIndex;
+pub use reminders::ReminderMails;
+pub(crate) use find::seat_names;

@@ -1,0 +1,84 @@
+//! Payout of an order's debts. It counts in the till of the clerk who records it.
+
+
+use api_types::debts::PayoutRequest;
+use api_types::orders::{Price, RefundAnswer};
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::{AuditContext, Task};
+use base::idempotency::RequestKey;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use ledger::{OrderId, Rejection, version};
+use ledger::command::{Command, PayOut};
+use ledger::office::OfficeWay;
+use sale::orders::find_visible;
+use sale::orders::origin::disputed_origin;
+use serde_json::json;
+
+use super::booking::{amount_in, book, request_id};
+
+/// Records that the caller has paid out all that is owed for an order.
+pub async fn record(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    key: RequestKey,
+    id: &str,
+    request: PayoutRequest,
+) -> Result<RefundAnswer, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    context.require(&caller, Task::Orders, &record)?;
+    let order = found.id();
+    context.require_version(order.home(), version::JOURNAL)?;
+    let way = request.method.as_deref().map(|method| {
+        OfficeWay::parse(method).ok_or_else(|| Problem::field("method", "cash, card or transfer"))
+    });
+    let payout = PayOut {
+        order,
+        clerk: caller.person,
+        request: request_id(context, &caller, key),
+        amount: amount_in(&record, "amount", &request.amount)?,
+        way: way.transpose()?,
+    };
+    // The entry comes first, so that no payout lacks one. A payout that is refused or repeated gets none.
+    let is_new = context.read(order.home(), |ledger, _| ledger.would_pay_out(&payout))?;
+    if is_new.map_err(|why| refusal(&record, why))? {
+        if !request.despite_dispute {
+            check_origin(context, order).await?;
+        }
+        let about = format!("{} amount {}", text::id(order.0), payout.amount);
+        let entry = audit.entry(context, "order.payout", about);
+        context.add_audit_entry(entry).await?;
+    }
+    let command = Command::PayOut(Box::new(payout));
+    book(context, &record, (order, payout.request), command).await
+}
+
+/// Refuses to pay out exchanged money that the buyer may have got back through the payment provider.
+async fn check_origin(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let debts = context.read(id.home(), |ledger, _| {
+        Some(ledger.debts_of(ledger.order(id)?))
+    })?;
+    let is_of_tills = debts.iter().flatten().all(|debt| debt.way.is_some());
+    if is_of_tills || disputed_origin(context, id).await?.is_none() {
+        return Ok(());
+    }
+    let detail = "the buyer may have got this money back for an earlier order; check `disputed_origin` of the history, and send `despite_dispute` to pay anyway";
+    Err(Problem::new(Code::PAYMENT_DISPUTED, detail))
+}
+
+fn refusal(record: &EventRecord, why: Rejection) -> Problem {
+    match why {
+        Rejection::PriceChanged { price } => {
+            let detail = "nothing was recorded; another amount is owed";
+            let changed = Problem::new(Code::PRICE_CHANGED, detail);
+            changed.with("price", json!(Price::of(record, price)))
+        }
+        // The order is not paid.
+        Rejection::RefundImpossible | Rejection::OrderClosed { .. } => {
+            rejections::problem(Rejection::NothingOwed)
+        }
+        why => rejections::problem(why),
+    }
+}

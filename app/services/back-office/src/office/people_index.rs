@@ -1,0 +1,259 @@
+//! In-memory index of decrypted names and email addresses, for the order search.
+//!
+//! Nothing of it is stored. A search brings it up to date first, at most every two seconds. With 100,000 people and more that takes too
+//! long for somebody who types, and happens after the answer. The words of all people are one text, which is searched as a whole.
+//! When nobody has searched for a while, the index is forgotten.
+
+
+use std::ops::Range;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use bytes::Bytes;
+use charts::formats::words;
+use ledger::BuyerId;
+use tokio::time::Instant;
+
+const CURRENT_FOR: Duration = Duration::from_secs(2);
+
+/// A search does not wait longer than this until the index is up to date.
+const QUICK: Duration = Duration::from_millis(30);
+
+/// Between two updates of the index, at least so many times as long as one takes.
+const PAUSES: u32 = 50;
+
+/// A search ends with so many people. Whoever types the domain that all of them have types more next.
+const FOUND_MAX: usize = 20_000;
+
+const FORGOTTEN_AFTER: Duration = Duration::from_secs(10 * 60);
+
+#[derive(Default)]
+pub struct PeopleIndex {
+    index: Mutex<Index>,
+    /// Held while it is brought up to date.
+    updating: Mutex<()>,
+    /// Whether a task waits to forget it.
+    is_watched: AtomicBool,
+}
+
+#[derive(Default)]
+struct Everybody {
+    /// By id.
+    people: Vec<IndexedPerson>,
+    /// The words of each person, each after a space.
+    words: String,
+}
+
+#[derive(Default)]
+struct Index {
+    people: Arc<Everybody>,
+    updated_at: Option<Instant>,
+    /// How long that took.
+    took: Duration,
+}
+
+struct IndexedPerson {
+    id: BuyerId,
+    stored: Stored,
+    /// Where those of the name, the addresses and the names on tickets are in [`Everybody::words`].
+    words: Range<usize>,
+}
+
+/// What the people's store has. A change replaces it.
+#[derive(PartialEq, Eq)]
+pub(super) struct Stored {
+    /// The person's own profile and those that box offices have entered, encrypted.
+    pub profiles: Vec<Bytes>,
+    /// What the person has answered for tickets, encrypted.
+    pub answers: Vec<Bytes>,
+    /// Other addresses for the mails about their orders, encrypted.
+    pub mail_to: Vec<Bytes>,
+}
+
+/// Where the index gets its content from.
+pub(super) trait Source {
+    /// Some people after this one, in the order of their ids. Empty after the last one.
+    fn people_after(&self, after: Option<BuyerId>) -> Vec<(BuyerId, Stored)>;
+    /// Name and addresses of a person, and the names on their tickets, as far as they can be decrypted.
+    fn open(&self, stored: &Stored) -> Vec<String>;
+}
+
+impl PeopleIndex {
+    /// People of whom each wanted word begins a word of their name, their address or a name on their tickets. Takes a while the first time.
+    /// A large index is outdated until somebody calls [`PeopleIndex::update_unless_running`].
+    pub(super) fn find(&self, source: &impl Source, wanted: &[String]) -> Vec<BuyerId> {
+        if self.is_outdated() && self.lock().is_quick() {
+            let _updating = self.updating.lock().unwrap_or_else(PoisonError::into_inner);
+            self.update(source);
+        }
+        let everybody = self.lock().people.clone();
+        everybody.find(wanted)
+    }
+
+    pub(super) fn is_outdated(&self) -> bool {
+        !self.lock().is_current()
+    }
+
+    /// Returns at once while another thread does it.
+    pub(super) fn update_unless_running(&self, source: &impl Source) {
+        if let Ok(_updating) = self.updating.try_lock() {
+            self.update(source);
+        }
+    }
+
+    /// Reads who is new or has changed. The caller holds `updating`.
+    fn update(&self, source: &impl Source) {
+        // Another search may have done it meanwhile.
+        if !self.is_outdated() {
+            return;
+        }
+        let before = self.lock().people.clone();
+        let begun = Instant::now();
+        let mut people = Everybody::default();
+        let mut earlier = before.people.iter().peekable();
+        loop {
+            let part = source.people_after(people.people.last().map(|last| last.id));
+            if part.is_empty() {
+                break;
+            }
+            for (id, stored) in part {
+                while earlier.next_if(|known| known.id < id).is_some() {}
+                let start = people.words.len();
+                match earlier.next_if(|known| known.id == id && known.stored == stored) {
+                    Some(known) => people.words += &before.words[known.words.clone()],
+                    None => {
+                        for word in source.open(&stored).iter().flat_map(|text| words(text)) {
+                            people.words.extend([" ", &word]);
+                        }
+                    }
+                }
+                let words = start..people.words.len();
+                people.people.push(IndexedPerson { id, stored, words });
+            }
+        }
+        *self.lock() = Index {
+            people: Arc::new(people),
+            updated_at: Some(Instant::now()),
+            took: begun.elapsed(),
+        };
+    }
+
+    /// Frees the memory when nobody has searched for a while.
+    pub(super) fn forget_when_unused(self: &Arc<Self>) {
+        if self.is_watched.swap(true, Ordering::Relaxed) {
+            return;
+        }
+        let index = self.clone();
+        tokio::spawn(async move {
+            loop {
+                tokio::time::sleep(FORGOTTEN_AFTER).await;
+                let mut known = index.lock();
+                if !known.is_younger_than(FORGOTTEN_AFTER) {
+                    *known = Index::default();
+                    index.is_watched.store(false, Ordering::Relaxed);
+                    return;
+                }
+            }
+        });
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Index> {
+        self.index.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Index {
+    /// Whether a search can wait until it is up to date.
+    fn is_quick(&self) -> bool {
+        self.updated_at.is_none() || self.took <= QUICK
+    }
+
+    /// Keeping it up to date takes a small part of a core's time, however many people there are.
+    fn is_current(&self) -> bool {
+        self.is_younger_than(CURRENT_FOR.max(self.took * PAUSES))
+    }
+
+    fn is_younger_than(&self, age: Duration) -> bool {
+        self.updated_at
+            .is_some_and(|updated_at| updated_at.elapsed() < age)
+    }
+}
+
+impl Everybody {
+    fn find(&self, wanted: &[String]) -> Vec<BuyerId> {
+        let wanted: Vec<String> = wanted.iter().map(|word| format!(" {word}")).collect();
+        // Everybody has the same words of a domain, which come last.
+        let Some(first) = wanted.first() else {
+            return Vec::new();
+        };
+        let mut found = Vec::new();
+        let (mut from, mut left) = (0, self.people.as_slice());
+        while let Some(at) = self.words[from..]
+            .find(first)
+            .filter(|_| found.len() < FOUND_MAX)
+        {
+            left = &left[left.partition_point(|known| known.words.end <= from + at)..];
+            let known = &left[0];
+            let own = &self.words[known.words.clone()];
+            if wanted.iter().all(|word| own.contains(word)) {
+                found.push(known.id);
+            }
+            from = known.words.end;
+        }
+        found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use super::*;
+
+    /// People with even numbers, and how many of them were decrypted.
+    struct Numbers {
+        count: u128,
+        opened: Cell<usize>,
+    }
+
+    impl Source for Numbers {
+        fn people_after(&self, after: Option<BuyerId>) -> Vec<(BuyerId, Stored)> {
+            let from = after.map_or(0, |after| after.0 / 2 + 1);
+            let part = (from..self.count).take(1_000);
+            let stored = |number: u128| Stored {
+                profiles: Vec::new(),
+                answers: vec![Bytes::from(format!("Mei {number}"))],
+                mail_to: Vec::new(),
+            };
+            part.map(|number| (BuyerId(number * 2), stored(number)))
+                .collect()
+        }
+
+        fn open(&self, stored: &Stored) -> Vec<String> {
+            self.opened.set(self.opened.get() + 1);
+            vec![String::from_utf8_lossy(&stored.answers[0]).into_owned()]
+        }
+    }
+
+    #[test]
+    fn everybody_is_read_once_however_many_there_are() {
+        let source = Numbers {
+            count: 4_321,
+            opened: Cell::default(),
+        };
+        let index = PeopleIndex::default();
+        let find = |text: &str| {
+            let wanted: Vec<String> = words(text).into_iter().collect();
+            index.find(&source, &wanted).len()
+        };
+        assert_eq!([find("mei"), find("mei 4320"), find("mai")], [4_321, 1, 0]);
+        index.lock().updated_at = None;
+        assert_eq!(find("MEI 1000"), 1);
+        assert_eq!(
+            source.opened.get(),
+            4_321,
+            "who has not changed stays known"
+        );
+    }
+}

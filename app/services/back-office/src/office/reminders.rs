@@ -1,0 +1,238 @@
+//! Reminder emails on the day before a box office reservation expires. The same queue has the emails with delayed
+//! tickets ([`crate::delivery`]).
+//!
+//! The mail is written when it is due, from what the order is then. So somebody who has paid or given the seats back gets none.
+
+
+use std::time::Duration;
+
+use api_types::problem::Problem;
+use base::{Context, blocking};
+use base::halls::Places;
+use catalogue::{EventRecord, text};
+use catalogue::backend::{BackendError, SYSTEM, read_people, take_turns};
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use jiff::tz::TimeZone;
+use ledger::Timestamp;
+use ledger::event::Sale;
+use ledger::mail::MailReason;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use locale::format::fill;
+use mail::{DueMails, MailSource, Message, NoMessage};
+use people::{PeopleCommand, Reminder};
+use sale::mails::{notice, order_message};
+use sale::orders::FoundOrder;
+use sale::orders::recipient::recipient_of;
+use sale::texts::ReminderTexts;
+use sale::tickets::words::{Words, order_name, order_page};
+
+/// When the mail is sent, by the clock at the place of the event.
+const HOUR: i8 = 10;
+
+/// Whoever has reserved shortly before needs no reminder.
+const RESERVED_BEFORE_MS: u64 = 24 * 3_600_000;
+
+const RECORD_DEADLINE: Duration = Duration::from_secs(5);
+
+/// At ten in the morning of the day before the last one. `None` for seats that are not kept for so long.
+fn due_at(until: Timestamp, zone: &str, now: Timestamp) -> Option<Timestamp> {
+    let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
+    // Seats that are kept until midnight are kept until the end of the day before it.
+    let last = i64::try_from(until.0.checked_sub(1)?).ok()?;
+    let last = jiff::Timestamp::from_millisecond(last).ok()?;
+    let day = last.to_zoned(zone.clone()).date().yesterday().ok()?;
+    let at = day.at(HOUR, 0, 0, 0).to_zoned(zone).ok()?;
+    let at = Timestamp(u64::try_from(at.timestamp().as_millisecond()).ok()?);
+    (at >= now.plus_ms(RESERVED_BEFORE_MS)).then_some(at)
+}
+
+/// Whether the box office has extended the reservation to a later day since this reminder was planned.
+fn is_outdated(reminder: &Reminder, until: Timestamp, zone: &str) -> bool {
+    // Extensions after outages can carry a deadline past midnight.
+    const OUTAGES_MS: u64 = 6 * 3_600_000;
+    let agreed = Timestamp(until.0.saturating_sub(OUTAGES_MS));
+    due_at(agreed, zone, Timestamp(0)).is_some_and(|at| at > reminder.at.plus_ms(OUTAGES_MS))
+}
+
+/// Plans the reminder of an order that the box office has just reserved.
+pub(super) async fn remind_of(
+    context: &Context,
+    record: &EventRecord,
+    found: &FoundOrder,
+) -> Result<(), Problem> {
+    let FoundOrder::Open(order) = found else {
+        return Ok(());
+    };
+    let zone = &record.details.time_zone;
+    let at = due_at(order.until, zone, context.backend.now());
+    let Some(at) = at.filter(|_| order.phase() == OrderPhase::Held) else {
+        return Ok(());
+    };
+    let command = PeopleCommand::Remind(Reminder {
+        at,
+        person: order.buyer,
+        order: order.id,
+    });
+    context.store_for(order.event, None, command).await.map(drop)
+}
+
+pub struct ReminderMails {
+    pub context: Context,
+}
+
+impl ReminderMails {
+    pub async fn write(&self, reminder: Reminder) -> Result<Message, NoMessage> {
+        let (state, id) = (&self.context, reminder.order);
+        let never = |why: &str| NoMessage::Never(why.to_owned());
+        let not_now = |why: String| NoMessage::NotNow(why);
+        // Otherwise somebody who has just paid could be asked for the money.
+        let deadline = state.config.limits.deadline;
+        let caught_up = state.backend.catch_up(id.home(), deadline).await;
+        caught_up.map_err(|error| not_now(error.to_string()))?;
+        let order = state
+            .read(id.home(), |ledger, _| ledger.order(id).cloned())
+            .map_err(|_| not_now("this node lacks the order's shard".to_owned()))?;
+        if self.is_delivery(&reminder) {
+            return self.tickets(order).await;
+        }
+        let now = state.backend.now();
+        let order = order.filter(|order| order.phase() == OrderPhase::Held && order.until > now);
+        let order = order.ok_or_else(|| never("the seats are paid, or not kept any more"))?;
+        let record = state.event(order.event);
+        let record = record.map_err(|_| never("the event was deleted"))?;
+        if record.plan.rules.sale == Sale::Cancelled {
+            return Err(never("the event is cancelled"));
+        }
+        if is_outdated(&reminder, order.until, &record.details.time_zone) {
+            return Err(never("the reservation was extended"));
+        }
+        let profile = recipient_of(state, order.buyer, id);
+        let profile = profile.map_err(|_| not_now("the profile cannot be read".to_owned()))?;
+        let profile = profile.ok_or_else(|| never("the buyer has no address"))?;
+        let not_loaded = |_| not_now("the hall plan is not loaded".to_owned());
+        let places = Places::of(state, &record).map_err(not_loaded)?;
+        let words = Words {
+            places: &places,
+            order: &order,
+            holder: order.buyer,
+            for_house: false,
+            profile: &profile,
+            page: order_page(state, &order),
+        };
+        let t = ReminderTexts::of(profile.language);
+        let seats = words.seats();
+        let pay = match words.page {
+            Some(_) => t.pay_online,
+            None => t.pay,
+        };
+        let opening = (
+            fill(t.subject, &[&words.dated_name()]),
+            words.reserved_until(),
+        );
+        let closing = vec![
+            fill(t.seats, &[&seats, &words.amount(order.amount())]),
+            fill(pay, &[&order_name(id)]),
+        ];
+        Ok(notice(state, &words, opening, closing))
+    }
+
+    /// Whether the organizer has decided that the tickets come at this time.
+    fn is_delivery(&self, reminder: &Reminder) -> bool {
+        let backend = &*self.context.backend;
+        let review = read_people(backend, |people, _| people.order_review(reminder.order));
+        review.and_then(|review| review.delivery) == Some(reminder.at)
+    }
+
+    /// The mail with the tickets of an order.
+    pub async fn tickets(&self, order: Option<Order>) -> Result<Message, NoMessage> {
+        let order = order.filter(|order| order.phase() == OrderPhase::Paid);
+        let never = || NoMessage::Never("the order has no tickets any more".to_owned());
+        let (state, order) = (self.context.clone(), order.ok_or_else(never)?);
+        let written = blocking::run(move || order_message(&state, &order, MailReason::Tickets));
+        let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
+        written.await.unwrap_or_else(stopping)
+    }
+}
+
+impl MailSource for ReminderMails {
+    type Id = Reminder;
+
+    const CONCURRENT_MAX: usize = 8;
+    /// The outbox is the counted source of the group.
+    const IS_COUNTED: bool = false;
+
+    fn group(&self) -> u16 {
+        SYSTEM.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&Reminder) -> bool) -> DueMails<Reminder> {
+        let backend = &*self.context.backend;
+        let now = backend.now();
+        read_people(backend, |people, freshness| {
+            let queues = people.reminder_queues(now).map(|it| it.filter(is_wanted));
+            DueMails {
+                ids: take_turns(backend, queues).take(max).collect(),
+                waiting: 0,
+                applied: freshness.index,
+            }
+        })
+    }
+
+    fn is_due(&self, reminder: &Reminder) -> bool {
+        read_people(&*self.context.backend, |people, _| {
+            people.is_reminder_waiting(reminder)
+        })
+    }
+
+    fn message(&self, reminder: Reminder) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        self.write(reminder).boxed()
+    }
+
+    fn name(&self, reminder: &Reminder) -> String {
+        let order = text::id(reminder.order.0);
+        match self.is_delivery(reminder) {
+            true => format!("delivery.{order}"),
+            // An extended reservation has a further reminder.
+            false => format!("reminder.{order}.{}", reminder.at.0),
+        }
+    }
+
+    fn record(&self, finished: Vec<(Reminder, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        let reminders = finished.into_iter().map(|(reminder, _)| reminder).collect();
+        let command = PeopleCommand::FinishReminders { reminders };
+        let backend = &self.context.backend;
+        let recorded = backend.propose_people(None, command, RECORD_DEADLINE);
+        async move { recorded.await.map(drop) }.boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(SYSTEM, applied)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reminder_comes_on_the_morning_of_the_day_before() {
+        let time = |text| text::parse_time(text).expect("a time");
+        let at = |now, until| {
+            let at = due_at(time(until), "Europe/Berlin", time(now));
+            at.map(text::time)
+        };
+        let now = "2027-03-01T12:00:00Z";
+        let before = Some("2027-03-04T09:00:00.000Z".to_owned());
+        assert_eq!(at(now, "2027-03-05T22:59:00Z"), before, "in the evening");
+        assert_eq!(at(now, "2027-03-05T23:00:00Z"), before, "at midnight");
+        assert_eq!(at(now, "2027-03-05T09:00:00Z"), before, "in the morning");
+        let summer = Some("2027-03-28T08:00:00.000Z".to_owned());
+        assert_eq!(at(now, "2027-03-29T12:00:00Z"), summer);
+        // Reserved on the 3rd at one, or an hour before that.
+        assert_eq!(at("2027-03-03T10:00:00Z", "2027-03-05T22:59:00Z"), None);
+        assert_eq!(at("2027-03-03T09:00:00Z", "2027-03-05T22:59:00Z"), before);
+        assert_eq!(at(now, "2027-03-01T12:10:00Z"), None);
+    }
+}

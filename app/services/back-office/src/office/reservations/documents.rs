@@ -1,0 +1,307 @@
+//! The confirmation of a reservation, as an email and a PDF, and its pro forma invoices.
+//!
+//! A confirmation describes the reservation as it is now. An invoice is stored as it was issued, and posts nothing.
+
+
+use api_types::orders::Price;
+use api_types::problem::{Code, Problem};
+use api_types::reservations::{DocumentQuery, ProFormaRequest, ProFormaView, ReservationView};
+use base::Context;
+use base::auth::AuditContext;
+use base::halls::Places;
+use base::idempotency::RequestKey;
+use base::identity::Caller;
+use base::people::profile::Profile;
+use catalogue::{EventRecord, text};
+use ledger::{Timestamp, version};
+use ledger::orders::Order;
+use locale::Language;
+use locale::format::{LocalTime, fill, place_name};
+use mail::Attachment;
+use people::{Note, PeopleCommand};
+use people::limits::PRO_FORMAS_PER_ORDER_MAX;
+use sale::mails::notice;
+use sale::orders::answers_kept_until;
+use sale::orders::recipient::recipient_of;
+use sale::receipts::address;
+use sale::receipts::unpaid::{Document, self};
+use sale::texts::{InvoiceTexts, ReminderTexts, ReservationTexts};
+use sale::tickets::words::{Words, order_name, order_page};
+
+use crate::houses::profile::bank_details;
+use super::{find, view};
+use super::pro_forma::ProForma;
+use super::record::Request;
+
+/// Issues a pro forma invoice. Its recipient also gets the invoice after the payment.
+pub async fn issue(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    key: RequestKey,
+    id: &str,
+    wanted: ProFormaRequest,
+) -> Result<ReservationView, Problem> {
+    let (found, record) = find::reservation(context, &caller, id).await?;
+    let order = find::open(&found)?;
+    find::require_customer(context, &caller, &record, order.id).await?;
+    context.require_version(order.id.home(), version::RESERVATIONS)?;
+    let request = Request::new(context, audit, key);
+    let id = request.id(order.id);
+    let number = format!("P-{}-{:06X}", order_name(order.id), id & 0xff_ffff);
+    let earlier = ProForma::all(context, &order)?;
+    if earlier.iter().all(|known| known.view.number != number) {
+        find::require_unpaid(&order)?;
+        if order.amount() == 0 {
+            let detail = "the reservation costs nothing, so it has no invoice";
+            return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
+        }
+        if earlier.len() >= PRO_FORMAS_PER_ORDER_MAX {
+            let detail = format!("at most {PRO_FORMAS_PER_ORDER_MAX} pro forma invoices");
+            return Err(Problem::new(Code::NOTES_MAX, detail));
+        }
+        let about = format!("{} {number}", text::id(order.id.0));
+        let writer = Writer::new(context, &record, &order, wanted.language)?;
+        let invoice = writer.invoice(number, &wanted, earlier.last())?;
+        if record.details.tax.is_some() {
+            Box::pin(address::save(context, &order, invoice.view.address.clone())).await?;
+        }
+        let at = context.backend.now();
+        let command = PeopleCommand::AddProForma {
+            person: order.buyer,
+            order: order.id,
+            invoice: Note {
+                id,
+                author: caller.person,
+                content: invoice.seal(context),
+                at,
+            },
+            until: answers_kept_until(&record, at),
+        };
+        request
+            .record(
+                "reservation.invoice",
+                order.id,
+                about,
+                Some((order.event, command)),
+            )
+            .await?;
+    }
+    if wanted.send_email {
+        Box::pin(send(&request, &record, &order))
+            .await
+            .map_err(find::unfinished)?;
+    }
+    view::of(context, &record, &order, true)
+}
+
+/// The confirmation, or the invoice that `query` names.
+pub async fn pdf(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    query: DocumentQuery,
+) -> Result<Vec<u8>, Problem> {
+    let (found, record) = find::reservation(context, &caller, id).await?;
+    let order = match query.invoice {
+        Some(_) => find::open_or_expired(context, &found)?,
+        None => find::open(&found)?,
+    };
+    find::require_customer(context, &caller, &record, order.id).await?;
+    let mut invoices = ProForma::all(context, &order)?;
+    if let Some(number) = query.invoice {
+        let invoice = invoices.into_iter().find(|it| it.view.number == number);
+        let unknown = || Problem::new(Code::NOT_FOUND, "the order has no such invoice");
+        return invoice.ok_or_else(unknown)?.document.pdf().await;
+    }
+    find::require_unpaid(&order)?;
+    let language = query.language.as_deref().and_then(Language::parse);
+    let writer = Writer::new(context, &record, &order, language.unwrap_or_default())?;
+    let mut document = Document::new(context, &writer.words(), None);
+    writer.t.confirmation.clone_into(&mut document.title);
+    document.notes = writer.seats();
+    document.notes.push(writer.words().reserved_until());
+    document
+        .notes
+        .extend(writer.payment(invoices.pop().as_ref(), false));
+    document.pdf().await
+}
+
+/// Queues the confirmation of an unpaid reservation with its current invoice, if the customer has an email address.
+pub(super) async fn send(
+    request: &Request<'_>,
+    record: &EventRecord,
+    order: &Order,
+) -> Result<(), Problem> {
+    let context = request.context;
+    let writer = Writer::new(context, record, order, Language::default())?;
+    if writer.profile.email.is_empty() || !context.config.shop.sends_mail || order.is_sold() {
+        return Ok(());
+    }
+    let (words, t) = (writer.words(), writer.t);
+    let invoice = ProForma::all(context, order)?.pop();
+    let mut lines = [writer.seats(), unpaid::lines(&words)].concat();
+    lines.push(words.labelled(t.total, &words.amount(order.amount())));
+    lines.push(t.replaces_earlier.to_owned());
+    lines.extend(writer.payment(invoice.as_ref(), words.page.is_some()));
+    let subject = fill(t.subject, &[&words.dated_name()]);
+    let mut message = notice(context, &words, (subject, words.reserved_until()), lines);
+    if let Some(invoice) = invoice.filter(|it| it.view.current) {
+        message.subject = fill(t.invoice_subject, &[&words.dated_name()]);
+        message.attachments.push(Attachment {
+            name: format!("{}.pdf", invoice.view.number),
+            content_type: "application/pdf".to_owned(),
+            content_id: None,
+            content: invoice.document.pdf().await?,
+        });
+    }
+    let command = PeopleCommand::SendMail {
+        person: order.buyer,
+        mail: message.seal(&context.config.people, context.random_bytes()),
+        until: order.until,
+    };
+    let about = format!(
+        "{} {:08x}",
+        text::id(order.id.0),
+        request.id(order.id) as u32
+    );
+    request
+        .record(
+            "reservation.confirm",
+            order.id,
+            about,
+            Some((order.event, command)),
+        )
+        .await
+}
+
+/// Texts about a reservation in its customer's language.
+struct Writer<'a> {
+    context: &'a Context,
+    places: Places<'a>,
+    order: &'a Order,
+    /// The email address is empty if the customer has none.
+    profile: Profile,
+    t: &'static ReservationTexts,
+}
+
+impl<'a> Writer<'a> {
+    /// `language` is for a customer without an email address.
+    fn new(
+        context: &'a Context,
+        record: &'a EventRecord,
+        order: &'a Order,
+        language: Language,
+    ) -> Result<Self, Problem> {
+        let profile = recipient_of(context, order.buyer, order.id)?;
+        let mut profile = profile.unwrap_or_else(|| Profile::new(String::new(), language));
+        (profile.name, _) = view::customer(context, record, order)?;
+        Ok(Self {
+            context,
+            places: Places::of(context, record)?,
+            order,
+            t: ReservationTexts::of(profile.language),
+            profile,
+        })
+    }
+
+    fn words(&self) -> Words<'_> {
+        Words {
+            places: &self.places,
+            order: self.order,
+            holder: self.order.buyer,
+            for_house: false,
+            profile: &self.profile,
+            page: order_page(self.context, self.order),
+        }
+    }
+
+    fn seats(&self) -> Vec<String> {
+        let words = self.words().row_and_seat();
+        view::rows(&self.places, self.order, |block, row, seats| {
+            place_name(block, row, seats, words)
+        })
+    }
+
+    /// How to pay, given the latest invoice.
+    fn payment(&self, invoice: Option<&ProForma>, has_link: bool) -> Vec<String> {
+        let reminder = ReminderTexts::of(self.profile.language);
+        let pay = if has_link {
+            reminder.pay_online
+        } else {
+            reminder.pay
+        };
+        let pay = fill(pay, &[&order_name(self.order.id)]);
+        let mut lines = vec![self.t.no_ticket.to_owned()];
+        match invoice.map(|invoice| &invoice.view) {
+            Some(view) if view.current => lines.push(fill(self.t.pay_invoice, &[&view.number])),
+            Some(view) => lines.extend([fill(self.t.outdated, &[&view.number]), pay]),
+            None => lines.push(pay),
+        }
+        lines
+    }
+
+    /// # Errors
+    /// The first field of the request that is not valid.
+    fn invoice(
+        &self,
+        number: String,
+        wanted: &ProFormaRequest,
+        replaces: Option<&ProForma>,
+    ) -> Result<ProForma, Problem> {
+        let (record, order) = (self.places.record(), self.order);
+        let address = address::read_address(wanted.address.clone())?;
+        let now = self.context.backend.now();
+        let due_at = wanted
+            .due_at
+            .as_deref()
+            .map_or(Some(order.until), text::parse_time);
+        let due_at = due_at.filter(|at| now < *at && *at <= order.until);
+        let due_at =
+            due_at.ok_or_else(|| Problem::field("due_at", "a time until the reservation ends"))?;
+        let of_house = self
+            .context
+            .house_of(record)
+            .map(|house| house.bank_details.clone());
+        let bank = wanted.bank_details.clone().or(of_house).unwrap_or_default();
+        let bank = bank_details(&bank).map_err(|detail| Problem::field("bank_details", detail))?;
+
+        let view = ProFormaView {
+            number,
+            issued_at: text::time(now),
+            due_at: text::time(due_at),
+            price: Price::of(record, order.amount()),
+            address,
+            bank_details: bank,
+            current: false,
+        };
+        Ok(ProForma {
+            document: self.invoice_document(&view, due_at, replaces),
+            view,
+            event_id: text::id(order.event.0),
+            tickets: order.seat_count(),
+        })
+    }
+
+    fn invoice_document(
+        &self,
+        view: &ProFormaView,
+        due_at: Timestamp,
+        replaces: Option<&ProForma>,
+    ) -> Document {
+        let (t, language) = (self.t, self.profile.language);
+        let labels = InvoiceTexts::of(language);
+        let due = LocalTime::new(due_at, &self.places.record().details.time_zone).date(language);
+        let mut document = Document::new(self.context, &self.words(), Some(&view.address));
+        t.pro_forma.clone_into(&mut document.title);
+        let (notes, facts) = (&mut document.notes, &mut document.facts);
+        notes.push(fill(t.transfer, &[&due, &order_name(self.order.id)]));
+        let bank = view.bank_details.lines().filter(|it| !it.trim().is_empty());
+        notes.extend(bank.map(|line| line.replace('\t', " ")));
+        notes.extend([t.no_ticket, t.no_tax].map(str::to_owned));
+        facts.insert(0, (labels.number.to_owned(), view.number.clone()));
+        facts.push((t.due.to_owned(), due));
+        facts.extend(replaces.map(|it| (labels.replaces.to_owned(), it.view.number.clone())));
+        document
+    }
+}

@@ -1,0 +1,90 @@
+//! The second step of a move to another event: the earlier order ends, or the new one is withdrawn (ADR 0124).
+
+
+use api_types::problem::{Code, Problem};
+use base::{Context, blocking, rejections};
+use ledger::{Command, OrderId, Rejection, version};
+use ledger::command::CloseReason;
+use ledger::orders::Order;
+use sale::orders::every::every_order;
+
+use super::find;
+use super::open::NUMBER_BITS;
+
+/// Ends `earlier` in favour of `new`. `is_repeated` if an earlier request has opened `new`.
+///
+/// # Errors
+/// `ORDER_IN_PAYMENT` or `ORDER_OVER` if a payment or another change came first. `new` has ended then.
+pub async fn hand_over(
+    context: &Context,
+    earlier: OrderId,
+    new: &Order,
+    is_repeated: bool,
+) -> Result<(), Problem> {
+    let close = |order| Command::CloseOrder {
+        order,
+        buyer: new.buyer,
+        why: CloseReason::Cancelled,
+    };
+    let decide = |order, command| async move {
+        let decided = find::decide(context, order, command).await;
+        decided.map_err(find::unfinished)
+    };
+    let is_exclusive = context
+        .require_version(earlier.home(), version::RESERVATIONS_RENEWED)
+        .is_ok();
+    let command = match is_exclusive {
+        true => Command::HandOverOrder {
+            order: earlier,
+            successor: new.id,
+        },
+        false => close(earlier),
+    };
+    let why = match decide(earlier, command).await? {
+        Ok(_) => return Ok(()),
+        Err(Rejection::OrderClosed { .. }) if !is_exclusive => return Ok(()),
+        // The first request may have closed it before the cluster version was raised.
+        Err(Rejection::OrderClosed { .. })
+            if is_repeated
+                && is_only_order(context, new)
+                    .await
+                    .map_err(find::unfinished)? =>
+        {
+            return Ok(());
+        }
+        Err(why @ (Rejection::OrderClosed { .. } | Rejection::OrderInPayment)) => why,
+        Err(why) => return Err(find::unfinished(rejections::problem(why))),
+    };
+    match decide(new.id, close(new.id)).await? {
+        Ok(_) => {
+            context.forget_orders(new.buyer, vec![new.id]).await;
+            Err(rejections::problem(why))
+        }
+        Err(Rejection::OrderClosed { .. } | Rejection::OrderInPayment) => {
+            Err(rejections::problem(why))
+        }
+        Err(why) => Err(find::unfinished(rejections::problem(why))),
+    }
+}
+
+/// Whether the customer has no other order with this one's number.
+async fn is_only_order(context: &Context, order: &Order) -> Result<bool, Problem> {
+    let shards: Vec<_> = context.router()?.shards().collect();
+    for shard in &shards {
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(*shard, deadline).await?;
+    }
+    let (context, id, buyer) = (context.clone(), order.id, order.buyer);
+    let search = move || {
+        let mut is_only = true;
+        for shard in shards {
+            every_order(&context, shard, |other| {
+                let has_number = (other.id.0 ^ id.0) & NUMBER_BITS == 0;
+                is_only &= !has_number || other.buyer != buyer || other.id == id;
+            })?;
+        }
+        Ok(is_only)
+    };
+    let found = blocking::run(search).await;
+    found.ok_or_else(|| Problem::new(Code::NOT_READY, "the node is stopping"))?
+}

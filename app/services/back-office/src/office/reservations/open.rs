@@ -1,0 +1,296 @@
+//! Opening of a reservation's order. Customer, names, notes and invoices are stored first, so that the order never lacks them.
+
+
+use api_types::problem::Problem;
+use base::input::id_of_key;
+use bytes::Bytes;
+use catalogue::EventRecord;
+use catalogue::backend::read_people;
+use ledger::{BuyerId, Command, OrderId, Receipt, Rejection, ShardId, Timestamp};
+use ledger::command::{LegWant, OfficeOrder, OpenOrder, VoucherCode};
+use ledger::orders::Order;
+use ledger::quota::Claimant;
+use people::PeopleCommand;
+use sale::orders::{FoundOrder, answers_kept_until, unknown_order};
+use sale::orders::answers::StoredAnswers;
+use sale::orders::answers::stored::{answers_of, save_answers};
+use sale::orders::find::read_local;
+use sale::receipts::address;
+use sale::reserve::{group_legs, problem_of};
+use sale::vouchers::text::{code_of, find_code};
+
+use super::find;
+use super::record::Request;
+use super::seats::{Search, Wish, self};
+use super::tickets::{Ticket, self};
+
+/// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
+const ATTEMPTS: u8 = 4;
+/// The bits of an id that are its order number ([`order_name`](crate::mails::order_name)).
+pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
+
+/// What determines the ids of a request's order.
+pub struct Opening<'a> {
+    pub request: &'a Request<'a>,
+    pub record: &'a EventRecord,
+    pub buyer: BuyerId,
+    /// The order whose number stays.
+    pub replaces: Option<&'a FoundOrder>,
+}
+
+pub struct Content<'a> {
+    pub source: Source<'a>,
+    pub tickets: Vec<Ticket>,
+    pub wish: Wish,
+    pub until: Timestamp,
+}
+
+/// The origin of the customer's data.
+pub enum Source<'a> {
+    /// `profile` is encrypted, and `None` without an email address.
+    Entered {
+        name: &'a str,
+        profile: Option<Bytes>,
+    },
+    Earlier(&'a Order, &'a EventRecord),
+}
+
+impl Opening<'_> {
+    /// The order that the same request has opened before.
+    pub async fn repeated(&self) -> Result<Option<Order>, Problem> {
+        let context = self.request.context;
+        let home = match self.instead_of() {
+            Some(earlier) => Some(earlier.home()),
+            None => {
+                context
+                    .current_home(&self.record.plan, Claimant::Person(self.buyer))
+                    .await?
+            }
+        };
+        let Some(home) = home else {
+            return Ok(None);
+        };
+        context
+            .backend
+            .catch_up(home, context.config.limits.deadline)
+            .await?;
+        for attempt in 0..ATTEMPTS {
+            if let (Some(found), _) = read_local(context, self.id(home, attempt))? {
+                return find::open(&found).map(Some);
+            }
+        }
+        Ok(None)
+    }
+
+    /// Holds all seats or none. An earlier order at the same event ends in the same log entry.
+    pub async fn open(&self, content: &Content<'_>) -> Result<Order, Problem> {
+        let (context, mut attempt) = (self.request.context, 0);
+        loop {
+            context.catch_up_event(&self.record.plan).await?;
+            let open = match self.prepare(content, attempt).await {
+                Ok(open) => open,
+                // A concurrent repetition may have taken the last seats.
+                Err(problem) => return self.repeated().await?.ok_or(problem),
+            };
+            let id = open.order;
+            let outcome = find::decide(context, id, Command::OpenOrder(Box::new(open))).await?;
+            // Only this refusal is remembered, so that a concurrent repetition cannot open the order either.
+            if matches!(outcome, Ok(Receipt::OrderRefused(_))) {
+                context.forget_orders(self.buyer, vec![id]).await;
+            }
+            let (Ok(Receipt::OrderRefused(why)) | Err(why)) = outcome else {
+                let order = find::current(context, id).await.map_err(find::unfinished)?;
+                return order.ok_or_else(unknown_order);
+            };
+            if let Some(order) = self.repeated().await? {
+                return Ok(order);
+            }
+            let may_differ = match why {
+                Rejection::SeatNotAvailable { .. } => !matches!(content.wish, Wish::Named(_)),
+                _ => why == Rejection::OrderExistsWithDifferentContent,
+            };
+            attempt += 1;
+            if !may_differ || attempt == ATTEMPTS {
+                return Err(problem_of(why, self.record));
+            }
+        }
+    }
+
+    /// Gives the order the notes and invoices of the one that it replaces.
+    pub async fn copy_file(&self, to: OrderId, removes_source: bool) -> Result<(), Problem> {
+        let (context, person) = (self.request.context, self.buyer);
+        let Some(from) = self.replaces.map(FoundOrder::id) else {
+            return Ok(());
+        };
+        let until = answers_kept_until(self.record, context.backend.now());
+        let command = PeopleCommand::CopyOrderFile {
+            person,
+            from,
+            to,
+            until,
+            removes_source,
+        };
+        let event = self.record.plan.event;
+        context.store_for(event, None, command).await.map(drop)
+    }
+
+    /// The replaced order if it belongs to the same event, and so ends in the same log entry.
+    pub fn instead_of(&self) -> Option<OrderId> {
+        let earlier = self.replaces?;
+        (earlier.event() == self.record.plan.event).then(|| earlier.id())
+    }
+
+    /// Whether the replaced order has expired, and so has no seats.
+    pub fn is_renewal(&self) -> bool {
+        matches!(self.replaces, Some(FoundOrder::Closed(_)))
+    }
+
+    fn id(&self, home: ShardId, attempt: u8) -> OrderId {
+        let key = format!("{attempt} {}", self.request.key);
+        let own = id_of_key("usher reservation 1", self.record.plan.event.0, &key);
+        let number = self.replaces.map_or(own, |earlier| earlier.id().0) & NUMBER_BITS;
+        OrderId::new(home, (own & !NUMBER_BITS) | number)
+    }
+
+    /// Chooses the seats, and stores the customer's data for the order of this attempt.
+    async fn prepare(&self, content: &Content<'_>, attempt: u8) -> Result<OpenOrder, Problem> {
+        let (context, record) = (self.request.context, self.record);
+        let earlier = match content.source {
+            Source::Earlier(order, _) => self.instead_of().map(|_| order),
+            Source::Entered { .. } => None,
+        };
+        let before = earlier.map_or(Vec::new(), seats::of_order);
+        let search = Search {
+            context,
+            record,
+            own: if self.is_renewal() { &[] } else { &before },
+            count: content.tickets.len(),
+        };
+        let seats = search.choose(&content.wish)?;
+        let legs = group_legs(record, &seats)?;
+        let tickets = tickets::seated(record, &content.tickets, &seats, &before)?;
+        let office = office_order(&tickets, content.until);
+        let voucher = self.voucher(&content.source);
+        if voucher.is_some() && office.complimentary != 0 {
+            return Err(Problem::field(
+                "tickets",
+                "no complimentary tickets with a promo code",
+            ));
+        }
+        let home = match earlier {
+            Some(order) => order.id.home(),
+            None => {
+                context
+                    .claim_home(&record.plan, Claimant::Person(self.buyer), legs[0].shard)
+                    .await?
+            }
+        };
+        let order = self.id(home, attempt);
+        self.store_customer(&content.source, order).await?;
+        let answers = self.answers(&content.source, &legs, &tickets)?;
+        if !answers.is_empty() {
+            save_answers(context, record, self.buyer, order, &answers)
+                .await?;
+        }
+        Ok(OpenOrder {
+            order,
+            event: record.plan.event,
+            buyer: self.buyer,
+            pass: None,
+            legs,
+            instead_of: self.instead_of(),
+            voucher,
+            office: Some(office),
+        })
+    }
+
+    /// The earlier order's promo code, if this event has it.
+    fn voucher(&self, source: &Source<'_>) -> Option<VoucherCode> {
+        let Source::Earlier(order, from) = source else {
+            return None;
+        };
+        let code = order.voucher()?.code;
+        let voucher = from.plan.rules.voucher(code.voucher)?;
+        match self.instead_of() {
+            Some(_) => Some(code),
+            None => find_code(&self.record.plan.rules, &code_of(voucher, code.single)),
+        }
+    }
+
+    async fn store_customer(&self, source: &Source<'_>, order: OrderId) -> Result<(), Problem> {
+        let (context, person) = (self.request.context, self.buyer);
+        let profile = match source {
+            Source::Entered { profile, .. } => profile.clone(),
+            Source::Earlier(earlier, _) => {
+                self.copy_file(order, false).await?;
+                address::copy(context, earlier, (person, order)).await?;
+                read_people(&*context.backend, |people, _| {
+                    people.customer(person, earlier.id).cloned()
+                })
+            }
+        };
+        if let Some(profile) = profile {
+            let command = PeopleCommand::SetCustomer {
+                person,
+                order,
+                profile,
+            };
+            context
+                .store_for(self.record.plan.event, None, command)
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Names and answers follow their tickets. A customer without an email address is found by the name on the tickets.
+    fn answers(
+        &self,
+        source: &Source<'_>,
+        legs: &[LegWant],
+        tickets: &[Ticket],
+    ) -> Result<StoredAnswers, Problem> {
+        let context = self.request.context;
+        let (before, customer) = match source {
+            Source::Entered { name, profile } => (
+                StoredAnswers::default(),
+                profile.is_none().then(|| (*name).to_owned()),
+            ),
+            Source::Earlier(order, record) => {
+                let before = answers_of(context, self.buyer, order.id)?;
+                let is_known = context.order_profile(self.buyer, order.id)?.is_some();
+                let name = before.any_name(record).filter(|_| !is_known);
+                (before, name)
+            }
+        };
+        let mut answers = StoredAnswers::default();
+        answers.set_of_order(before.of_order());
+        let seats = legs
+            .iter()
+            .enumerate()
+            .flat_map(|(number, leg)| (0..leg.want.count() as u8).map(move |at| (number, at)));
+        for (seat, ticket) in seats.zip(tickets) {
+            let mut name = customer.clone();
+            if let Source::Earlier(order, record) = source
+                && let Some((leg, at)) = ticket.was.and_then(|place| order.seat_at(place))
+            {
+                answers.set(seat, before.of_seat(leg, at).cloned().unwrap_or_default());
+                name = before.name(record, leg, at).or(name);
+            }
+            answers.set_name(self.record, seat, &name.unwrap_or_default());
+        }
+        Ok(answers)
+    }
+}
+
+fn office_order(tickets: &[Ticket], until: Timestamp) -> OfficeOrder {
+    let kinds = tickets.iter().map(|ticket| ticket.kind);
+    let bits = kinds
+        .clone()
+        .enumerate()
+        .map(|(place, kind)| u64::from(kind.is_complimentary) << place);
+    OfficeOrder {
+        until,
+        types: kinds.map(|kind| kind.ticket_type).collect(),
+        complimentary: bits.sum(),
+    }
+}

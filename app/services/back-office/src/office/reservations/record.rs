@@ -1,0 +1,65 @@
+//! Audit records of one request about a reservation. A repetition finds them, and so adds neither a record nor an email again.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::auth::{AuditContext, audit};
+use base::idempotency::RequestKey;
+use base::input::id_of_key;
+use catalogue::text;
+use catalogue::backend::SYSTEM;
+use ledger::{EventId, OrderId};
+use ledger::orders::Order;
+use people::PeopleCommand;
+
+pub struct Request<'a> {
+    pub context: &'a Context,
+    audit: AuditContext,
+    /// A repetition has the same one.
+    pub key: String,
+}
+
+impl<'a> Request<'a> {
+    pub fn new(context: &'a Context, audit: AuditContext, key: RequestKey) -> Self {
+        let key = key.key.unwrap_or_else(|| text::id(context.random_id()));
+        Self {
+            context,
+            audit,
+            key,
+        }
+    }
+
+    /// Makes the order the caller's own sale.
+    pub async fn record_sale(&self, order: &Order) -> Result<(), Problem> {
+        let about = format!("{} for {}", text::id(order.event.0), text::id(order.id.0));
+        self.record("office.reserve", order.id, about, None).await
+    }
+
+    /// Commits a record, in one entry with a command about an event, unless the order has it. `about` contains the order's id.
+    pub async fn record(
+        &self,
+        action: &'static str,
+        order: OrderId,
+        about: String,
+        command: Option<(EventId, PeopleCommand)>,
+    ) -> Result<(), Problem> {
+        let (context, deadline) = (self.context, self.context.config.limits.deadline);
+        context.backend.catch_up(SYSTEM, deadline).await?;
+        let known = audit::audit_records(context, order.0, Some(action)).await;
+        if known.iter().any(|record| record.entry.about == about) {
+            return Ok(());
+        }
+        let entry = self.audit.entry(context, action, about);
+        if let Some((event, command)) = command {
+            context.store_for(event, Some(entry), command).await?;
+        } else {
+            context.add_audit_entry(entry).await?;
+        }
+        Ok(context.backend.catch_up(SYSTEM, deadline).await?)
+    }
+
+    /// Distinguishes this request from others about the order.
+    pub fn id(&self, order: OrderId) -> u128 {
+        id_of_key("usher reservation request 1", order.0, &self.key)
+    }
+}

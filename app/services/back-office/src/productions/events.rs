@@ -1,0 +1,118 @@
+//! Changes of texts, prices, ticket types and questions, for one date or for all.
+
+
+use std::sync::Arc;
+
+use api_types::after_sale::AfterSaleRules;
+use api_types::events::{About, CategoryPrice, ChangeAnswer, ChangeQuery, ChangeRequest};
+use api_types::problem::Problem;
+use base::Context;
+use base::auth::AuditContext;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+
+use crate::events::change::change as change_one;
+use super::each_date::{change_others, origin, require_same_currency};
+
+/// Changes an event, and with `all_dates` the other dates of its production.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    event_id: &str,
+    query: ChangeQuery,
+    request: ChangeRequest,
+) -> Result<ChangeAnswer, Problem> {
+    if !request.all_dates {
+        return change_one(context, caller, audit, event_id, query, request).await;
+    }
+    if request.date_of.is_some() {
+        return Err(Problem::field("all_dates", "either all_dates or date_of"));
+    }
+    let origin = &*origin(context, event_id).await?;
+    let (live, audit, query, request) = (&context.live(), &audit, &query, &request);
+    let first = change_one(
+        context,
+        caller,
+        audit.clone(),
+        event_id,
+        query.clone(),
+        request.clone(),
+    );
+    let answer = first.await?;
+    let change = |date: Arc<EventRecord>| async move {
+        check_amounts(request, origin, &date)?;
+        let (id, request) = (text::id(date.plan.event.0), shared_part(request, &date));
+        change_one(live, caller, audit.clone(), &id, query.clone(), request).await
+    };
+    let dates = change_others(live, origin, change).await;
+    Ok(ChangeAnswer { dates, ..answer })
+}
+
+/// Refuses prices and tax rates that would mean something else for `date`.
+fn check_amounts(
+    request: &ChangeRequest,
+    origin: &EventRecord,
+    date: &EventRecord,
+) -> Result<(), Problem> {
+    let tax = request.about.as_ref().and_then(|about| about.tax.as_ref());
+    let is_by_position = request
+        .prices
+        .values()
+        .any(|it| matches!(it, CategoryPrice::ByType(_)))
+        || request.sections.iter().any(|it| it.type_prices.is_some())
+        || tax.is_some_and(|tax| tax.rates.len() > 1);
+    // Lists of another length are refused by the change itself.
+    let mut types = origin
+        .details
+        .ticket_types
+        .iter()
+        .zip(&date.details.ticket_types);
+    if is_by_position && types.any(|(ours, theirs)| ours.name != theirs.name) {
+        return Err(Problem::field(
+            "ticket_types",
+            "this date has other ticket types",
+        ));
+    }
+    let has_amounts = is_by_position
+        || tax.is_some()
+        || !request.prices.is_empty()
+        || request.sections.iter().any(|it| it.price.is_some())
+        || request.ticket_types.iter().any(|it| !it.prices.is_empty());
+    if has_amounts {
+        require_same_currency(origin, date)?;
+    }
+    Ok(())
+}
+
+/// The request for another date, which keeps its times, doors and blocked seats.
+fn shared_part(request: &ChangeRequest, date: &EventRecord) -> ChangeRequest {
+    let mut shared = ChangeRequest {
+        opens_at: None,
+        held_back: None,
+        ..request.clone()
+    };
+    for section in &mut shared.sections {
+        section.blocked = None;
+    }
+    let has_type = |name: &str| date.details.ticket_types.iter().any(|it| it.name == name);
+    shared
+        .ticket_types
+        .retain(|it| it.retired != Some(true) || has_type(&it.name));
+    let own_rules = AfterSaleRules::of(&date.details);
+    shared.about = shared.about.map(|about| About {
+        starts_at: None,
+        doors_at: None,
+        ends_at: None,
+        sale_ends_at: None,
+        time_zone: None,
+        doors: None,
+        after_sale: about.after_sale.map(|rules| AfterSaleRules {
+            ends_at: own_rules.as_ref().and_then(|it| it.ends_at.clone()),
+            returns_end_at: own_rules.and_then(|it| it.returns_end_at),
+            ..rules
+        }),
+        ..about
+    });
+    shared
+}

@@ -1,0 +1,179 @@
+//! Rows of events, their sections and their seats.
+
+
+use after_sale::feed::sale_name;
+use api_types::orders::currency;
+use api_types::problem::Problem;
+use api_types::record::{EventRow, Page, Rows, SeatRow, SectionRow, SectionVersion, TicketTypeRow};
+use base::Context;
+use base::archive::OpenEvent;
+use base::halls::Places;
+use catalogue::{EventRecord, seat_ids, text};
+use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};
+use ledger::event::Layout;
+use ledger::seats::SeatStatus;
+use ledger::table::fingerprint_of;
+use locale::format::decimals;
+
+use crate::lists::money::whole;
+use super::reader::Reader;
+
+/// A page ends with the section in which it has reached this number of seats.
+const PAGE_SEATS: usize = 10_000;
+/// Seats that are read under one lock.
+const LOCKED_SEATS: usize = 2_000;
+
+/// Zones that PostgreSQL reads as abbreviations with a fixed offset, and the zones that they are links to.
+const AMBIGUOUS_ZONES: [(&str, &str); 7] = [
+    ("CET", "Europe/Brussels"),
+    ("MET", "Europe/Brussels"),
+    ("EET", "Europe/Athens"),
+    ("WET", "Europe/Lisbon"),
+    ("EST", "America/Panama"),
+    ("MST", "America/Phoenix"),
+    ("HST", "Pacific/Honolulu"),
+];
+
+fn time_zone(name: &str) -> &str {
+    let mut ambiguous = AMBIGUOUS_ZONES.into_iter();
+    match ambiguous.find(|(short, _)| short.eq_ignore_ascii_case(name)) {
+        Some((_, zone)) => zone,
+        None if name.is_empty() => "UTC",
+        None => name,
+    }
+}
+
+pub(super) fn add_event(record: &EventRecord, rows: &mut Rows) {
+    let (id, details) = (text::id(record.plan.event.0), &record.details);
+    let stated = |text: &String| (!text.is_empty()).then(|| text.clone());
+    let types = (0..=u16::MAX).zip(&details.ticket_types);
+    rows.ticket_types
+        .extend(types.map(|(type_no, known)| TicketTypeRow {
+            event_id: id.clone(),
+            type_no,
+            name: known.name.clone(),
+        }));
+    let currency = currency(record);
+    rows.events.push(EventRow {
+        id,
+        house_id: text::id(record.organizer),
+        name: record.name.clone(),
+        venue: record.venue.clone(),
+        town: stated(&details.town),
+        time_zone: time_zone(&details.time_zone).to_owned(),
+        starts_at: details.starts_at.map(text::time),
+        ends_at: details.ends_at.map(text::time),
+        sale: sale_name(record.plan.rules.sale).to_owned(),
+        opens_at: text::time(record.plan.rules.opens_at),
+        currency_digits: decimals(&currency).into(),
+        currency,
+        created_at: text::time(record.created_at),
+    });
+}
+
+pub(super) fn version(record: &EventRecord, section: SectionNo) -> SectionVersion {
+    let (plan, name) = (record.plan.section(section), record.section_name(section));
+    SectionVersion {
+        event_id: text::id(record.plan.event.0),
+        section_no: section.0,
+        fingerprint: fingerprint_of(&(plan, name, record.details.chart)).cast_signed(),
+    }
+}
+
+/// The rows of the first of these sections and of their seats: at least one, unless the event was deleted.
+///
+/// # Errors
+/// The event has no such section, or a replica is being rebuilt.
+pub async fn sections(reader: &Reader, event: EventId, numbers: &[u16]) -> Result<Page, Problem> {
+    let read = |open: OpenEvent| {
+        let numbers = numbers.to_vec();
+        reader.run(move |_| section_rows(&open.context, &open.record, &numbers))
+    };
+    let page = Box::pin(reader.context.read_event(event, read)).await?;
+    Ok(page.unwrap_or_else(|| Page {
+        deleted_events: vec![text::id(event.0)],
+        ..Page::default()
+    }))
+}
+
+fn section_rows(context: &Context, record: &EventRecord, numbers: &[u16]) -> Result<Page, Problem> {
+    let mut page = Page::default();
+    let places = Places::of(context, record)?;
+    for section in numbers.iter().copied().map(SectionNo) {
+        let plan = record.plan.section(section);
+        let plan =
+            plan.ok_or_else(|| Problem::field("numbers", "the event has no such section"))?;
+        let version = version(record, section);
+        page.rows.sections.push(SectionRow {
+            event_id: version.event_id,
+            section_no: section.0,
+            name: record.section_name(section).to_owned(),
+            category: places.in_hall(section).and_then(|it| it.category_name),
+            is_numbered: matches!(plan.layout, Layout::Seated(_)),
+            capacity: plan.layout.capacity().into(),
+            price: whole(plan.price),
+            fingerprint: version.fingerprint,
+        });
+        if let Layout::Seated(grid) = &plan.layout {
+            let cells = (0..grid.cells()).map(|cell| SeatNo(cell as u16));
+            let seats: Vec<SeatNo> = cells.filter(|seat| grid.has_seat(*seat)).collect();
+            for seats in seats.chunks(LOCKED_SEATS) {
+                add_seats(context, &places, section, seats, &mut page.rows)?;
+            }
+        }
+        if page.rows.seats.len() >= PAGE_SEATS {
+            break;
+        }
+    }
+    Ok(page)
+}
+
+pub(super) fn add_seats(
+    context: &Context,
+    places: &Places<'_>,
+    section: SectionNo,
+    seats: &[SeatNo],
+    rows: &mut Rows,
+) -> Result<(), Problem> {
+    let (record, event) = (places.record(), places.record().plan.event);
+    let plan = record.plan.section(section);
+    let Some((plan, Layout::Seated(grid))) = plan.map(|plan| (plan, &plan.layout)) else {
+        return Ok(());
+    };
+    let key = SectionKey { event, section };
+    let sold: Vec<bool> = context.read(plan.shard, |ledger, _| {
+        let sold = seats.iter().map(|seat| is_sold(ledger, key, *seat));
+        sold.collect()
+    })?;
+    let event_id = text::id(event.0);
+    for (&seat, is_sold) in seats.iter().zip(sold) {
+        let place = places.seat(section, seat);
+        // Holds are not in the record, so the plan decides about a seat that is not sold.
+        let status = match (is_sold, grid.blocked.binary_search(&seat).is_ok()) {
+            (true, _) => "sold",
+            (false, true) => "blocked",
+            (false, false) => "available",
+        };
+        rows.seats.push(SeatRow {
+            event_id: event_id.clone(),
+            section_no: section.0,
+            seat_no: seat.0,
+            seat_id: seat_ids::seat_id(record.section_name(section), grid.seats_per_row, seat),
+            block: place.block,
+            row_label: place.row_label,
+            seat_label: place.seat_label,
+            price: whole(plan.price),
+            status: status.to_owned(),
+        });
+    }
+    Ok(())
+}
+
+/// Whether the seat has a valid ticket, which may be listed for resale.
+fn is_sold(ledger: &Ledger, key: SectionKey, seat: SeatNo) -> bool {
+    let seats = ledger.seats();
+    let status = seats
+        .section(key)
+        .and_then(|section| section.state_of(seat));
+    status == Some(SeatStatus::Sold) || seats.ticket_on_sale(key, seat).is_some()
+}

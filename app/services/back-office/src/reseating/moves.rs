@@ -1,0 +1,177 @@
+//! Changes of seats and ticket types by the box office for tickets of a paid order.
+
+
+use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest};
+use api_types::orders::Price;
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::{AuditContext, Task};
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use ledger::{TicketId, version};
+use ledger::command::{Command, MoveTickets, MovedPrice};
+use ledger::limits::{SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX};
+use ledger::office::OfficeWay;
+use ledger::orders::Order;
+use sale::orders::{FoundOrder, companions, find_visible, move_answers};
+
+use super::exchange::Exchange;
+use super::new_seats::{NewSeats, check_in_shards};
+
+/// Gives tickets other seats or types, or exchanges them for another event.
+pub async fn create(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    MoveQuery { check }: MoveQuery,
+    request: MoveRequest,
+) -> Result<MoveAnswer, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    context.require(&caller, Task::Orders, &record)?;
+    let FoundOrder::Open(order) = found else {
+        return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
+    };
+    let other = request.event_id.as_deref();
+    if let Some(event) = other.filter(|it| text::parse_event(it) != Some(order.event)) {
+        let exchange = Exchange::new(context, caller, (&record, &order), event, &request)?;
+        return Box::pin(exchange.answer(&audit, check)).await;
+    }
+    let seats = NewSeats::read(&request, (&record, &order), &record)?;
+    let mut moved = move_command(&request, &seats, &order, caller);
+    let pay_out = request.pay_out.unwrap_or(true);
+    check_version(
+        context,
+        &record,
+        &order,
+        &seats,
+        !pay_out || !moved.types.is_empty(),
+    )?;
+    check_places(&order, &moved.tickets)?;
+    if !moved.types.is_empty() {
+        companions::check_change(&record, Some(&order), &seats.tickets, &seats.typed)?;
+    }
+    // Both at the same moment: the clerk takes the difference.
+    let (before, after, has_journal) = context.read(order.id.home(), |ledger, _| {
+        let before = ledger.order(order.id).unwrap_or(&order).amount();
+        let has_journal = ledger.version() >= version::JOURNAL;
+        (before, ledger.price_after_move(&moved), has_journal)
+    })?;
+    if let MovedPrice::New { method, .. } = &mut moved.price
+        && has_journal
+        && after.is_some_and(|after| after < before)
+    {
+        // The method only names the clerk who pays out: each part of the difference goes back the way it came.
+        *method = match pay_out {
+            true => OfficeWay::Cash.method(caller.person.0),
+            false => String::new(),
+        };
+    }
+    if !check {
+        propose(context, &audit, &order, &seats, moved).await?;
+        move_answers(context, &record, order.id).await?;
+    }
+    Ok(MoveAnswer {
+        before: Price::of(&record, before),
+        after: after.map(|amount| Price::of(&record, amount)),
+        order_id: None,
+    })
+}
+
+/// Each moved ticket takes a further place of its order. Void tickets do not count, because the request may be a repetition.
+pub(super) fn check_places(order: &Order, tickets: &[TicketId]) -> Result<(), Problem> {
+    let wanted = order.tickets().filter(|id| tickets.contains(id)).count();
+    let max = SEATS_PER_ORDER_MAX;
+    let left = max.saturating_sub(order.legs.iter().map(|leg| leg.count()).sum());
+    if wanted <= usize::from(left) {
+        return Ok(());
+    }
+    let detail = format!(
+        "an order has at most {max} tickets, and each moved one counts again: move up to {left}, or refund the tickets and sell the new seats"
+    );
+    let problem = Problem::new(Code::TOO_MANY_SEATS, detail);
+    Err(problem.with("max", max).with("left", left))
+}
+
+/// Refuses a move that needs a higher cluster version. `has_new_fields`: it changes types, or leaves a debt.
+fn check_version(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    seats: &NewSeats,
+    has_new_fields: bool,
+) -> Result<(), Problem> {
+    let home = order.id.home();
+    context.require_version(home, version::AFTER_SALE)?;
+    if has_new_fields {
+        context.require_version(home, version::EXCHANGES.max(version::JOURNAL))?;
+    }
+    if !order.is_local() || seats.legs.iter().any(|leg| leg.shard != home) {
+        context.require_feature(&record.plan, version::AFTER_SALE)?;
+    }
+    let mut sections = seats.typed.chunk_by(|(one, _), (next, _)| one.0 == next.0);
+    if sections.any(|seats| seats.len() > SEATS_PER_LEG_MAX)
+        && context.read(home, |ledger, _| ledger.version())? < version::RESERVATIONS
+    {
+        let detail = format!("at most {SEATS_PER_LEG_MAX} seats of one section at a time");
+        return Err(Problem::new(Code::TOO_MANY_SEATS, detail));
+    }
+    Ok(())
+}
+
+async fn propose(
+    context: &Context,
+    audit: &AuditContext,
+    order: &Order,
+    seats: &NewSeats,
+    moved: MoveTickets,
+) -> Result<(), Problem> {
+    let (home, deadline) = (order.id.home(), context.config.limits.deadline);
+    // The audit entry comes first, so that no move lacks one. A move that is refused or repeated gets none.
+    let is_new = context.read(home, |ledger, _| ledger.would_move(&moved))?;
+    if is_new.map_err(rejections::problem)? {
+        let mut others = seats.shards();
+        others.remove(&home);
+        check_in_shards(context, others, |it| {
+            it.check_moved_seats(order, &moved).err()
+        })
+        .await?;
+        let action = match moved.types.is_empty() {
+            true => "order.move",
+            false => "order.change_type",
+        };
+        let about = format!("{} {} tickets", text::id(order.id.0), moved.tickets.len());
+        let entry = audit.entry(context, action, about);
+        context.add_audit_entry(entry).await?;
+    }
+    let command = Command::MoveTickets(Box::new(moved));
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    context.backend.catch_up(home, deadline).await?;
+    Ok(())
+}
+
+fn move_command(
+    request: &MoveRequest,
+    seats: &NewSeats,
+    order: &Order,
+    clerk: Caller,
+) -> MoveTickets {
+    let method = seats.way.map(|way| way.method(clerk.person.0));
+    MoveTickets {
+        order: order.id,
+        tickets: seats.tickets.clone(),
+        legs: seats.legs.clone(),
+        types: match request.tickets.iter().any(|it| it.ticket_type.is_some()) {
+            true => seats.types(),
+            false => Vec::new(),
+        },
+        price: match &request.price {
+            None => MovedPrice::Kept,
+            Some(price) => MovedPrice::New {
+                expected: price.amount,
+                method: method.unwrap_or_default(),
+            },
+        },
+    }
+}

@@ -1,0 +1,133 @@
+//! The tickets of a move or an exchange with their new seats and types, as the ledger names them.
+
+
+use std::collections::BTreeSet;
+
+use after_sale::holders::check_count;
+use api_types::after_sale::{MoveRequest, MovedTicket};
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use catalogue::{EventRecord, text};
+use ledger::{Ledger, Rejection, SeatNo, SectionNo, ShardId, TicketId};
+use ledger::command::LegWant;
+use ledger::event::Layout;
+use ledger::office::OfficeWay;
+use ledger::orders::Order;
+use sale::orders::type_name;
+use sale::orders::companions::TypedSeat;
+use sale::orders::ticket_types::on_sale;
+use sale::reserve::{group_legs, named_seat};
+
+pub struct NewSeats {
+    pub legs: Vec<LegWant>,
+    /// In the sequence of the seats that `legs` has for them.
+    pub tickets: Vec<TicketId>,
+    /// In the same sequence.
+    pub typed: Vec<TypedSeat>,
+    /// How a higher price is paid.
+    pub way: Option<OfficeWay>,
+}
+
+impl NewSeats {
+    /// `record` is the event of the order, and `target` that of the new seats.
+    pub fn read(
+        request: &MoveRequest,
+        (record, order): (&EventRecord, &Order),
+        target: &EventRecord,
+    ) -> Result<Self, Problem> {
+        check_count("tickets", request.tickets.len())?;
+        let (mut seats, mut all) = (Vec::new(), Vec::new());
+        for (number, ticket) in request.tickets.iter().enumerate() {
+            let field = |name: &str| format!("tickets[{number}]{name}");
+            let seat = read_seat(ticket, target, field)?;
+            if seat.1.is_some() && seats.contains(&seat) {
+                return Err(Problem::field(
+                    field(".seat_id"),
+                    "this seat is listed twice",
+                ));
+            }
+            let unknown =
+                || Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field(".ticket_id"));
+            let id = text::parse_ticket(&ticket.ticket_id).ok_or_else(unknown)?;
+            let present = order.ticket_price(id).map_or(0, |it| it.ticket_type);
+            let named = |name: &str| on_sale(target, name, &field(".ticket_type"));
+            let kind = match (&ticket.ticket_type, type_name(record, present)) {
+                (Some(name), _) => named(name)?,
+                (None, _) if target.plan.event == order.event => present,
+                (None, Some(name)) if !target.details.ticket_types.is_empty() => named(&name)?,
+                (None, _) => 0,
+            };
+            seats.push(seat);
+            all.push((id, (seat, kind)));
+        }
+        // Every release uses this sequence, so that the ledger recognizes a repetition through another node.
+        let first_named = |section| seats.iter().position(|seat| seat.0 == section);
+        all.sort_by_key(|(_, ((section, seat), _))| (seat.is_none(), first_named(*section)));
+        let (tickets, typed): (_, Vec<TypedSeat>) = all.into_iter().unzip();
+        let seats: Vec<_> = typed.iter().map(|(seat, _)| *seat).collect();
+        let way = request.method.as_deref().map(OfficeWay::parse);
+        Ok(Self {
+            legs: group_legs(target, &seats).map_err(|why| why.at("tickets"))?,
+            tickets,
+            typed,
+            way: way.map(|way| way.ok_or_else(invalid_method)).transpose()?,
+        })
+    }
+
+    pub fn types(&self) -> Vec<u8> {
+        self.typed.iter().map(|(_, kind)| *kind).collect()
+    }
+
+    /// The shards of the tickets and of their new seats.
+    pub fn shards(&self) -> BTreeSet<ShardId> {
+        let old = self.tickets.iter().map(|ticket| ticket.shard());
+        old.chain(self.legs.iter().map(|leg| leg.shard)).collect()
+    }
+}
+
+pub fn invalid_method() -> Problem {
+    Problem::field("method", "cash, card or transfer")
+}
+
+/// Runs a command's check in the current state of each shard.
+pub async fn check_in_shards(
+    context: &Context,
+    shards: BTreeSet<ShardId>,
+    check: impl Fn(&Ledger) -> Option<Rejection> + Sync,
+) -> Result<(), Problem> {
+    let deadline = context.config.limits.deadline;
+    for shard in shards {
+        context.backend.catch_up(shard, deadline).await?;
+        match context.read(shard, |ledger, _| check(ledger))? {
+            // The same command can be under way.
+            None | Some(Rejection::Busy | Rejection::LegEnded) => {}
+            Some(why) => return Err(rejections::problem(why)),
+        }
+    }
+    Ok(())
+}
+
+fn read_seat(
+    ticket: &MovedTicket,
+    record: &EventRecord,
+    field: impl Fn(&str) -> String,
+) -> Result<(SectionNo, Option<SeatNo>), Problem> {
+    match (&ticket.seat_id, &ticket.section) {
+        (Some(id), None) => {
+            let unknown = || Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(field(".seat_id"));
+            let (section, seat) = named_seat(record, id).ok_or_else(unknown)?;
+            Ok((section, Some(seat)))
+        }
+        (None, Some(name)) => {
+            let unknown =
+                || Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field(".section"));
+            let section = record.section_no(name).ok_or_else(unknown)?;
+            let detail = "this section has numbered seats; name one in seat_id";
+            match record.plan.section(section).ok_or_else(unknown)?.layout {
+                Layout::Standing { .. } => Ok((section, None)),
+                Layout::Seated(_) => Err(Problem::field(field(".section"), detail)),
+            }
+        }
+        _ => Err(Problem::field(field(""), "either seat_id or section")),
+    }
+}

@@ -1,0 +1,114 @@
+//! Decisions on reviewed orders: delayed delivery or release. Refunds use the ordinary refund route.
+
+
+use api_types::problem::{Code, Problem};
+use api_types::review::{ReviewAnswer, ReviewDecision, ReviewRequest};
+use base::{Context, rejections};
+use base::auth::{AuditContext, Task};
+use base::events::parse_event_id;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use catalogue::backend::{SYSTEM, read_people};
+use ledger::{Timestamp, version};
+use ledger::command::Command;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use people::PeopleCommand;
+use sale::orders::{FoundOrder, answers_kept_until, find_visible, unknown_order};
+use sale::tickets::delivery::{delivered_later, delivery_time};
+
+use super::scores::ORDERS_PER_GROUP_MAX;
+
+/// Delivers the tickets of orders later, or releases the orders.
+pub async fn decide(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    event_id: &str,
+    request: ReviewRequest,
+) -> Result<ReviewAnswer, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(&caller, Task::People, &record)?;
+    if !(1..=ORDERS_PER_GROUP_MAX).contains(&request.orders.len()) {
+        let detail = format!("1 to {ORDERS_PER_GROUP_MAX} orders");
+        return Err(Problem::field("orders", detail));
+    }
+    let delivery = match request.decision {
+        ReviewDecision::Release => None,
+        ReviewDecision::Later => {
+            let at = delivery_time(&record).filter(|at| *at > context.backend.now());
+            let too_late = "the event has no date, or begins too soon to hold anything back";
+            Some(at.ok_or_else(|| Problem::field("decision", too_late))?)
+        }
+    };
+    let mut orders = Vec::with_capacity(request.orders.len());
+    for (number, id) in request.orders.iter().enumerate() {
+        let order = find_order(context, &caller, &record, id).await;
+        orders.push(order.map_err(|problem| problem.at(format!("orders[{number}]")))?);
+    }
+    // Otherwise the decision of a moment ago could be repeated, with another mail to the buyer.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    for order in orders {
+        record_decision(context, &audit, &record, &order, delivery).await?;
+    }
+    let delivered_at = delivery.map(text::time);
+    Ok(ReviewAnswer { delivered_at })
+}
+
+async fn find_order(
+    context: &Context,
+    caller: &Caller,
+    record: &EventRecord,
+    id: &str,
+) -> Result<Box<Order>, Problem> {
+    let (found, _) = find_visible(context, id, caller, Task::People, true).await?;
+    match found {
+        found if found.event() != record.plan.event => Err(unknown_order()),
+        FoundOrder::Open(order) if order.phase() == OrderPhase::Paid => Ok(order),
+        _ => Err(Problem::new(
+            Code::NOT_PAID,
+            "the order has no valid tickets",
+        )),
+    }
+}
+
+async fn record_decision(
+    context: &Context,
+    audit: &AuditContext,
+    record: &EventRecord,
+    order: &Order,
+    delivery: Option<Timestamp>,
+) -> Result<(), Problem> {
+    let id = order.id;
+    let known = read_people(&*context.backend, |people, _| people.order_review(id));
+    if known.is_some_and(|known| known.delivery == delivery) {
+        return Ok(());
+    }
+    let is_held_back = delivered_later(context, id, record).is_some();
+    let action = match delivery {
+        Some(_) => "order.deliver_later",
+        None => "order.release",
+    };
+    let command = PeopleCommand::ReviewOrder {
+        person: order.buyer,
+        order: id,
+        delivery,
+        until: answers_kept_until(record, context.backend.now()),
+    };
+    let entry = audit.entry(context, action, text::id(id.0));
+    context.store_for(order.event, Some(entry), command).await?;
+    if delivery.is_some() || !is_held_back {
+        return Ok(());
+    }
+    // The tickets go out now.
+    context.require_version(id.home(), version::ORDERS_MAILED)?;
+    let command = Command::SendTickets { order: id };
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose(id.home(), command, deadline)
+        .await?;
+    let sent = committed.outcome.map_err(rejections::problem);
+    sent.map(drop)
+}

@@ -1,0 +1,35 @@
+//! Fraud review: orders that look like a reseller's (ADR 0062, ADR 0063). Nothing happens to an order until a clerk decides,
+//! and no personal data is stored for the review: the signals are derived from the orders.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `paid_orders`, `read` | the orders of an event, and of the same house's other events, from the ledgers |
+//! | `addresses`, `patterns` | accounts whose email addresses or names suggest one owner |
+//! | `groups` | the orders of one person, card, pattern or recipient are one entry |
+//! | `signals`, `growth` | risk and trust signals, and their strength by the size of the group |
+//! | `weights` | how much each signal counts |
+//! | `scores` | the groups with the highest scores |
+//! | `list`, `view` | the orders to look at |
+//! | `decide` | delivering tickets later, or looking at an order no more |
+//! | `trial`, `rules` | the weights of a house, and what they would have done at past events |
+//!
+//! Tickets are held back in [`crate::delivery`].
+
+mod addresses;
+pub mod decide;
+mod groups;
+mod growth;
+pub mod list;
+mod paid_orders;
+mod patterns;
+mod read;
+pub mod rules;
+mod scores;
+mod signals;
+#[cfg(test)]
+mod tests;
+pub mod trial;
+mod view;
+mod weights;
+
+pub use scores::ReviewCache;

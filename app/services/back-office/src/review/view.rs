@@ -1,0 +1,104 @@
+//! Reviewed orders in responses.
+
+
+use std::collections::BTreeSet;
+
+use api_types::orders::Price;
+use api_types::problem::Problem;
+use api_types::review::{ReviewReason, ReviewedGroup, ReviewedOrder};
+use base::Context;
+use base::halls::Places;
+use catalogue::{ReviewRules, text};
+use catalogue::backend::read_people;
+use ledger::{BuyerId, Timestamp};
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use people::OrderReview;
+use sale::orders::contact::contact;
+use sale::tickets::words::order_name;
+
+use crate::office::seat_names;
+use super::paid_orders::PaidOrder;
+use super::scores::{ORDERS_PER_GROUP_MAX, Scored};
+use super::weights::{name, points};
+
+/// An order with the decision about it, if there is one.
+type Decided = (Order, Option<OrderReview>);
+
+/// The orders of a group that are paid and were not released. Empty if nobody has to look at it any more.
+pub fn open_orders(context: &Context, group: &Scored) -> Result<Vec<Decided>, Problem> {
+    let review = |order: &PaidOrder| {
+        read_people(&*context.backend, |people, _| people.order_review(order.id))
+    };
+    let mut reviewed: Vec<_> = group.orders.iter().map(|it| (it, review(it))).collect();
+    reviewed.retain(|(_, review)| review.is_none_or(|review| review.delivery.is_some()));
+    if reviewed.len() > ORDERS_PER_GROUP_MAX {
+        // Delayed orders must not hide those of a large ring that still need a decision.
+        reviewed.sort_by_key(|(_, review)| review.is_some());
+    }
+    let mut open = Vec::new();
+    for (known, review) in reviewed {
+        let order = context.read(known.id.home(), |ledger, _| ledger.order(known.id).cloned())?;
+        let order = order.filter(|order| order.phase() == OrderPhase::Paid);
+        open.extend(order.map(|order| (order, review)));
+        if open.len() == ORDERS_PER_GROUP_MAX {
+            break;
+        }
+    }
+    open.sort_by_key(|(order, _)| (order.opened_at(), order.id));
+    Ok(open)
+}
+
+/// When the tickets of all these orders come. `None` if nobody has decided about one of them.
+pub fn delivery(orders: &[Decided]) -> Option<Timestamp> {
+    let times = orders.iter().map(|(_, review)| review.as_ref()?.delivery);
+    times.collect::<Option<Vec<_>>>()?.into_iter().max()
+}
+
+pub(crate) fn reviewed_group(
+    context: &Context,
+    places: &Places<'_>,
+    rules: &ReviewRules,
+    (group, orders): (&Scored, &[Decided]),
+) -> ReviewedGroup {
+    let record = places.record();
+    let seats = orders
+        .iter()
+        .map(|(order, _)| u32::from(order.seat_count()));
+    let people: BTreeSet<BuyerId> = orders.iter().map(|(order, _)| order.buyer).collect();
+    let price = orders.iter().map(|(order, _)| order.amount()).sum();
+    let order = |(order, _): &Decided| {
+        let contact = contact(context, order.buyer);
+        let (name, email) =
+            contact.map_or((None, None), |contact| (contact.name, Some(contact.email)));
+        ReviewedOrder {
+            order_id: text::id(order.id.0),
+            number: order_name(order.id),
+            name,
+            email,
+            seats: seat_names(places, order),
+            price: Price::of(record, order.amount()),
+        }
+    };
+    let reasons = group.found.iter().map(|found| ReviewReason {
+        sign: name(found.sign).into(),
+        variant: found.variant.map(Into::into),
+        points: points(rules, found),
+        accounts: found.accounts,
+        count: found.count,
+        events: found.events,
+        names: found.names.clone(),
+    });
+    // What does not count for the house is no reason.
+    let mut reasons: Vec<ReviewReason> = reasons.filter(|found| found.points != 0).collect();
+    reasons.sort_by_key(|found| -found.points);
+    ReviewedGroup {
+        score: group.score,
+        delivered_at: delivery(orders).map(text::time),
+        people: people.len(),
+        tickets: seats.sum(),
+        price: Price::of(record, price),
+        orders: orders.iter().map(order).collect(),
+        reasons,
+    }
+}

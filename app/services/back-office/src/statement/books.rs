@@ -1,0 +1,156 @@
+//! The sums of a month in one currency.
+
+
+use std::collections::BTreeMap;
+
+use api_types::statement::{AccountBalance, CurrencyStatement, TaxSum};
+use catalogue::text;
+use catalogue::archive::AccountSum;
+use ledger::{BuyerId, Timestamp};
+use ledger::journal::{Account, Posting, Totals};
+use ledger::office::{OfficeWay, Till};
+use sale::receipts::content::Content;
+
+use crate::lists::documents::{Amounts, self};
+use crate::lists::money::whole;
+
+#[derive(Default)]
+pub struct Books {
+    accounts: BTreeMap<Account, Turnover>,
+    /// The postings of the month.
+    posted: Totals,
+    /// The documents of the month, by basis points; `None` for those that state no tax.
+    documents: BTreeMap<Option<u16>, Amounts>,
+}
+
+/// Minor units.
+#[derive(Clone, Copy, Default)]
+struct Turnover {
+    /// Debits less credits before the month.
+    opening: i128,
+    debit: i128,
+    credit: i128,
+}
+
+impl Turnover {
+    fn add(&mut self, other: Self) {
+        self.opening += other.opening;
+        self.debit += other.debit;
+        self.credit += other.credit;
+    }
+}
+
+impl Books {
+    /// Adds a posting of the month that begins at `start`, or an earlier one.
+    pub fn add_posting(&mut self, posting: &Posting, start: Timestamp) {
+        let amount = i128::from(posting.amount);
+        if posting.at < start {
+            self.accounts.entry(posting.debit).or_default().opening += amount;
+            self.accounts.entry(posting.credit).or_default().opening -= amount;
+        } else {
+            self.accounts.entry(posting.debit).or_default().debit += amount;
+            self.accounts.entry(posting.credit).or_default().credit += amount;
+            self.posted.add(posting);
+        }
+    }
+
+    /// Adds postings from before the month.
+    pub fn add_earlier(&mut self, sum: &AccountSum) {
+        let balance = i128::from(sum.debit) - i128::from(sum.credit);
+        self.accounts.entry(sum.account).or_default().opening += balance;
+    }
+
+    pub fn merge(&mut self, other: Self) {
+        for (account, turnover) in other.accounts {
+            self.accounts.entry(account).or_default().add(turnover);
+        }
+        self.posted.merge(&other.posted);
+        for (rate, amounts) in other.documents {
+            self.add_amounts(rate, amounts);
+        }
+    }
+
+    fn add_amounts(&mut self, rate: Option<u16>, amounts: Amounts) {
+        let sum = self.documents.entry(rate).or_default();
+        *sum = std::array::from_fn(|at| sum[at] + amounts[at]);
+    }
+
+    pub fn add_document(&mut self, document: &Content) {
+        for (rate, amounts) in documents::by_rate(document) {
+            self.add_amounts(rate.map(|rate| rate.basis_points), amounts);
+        }
+    }
+
+    /// `clerk` gives the name of a clerk.
+    pub fn view(
+        &self,
+        currency: String,
+        clerk: impl Fn(BuyerId) -> Option<String>,
+    ) -> CurrencyStatement {
+        let account = |name: &str| self.balance(name, |account| account.name() == name);
+        let till = |till: Till| AccountBalance {
+            clerk_id: Some(text::id(till.clerk.0)),
+            clerk: clerk(till.clerk),
+            ..self.balance(till.way.name(), |account| account.till() == Some(till))
+        };
+        let tills = self.accounts.keys().filter_map(|account| account.till());
+        CurrencyStatement {
+            currency,
+            accounts: account_names().map(account).collect(),
+            tills: tills.map(till).collect(),
+            tax: self.tax(),
+        }
+    }
+
+    /// The sum of the wanted accounts.
+    fn balance(&self, name: &str, is_wanted: impl Fn(Account) -> bool) -> AccountBalance {
+        let mut sum = Turnover::default();
+        for (_, turnover) in self.accounts.iter().filter(|(it, _)| is_wanted(**it)) {
+            sum.add(*turnover);
+        }
+        AccountBalance {
+            account: name.to_owned(),
+            clerk_id: None,
+            clerk: None,
+            opening: whole(sum.opening),
+            debit: whole(sum.debit),
+            credit: whole(sum.credit),
+            closing: whole(sum.opening + sum.debit - sum.credit),
+        }
+    }
+
+    /// The gross amounts add up to [`Totals::invoiced`] of the month's postings.
+    fn tax(&self) -> Vec<TaxSum> {
+        let sum = |rate, [net, tax, gross]: Amounts, without_documents| TaxSum {
+            rate,
+            without_documents,
+            net,
+            tax,
+            gross,
+        };
+        let stated = self.documents.iter().rev();
+        let stated = stated.map(|(rate, amounts)| sum(*rate, *amounts, false));
+        let mut sums: Vec<TaxSum> = stated.collect();
+        let gross: i64 = sums.iter().map(|sum| sum.gross).sum();
+        let rest = whole(self.posted.invoiced()) - gross;
+        sums.extend((rest != 0).then(|| sum(None, [rest, 0, rest], true)));
+        sums
+    }
+}
+
+/// All accounts, with the tills of a payment method as one.
+fn account_names() -> impl Iterator<Item = &'static str> {
+    let others = [
+        Account::PaidOtherwise,
+        Account::PendingRefunds,
+        Account::Owed,
+        Account::Credit,
+        Account::Sales,
+        Account::Fees,
+        Account::Chargebacks,
+        Account::Exchanges,
+    ];
+    std::iter::once(Account::Provider.name())
+        .chain(OfficeWay::ALL.map(OfficeWay::name))
+        .chain(others.map(Account::name))
+}

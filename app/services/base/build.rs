@@ -1,0 +1,5 @@
+//! Generator of the tables of texts.
+
+fn main() {
+    text_tables::generate();
+}

@@ -1,0 +1,81 @@
+//! Audit log entries for what organizers and operators change through the HTTP API.
+
+
+use api_types::problem::Problem;
+use catalogue::{Actor, AuditEntry, AuditRecord, CatalogueCommand, CatalogueRejection, text};
+
+use crate::{Context, rejections};
+use crate::context::query::query;
+use crate::identity::Caller;
+
+/// The request's id. The middleware adds it to requests of all roles but buyers.
+#[derive(Clone)]
+pub struct RequestId(pub String);
+
+/// The caller and the request of a change, for its audit log entry.
+#[derive(Clone)]
+pub struct AuditContext {
+    pub caller: Caller,
+    pub request: String,
+}
+
+impl AuditContext {
+    /// `about` names what is changed: an id, and what else a reader of the audit log needs.
+    pub fn entry(&self, context: &Context, action: &str, about: String) -> AuditEntry {
+        AuditEntry {
+            id: context.random_id(),
+            actor: context.actor(&self.caller),
+            request: self.request.clone(),
+            action: action.to_owned(),
+            about,
+        }
+    }
+}
+
+impl Context {
+    /// The caller as the audit log names it.
+    pub fn actor(&self, caller: &Caller) -> Actor {
+        let role = caller.role.name().to_owned();
+        match caller.key {
+            None => Actor::Person {
+                id: caller.person.0,
+                role,
+            },
+            Some(id) => {
+                let record = self.backend.api_key(id);
+                let name = record.map_or(String::new(), |record| record.name);
+                Actor::Key { id, name, role }
+            }
+        }
+    }
+
+    /// Records a change that is made outside the catalogue. The catalogue records its own changes.
+    pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<(), Problem> {
+        let deadline = self.config.limits.deadline;
+        let added =
+            self.backend
+                .propose_catalogue(entry, CatalogueCommand::AddAuditEntry, deadline);
+        match added.await?.outcome {
+            // A cluster that still runs an older version has no audit log.
+            Ok(_) | Err(CatalogueRejection::VersionTooLow { .. }) => Ok(()),
+            Err(rejection) => Err(rejections::catalogue(rejection)),
+        }
+    }
+}
+
+
+/// The audit records whose details contain an id, oldest first. With `action`, only those of that kind. A node without a read model
+/// has only the newest records.
+pub async fn audit_records(
+    context: &Context,
+    id: u128,
+    action: Option<&'static str>,
+) -> Vec<AuditRecord> {
+    let mut records = context.backend.audit_records(&text::id(id));
+    records.retain(|record| action.is_none_or(|action| record.entry.action == action));
+    let indexed = query(context, move |history| history.audit_records(id, action)).await;
+    records.extend(indexed.unwrap_or_default());
+    records.sort_by_key(|record| record.number);
+    records.dedup_by_key(|record| record.number);
+    records
+}

@@ -1,0 +1,175 @@
+//! The addresses to which webhooks may be sent. Organizers choose the URLs, so they must not reach the operator's network.
+
+
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::sync::LazyLock;
+use std::time::Duration;
+
+use http::Uri;
+
+use crate::address_block::AddressBlock;
+
+/// Blocks of IANA's special-purpose registries that are not globally reachable, and multicast. IPv6 outside `2000::/3` is refused
+/// as a whole, which covers unique local, link-local and multicast addresses and NAT64.
+static NOT_PUBLIC: LazyLock<[AddressBlock; 19]> = LazyLock::new(|| {
+    [
+        "0.0.0.0/8",
+        "10.0.0.0/8",
+        "100.64.0.0/10",
+        "127.0.0.0/8",
+        // Azure's platform address, which only its virtual machines reach.
+        "168.63.129.16",
+        "169.254.0.0/16",
+        "172.16.0.0/12",
+        "192.0.0.0/24",
+        "192.0.2.0/24",
+        "192.88.99.0/24",
+        "192.168.0.0/16",
+        "198.18.0.0/15",
+        "198.51.100.0/24",
+        "203.0.113.0/24",
+        "224.0.0.0/3",
+        // With Teredo.
+        "2001::/23",
+        "2001:db8::/32",
+        // 6to4.
+        "2002::/16",
+        "3fff::/20",
+    ]
+    .map(|block| block.parse().expect("the table has valid blocks"))
+});
+
+/// What the operator allows in addition to HTTPS to public addresses.
+#[derive(Clone, Debug, Default)]
+pub struct Destinations {
+    pub allowed: Vec<AddressBlock>,
+    pub allows_http: bool,
+}
+
+impl Destinations {
+    pub fn allows_address(&self, address: IpAddr) -> bool {
+        let is_in = |blocks: &[AddressBlock]| blocks.iter().any(|block| block.contains(address));
+        let is_global = match address {
+            IpAddr::V4(_) => true,
+            IpAddr::V6(v6) => v6.segments()[0] >> 13 == 1,
+        };
+        is_in(&self.allowed) || (is_global && !is_in(&*NOT_PUBLIC))
+    }
+
+    /// Checks everything that needs no name resolution. The transport checks the resolved addresses of each connection.
+    ///
+    /// # Errors
+    /// What is wrong, without any part of the URL.
+    pub fn check_url(&self, url: &str) -> Result<Uri, &'static str> {
+        const MALFORMED: &str = "a URL as in https://example.org/webhooks";
+        if !url.bytes().all(|byte| byte.is_ascii_graphic()) {
+            return Err("ASCII without spaces; percent-encode other characters");
+        }
+        if url.contains('#') {
+            return Err("a URL without a fragment");
+        }
+        let uri: Uri = url.parse().map_err(|_| MALFORMED)?;
+        match uri.scheme_str() {
+            Some("https") => {}
+            Some("http") if self.allows_http => {}
+            _ => return Err("a URL that begins with https://"),
+        }
+        let authority = uri.authority().ok_or(MALFORMED)?;
+        if authority.as_str().contains('@') {
+            return Err("a URL without user name and password; verify the signature instead");
+        }
+        let host = authority.host();
+        let has_port = authority.as_str().len() > host.len();
+        if has_port && authority.port_u16().is_none_or(|port| port == 0) {
+            return Err("a port from 1 to 65535");
+        }
+        let is_name = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
+        let address: Option<IpAddr> = match host.strip_prefix('[') {
+            Some(rest) => {
+                let v6 = rest.trim_end_matches(']').parse::<Ipv6Addr>();
+                Some(v6.map_err(|_| MALFORMED)?.into())
+            }
+            None if host.is_empty() || !host.bytes().all(is_name) => return Err(MALFORMED),
+            None => host.parse::<Ipv4Addr>().ok().map(IpAddr::from),
+        };
+        match address.is_none_or(|address| self.allows_address(address)) {
+            true => Ok(uri),
+            false => Err("a public address; the operator can allow others in webhooks.allow"),
+        }
+    }
+}
+
+/// Time for one attempt, from name resolution to the head of the answer.
+pub const ATTEMPT_DEADLINE: Duration = Duration::from_secs(15);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn allows(destinations: &Destinations, address: &str) -> bool {
+        destinations.allows_address(address.parse().expect("an address"))
+    }
+
+    #[test]
+    fn only_public_addresses_are_allowed_by_default() {
+        let refused = "0.0.0.0 0.1.2.3 10.0.0.0 10.255.255.255 100.64.0.0 100.127.255.255 127.0.0.1 127.255.0.9 168.63.129.16 \
+            169.254.169.254 172.16.0.0 172.31.255.255 192.0.0.170 192.0.2.1 192.168.1.1 198.19.0.1 224.0.0.1 240.0.0.1 \
+            255.255.255.255 :: ::1 ::10.0.0.1 ::ffff:127.0.0.1 ::ffff:8.8.8.8 64:ff9b::a00:1 64:ff9b:1::1 100::1 2001::1 \
+            2001:db8::1 2002:a00:1::1 3fff::1 4000::1 fc00::1 fd00:ec2::254 fe80::1 fec0::1 ff02::1";
+        for address in refused.split_whitespace() {
+            assert!(!allows(&Destinations::default(), address), "{address}");
+        }
+        let public = "1.0.0.0 9.255.255.255 11.0.0.0 100.63.255.255 100.128.0.0 128.0.0.0 169.255.0.0 172.15.255.255 172.32.0.0 \
+            192.169.0.0 223.255.255.255 2001:200::1 2003::1 2a00::1";
+        for address in public.split_whitespace() {
+            assert!(allows(&Destinations::default(), address), "{address}");
+        }
+    }
+
+    #[test]
+    fn the_operator_allows_exactly_the_listed_blocks() {
+        let blocks = ["10.1.0.0/16", "fd00::/64"].map(|block| block.parse().expect("a block"));
+        let destinations = Destinations {
+            allowed: blocks.to_vec(),
+            allows_http: false,
+        };
+        for address in ["10.1.2.3", "::ffff:10.1.2.3", "fd00::9", "11.0.0.0"] {
+            assert!(allows(&destinations, address), "{address}");
+        }
+        for address in ["10.2.0.0", "127.0.0.1", "fd00:0:0:1::", "64:ff9b::a01:203"] {
+            assert!(!allows(&destinations, address), "{address}");
+        }
+    }
+
+    #[test]
+    fn urls_are_checked_without_name_resolution() {
+        let check = |url: &str| Destinations::default().check_url(url).map(drop);
+        for url in [
+            "https://a.example",
+            "https://a.example:8443/b?token=c",
+            "https://[2a00::1]/",
+        ] {
+            assert_eq!(check(url), Ok(()), "{url}");
+        }
+        for url in [
+            "",
+            "a.example",
+            "https://",
+            "https://:443/",
+            "http://a.example",
+            "ftp://a.example",
+            "https://user:password@a.example",
+            "https://a.example:0",
+            "https://a.example:65536",
+            "https://a.example/#b",
+            "https://a.example/\0",
+            "https://a.example/ä",
+            "https://10.0.0.1",
+            "https://[::1]:8443",
+            "https://[fe80::1%25eth0]",
+            "https://[127.0.0.1]",
+        ] {
+            assert!(check(url).is_err(), "{url}");
+        }
+    }
+}

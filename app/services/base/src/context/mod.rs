@@ -1,0 +1,165 @@
+//! The context in which services run: the node's replicas, settings and keys.
+
+pub mod query;
+mod random;
+pub mod replicas;
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use catalogue::{KeyId, SCANNERS_MAX};
+use catalogue::backend::Backend;
+use payments::PaymentGateway;
+use tokio::time::Instant;
+
+use crate::caches::archives::OpenArchives;
+use crate::caches::claims::Claims;
+use crate::caches::halls::Halls;
+use crate::caches::paper_logos::PaperLogos;
+use crate::clients::RequestRates;
+use crate::config::ApiConfig;
+use crate::identity::{Identities, SessionTokens};
+use crate::keys::{PassTokens, QueueTokens, TicketKeys};
+use crate::keys::code_id::CodeIds;
+use crate::metrics::Metrics;
+use crate::pools::{Calculations, Pools, Tenant};
+use crate::read_model::HistorySlot;
+use crate::short_cache::ShortCache;
+use crate::tasks::Tasks;
+
+/// Limits the proposals for one scanner while the system group is slow or has no leader.
+const CONTACT_PAUSE_MS: u64 = 30_000;
+
+/// Shared by requests and background jobs. Clones share one allocation.
+///
+/// State that only one feature uses, such as a cache, is a parameter of that feature's functions instead.
+#[derive(Clone)]
+pub struct Context(Arc<Scope>);
+
+/// The state that a [`Context`] shows: the live one, or one archived event.
+pub struct Scope {
+    pub backend: Arc<dyn Backend>,
+    /// Whose shares of the pools the work in this context uses.
+    pub tenant: Tenant,
+    pub calculations: Calculations,
+    /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.
+    pub imports: Calculations,
+    /// `None` in the live context.
+    live: Option<Context>,
+    resources: Arc<Resources>,
+}
+
+/// The fields that all contexts of a node share.
+pub struct Resources {
+    pub archives: OpenArchives,
+    pub config: ApiConfig,
+    pub gateway: Arc<dyn PaymentGateway>,
+    pub metrics: Metrics,
+    /// The node's read model.
+    pub history: HistorySlot,
+    /// Origin of the times in `rates`.
+    pub started: Instant,
+    pub rates: Arc<RequestRates>,
+    pub identities: Identities,
+    pub session_tokens: SessionTokens,
+    pub queue_tokens: QueueTokens,
+    pub ticket_keys: TicketKeys,
+    pub code_ids: CodeIds,
+    pub pass_tokens: PassTokens,
+    pub paper_logos: PaperLogos,
+    pub halls: Halls,
+    pub(crate) claims: Claims,
+    /// Scanners whose contact this node has proposed within [`CONTACT_PAUSE_MS`].
+    pub proposed_contacts: ShortCache<KeyId, ()>,
+    pub pools: Pools,
+    pub tasks: Tasks,
+}
+
+impl Deref for Context {
+    type Target = Scope;
+
+    fn deref(&self) -> &Scope {
+        &self.0
+    }
+}
+
+impl Deref for Scope {
+    type Target = Resources;
+
+    fn deref(&self) -> &Resources {
+        &self.resources
+    }
+}
+
+impl Context {
+    /// # Errors
+    /// The reason why a configured key cannot be used.
+    pub fn new(
+        backend: Arc<dyn Backend>,
+        config: ApiConfig,
+        gateway: Arc<dyn PaymentGateway>,
+    ) -> Result<Self, String> {
+        let session_tokens = SessionTokens::new(&config);
+        let metrics = Metrics::new();
+        let resources = Arc::new(Resources {
+            archives: OpenArchives::default(),
+            identities: Identities::new(&config, &session_tokens)?,
+            session_tokens,
+            queue_tokens: QueueTokens::new(&config.queue_keys)?,
+            ticket_keys: TicketKeys::new(&config.ticket_keys)?,
+            code_ids: PassTokens::new(&config.wallet_key).code_ids(),
+            pass_tokens: PassTokens::new(&config.wallet_key),
+            paper_logos: PaperLogos::default(),
+            halls: Halls::default(),
+            claims: Claims::default(),
+            proposed_contacts: ShortCache::new(CONTACT_PAUSE_MS, SCANNERS_MAX),
+            pools: Pools::new(&config.limits, &metrics),
+            tasks: Tasks::new(config.limits.tasks_max),
+            started: Instant::now(),
+            rates: Arc::new(RequestRates::new(&config.client_limits)),
+            history: HistorySlot::new(),
+            metrics,
+            config,
+            gateway,
+        });
+        Ok(Self::of(resources, backend, None, Tenant::default()))
+    }
+
+    fn of(
+        resources: Arc<Resources>,
+        backend: Arc<dyn Backend>,
+        live: Option<Self>,
+        tenant: Tenant,
+    ) -> Self {
+        Self(Arc::new(Scope {
+            backend,
+            tenant,
+            calculations: Calculations::new(&resources.pools.calculations, tenant),
+            imports: Calculations::new(&resources.pools.imports, tenant),
+            live,
+            resources,
+        }))
+    }
+
+    /// The context of the live state for a request of `tenant`. Contexts that are derived from it keep the tenant.
+    #[must_use]
+    pub fn for_tenant(&self, tenant: Tenant) -> Self {
+        let backend = self.live().backend.clone();
+        Self::of(self.0.resources.clone(), backend, None, tenant)
+    }
+
+    /// The context of the live state, for reads of other events and of what belongs to no event, such as credit.
+    pub fn live(&self) -> Self {
+        self.0.live.as_ref().unwrap_or(self).clone()
+    }
+
+    /// Whether this context came from [`Self::in_archive`].
+    pub fn is_archive(&self) -> bool {
+        self.0.live.is_some()
+    }
+
+    pub(crate) fn with_backend(&self, backend: Arc<dyn Backend>) -> Self {
+        let resources = self.0.resources.clone();
+        Self::of(resources, backend, Some(self.live()), self.tenant)
+    }
+}

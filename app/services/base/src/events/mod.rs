@@ -1,0 +1,17 @@
+//! Event ids in requests, and the wait for the shards of an event.
+
+mod installation;
+
+use api_types::problem::{Code, Problem};
+use catalogue::text;
+use ledger::EventId;
+
+pub use installation::wait_until_installed;
+
+pub fn parse_event_id(id: &str) -> Result<EventId, Problem> {
+    text::parse_event(id).ok_or_else(unknown)
+}
+
+pub fn unknown() -> Problem {
+    Problem::new(Code::EVENT_UNKNOWN, "no such event")
+}

@@ -1,0 +1,14 @@
+//! Hall plans and pictures: documents that organizers upload and events refer to.
+//!
+//! A document never changes, so its address can be cached for ever. Routes that read one are public, as the shop's pages are.
+
+mod categories;
+mod documents;
+pub mod find;
+pub mod image;
+mod place;
+pub mod seat_ids;
+
+pub use find::hall as load_hall;
+pub use image::Picture;
+pub use place::{InHall, Places};

@@ -1,0 +1,220 @@
+//! Finding and claiming homes.
+
+
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use catalogue::Lookup;
+use catalogue::backend::{BackendError, read};
+use cluster::route::{fixed_home, registrar};
+use ledger::{BuyerId, Command, EventId, Receipt, Rejection, ShardId, version};
+use ledger::event::EventPlan;
+use ledger::quota::{Claimant, Counter};
+use tokio::sync::oneshot;
+use tokio::time::{Instant, sleep_until, timeout};
+
+use crate::{Context, rejections};
+use crate::caches::claims::{Claim, Lane};
+
+/// A node claims cards at most this often. A payment takes longer than that anyway.
+const CARD_INTERVAL: Duration = Duration::from_millis(100);
+
+impl Context {
+    /// As [`Self::require_version`] for a feature of an event, which may have to reach across its shards.
+    pub fn require_feature(&self, plan: &EventPlan, version: u16) -> Result<(), Problem> {
+        let version = match plan.is_spread() {
+            true => version.max(version::TRANSACTIONS),
+            false => version,
+        };
+        plan.shards()
+            .into_iter()
+            .try_for_each(|shard| self.require_version(shard, version))
+    }
+
+    /// Waits until the local replicas have all acknowledged changes of an event's seats and orders.
+    pub async fn catch_up_event(&self, plan: &EventPlan) -> Result<(), Problem> {
+        let all = plan
+            .shards()
+            .into_iter()
+            .map(|shard| self.backend.catch_up(shard, self.config.limits.deadline));
+        futures::future::try_join_all(all).await?;
+        Ok(())
+    }
+
+    /// The tickets that count towards a person's limit, according to the local replicas.
+    pub fn tickets_of(&self, plan: &EventPlan, person: BuyerId) -> Result<u32, Problem> {
+        let counter = Counter::Of(Claimant::Person(person));
+        let shards = plan.shards().into_iter();
+        shards
+            .map(|shard| self.read(shard, |ledger, _| ledger.own_count(plan.event, counter)))
+            .sum()
+    }
+
+    /// `None` if there is no home yet, or if this node has not learned it.
+    pub fn known_home(&self, plan: &EventPlan, claimant: Claimant) -> Option<ShardId> {
+        let event = plan.event;
+        fixed_home(plan, claimant).or_else(|| {
+            match read(&*self.backend, registrar(plan, claimant), |ledger, _| {
+                ledger.home_of(event, claimant)
+            }) {
+                Ok(home) => home,
+                // A front has no replica.
+                Err(_) => self.claims.cached(event, claimant, self.restore_count()),
+            }
+        })
+    }
+
+    fn restore_count(&self) -> u16 {
+        self.backend.restores().len() as u16
+    }
+
+    /// As [`Self::known_home`]. A front asks a core node.
+    pub async fn look_up_home(
+        &self,
+        plan: &EventPlan,
+        buyer: BuyerId,
+    ) -> Result<Option<ShardId>, Problem> {
+        let (event, person) = (plan.event, Claimant::Person(buyer));
+        if let Some(home) = self.known_home(plan, person) {
+            return Ok(Some(home));
+        }
+        let home = self
+            .backend
+            .look_up(registrar(plan, person), Lookup::Home { event, buyer });
+        Ok(home.await?.map(|shard| ShardId(shard as u16)))
+    }
+
+    /// `None` only if no claim has been acknowledged.
+    pub async fn current_home(
+        &self,
+        plan: &EventPlan,
+        claimant: Claimant,
+    ) -> Result<Option<ShardId>, Problem> {
+        if let Some(home) = self.known_home(plan, claimant) {
+            return Ok(Some(home));
+        }
+        let registrar = registrar(plan, claimant);
+        self.backend
+            .catch_up(registrar, self.config.limits.deadline)
+            .await?;
+        self.read(registrar, |ledger, _| ledger.home_of(plan.event, claimant))
+    }
+
+    /// The home of a buyer or a card, which is `wanted` if they had none.
+    pub async fn claim_home(
+        &self,
+        plan: &EventPlan,
+        claimant: Claimant,
+        wanted: ShardId,
+    ) -> Result<ShardId, Problem> {
+        if let Some(home) = self.known_home(plan, claimant) {
+            return Ok(home);
+        }
+        let lane = Lane {
+            event: plan.event,
+            registrar: registrar(plan, claimant),
+            is_for_cards: matches!(claimant, Claimant::Card(_)),
+        };
+        let (home, answer) = oneshot::channel();
+        if self.claims.enqueue(
+            lane,
+            Claim {
+                claimant,
+                wanted,
+                home,
+            },
+        )? {
+            self.tasks.spawn_always(self.clone().propose_batches(lane));
+        }
+        match timeout(self.config.limits.deadline, answer).await {
+            Ok(answer) => answer.map_err(|_| BackendError::Stopping)?,
+            Err(_) => Err(BackendError::NoLeader {
+                shard: lane.registrar,
+            }
+            .into()),
+        }
+    }
+
+    /// Lets a shard count tickets of a buyer or a card: it becomes their home, or learns which one is. Returns the home.
+    pub async fn introduce(
+        &self,
+        plan: &EventPlan,
+        claimant: Claimant,
+        shard: ShardId,
+    ) -> Result<ShardId, Problem> {
+        // Until an upgrade is finished, each shard counts for itself.
+        let has_homes = || {
+            plan.rules.claimed_homes || self.require_feature(plan, version::TRANSACTIONS).is_ok()
+        };
+        if !plan.is_spread() || !has_homes() {
+            return Ok(shard);
+        }
+        let home = self.claim_home(plan, claimant, shard).await?;
+        // A person's tickets can be moved to a third shard, which then learns the home from this one.
+        let has_to_know = home != shard || matches!(claimant, Claimant::Person(_));
+        if has_to_know
+            && self
+                .read(shard, |ledger, _| ledger.home_of(plan.event, claimant))?
+                .is_none()
+        {
+            self.propose_claims(plan.event, shard, vec![(claimant, home)])
+                .await?;
+        }
+        Ok(home)
+    }
+
+    async fn propose_batches(self, lane: Lane) {
+        let restores = self.restore_count();
+        let has_replica = self.read(lane.registrar, |_, _| ()) == Ok(());
+        while let Some(batch) = self.claims.next_batch(lane) {
+            let started = Instant::now();
+            let claims = batch.iter().map(|it| (it.claimant, it.wanted)).collect();
+            let homes = self
+                .propose_claims(lane.event, lane.registrar, claims)
+                .await;
+            for (at, claim) in batch.into_iter().enumerate() {
+                let home = homes
+                    .as_ref()
+                    .map(|homes| homes[at])
+                    .map_err(Problem::clone);
+                if let (Ok(home), false) = (&home, has_replica) {
+                    self.claims
+                        .remember(lane.event, claim.claimant, *home, restores);
+                }
+                // Fails if the request has ended.
+                let _ = claim.home.send(home);
+            }
+            if lane.is_for_cards {
+                sleep_until(started + CARD_INTERVAL).await;
+            }
+        }
+    }
+
+    async fn propose_claims(
+        &self,
+        event: EventId,
+        shard: ShardId,
+        claims: Vec<(Claimant, ShardId)>,
+    ) -> Result<Vec<ShardId>, Problem> {
+        let count = claims.len();
+        let proposed = self.backend.propose(
+            shard,
+            Command::ClaimHomes { event, claims },
+            self.config.limits.deadline,
+        );
+        let committed = proposed.await.map_err(|error| match error {
+            // A claim is nothing that the caller could see.
+            BackendError::OutcomeUnknown => BackendError::NoLeader { shard },
+            error => error,
+        })?;
+        match committed.outcome {
+            Ok(Receipt::HomesClaimed { homes }) if homes.len() == count => Ok(homes),
+            Ok(_) => Err(rejections::unexpected_receipt()),
+            Err(Rejection::EventUnknown | Rejection::VersionOld) => Err(Problem::new(
+                Code::NOT_READY,
+                "the event is being installed",
+            )),
+            Err(why) => Err(rejections::problem(why)),
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! The colour of a house. It fills surfaces with text on them, and never colours text or a button, so that no colour can make a
+//! page unreadable, in light or dark.
+
+
+use std::fmt;
+
+/// Red, green and blue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Colour(pub [u8; 3]);
+
+impl Colour {
+    const BLACK: Self = Self([0; 3]);
+
+    const WHITE: Self = Self([0xff; 3]);
+
+    /// Reads `#1b5e7a`, also with capital letters, without `#`, or as short as `#1be`.
+    pub fn parse(text: &str) -> Option<Self> {
+        let text = text.trim();
+        let digits = text.strip_prefix('#').unwrap_or(text);
+        let digits: Option<Vec<u8>> = digits
+            .chars()
+            .map(|digit| digit.to_digit(16).map(|digit| digit as u8))
+            .collect();
+        match digits?.as_slice() {
+            [r, g, b] => Some(Self([r * 17, g * 17, b * 17])),
+            [r1, r2, g1, g2, b1, b2] => Some(Self([r1 * 16 + r2, g1 * 16 + g2, b1 * 16 + b2])),
+            _ => None,
+        }
+    }
+
+    /// Black or white, whichever is read more easily on this colour. One of them always has a contrast of 4.58 or more.
+    #[must_use]
+    pub fn text(self) -> Self {
+        match self.contrast(Self::WHITE) > self.contrast(Self::BLACK) {
+            true => Self::WHITE,
+            false => Self::BLACK,
+        }
+    }
+
+    /// From 1 to 21 (WCAG 2.2, "contrast ratio").
+    fn contrast(self, other: Self) -> f64 {
+        let (one, other) = (self.luminance() + 0.05, other.luminance() + 0.05);
+        one.max(other) / one.min(other)
+    }
+
+    /// WCAG 2.2, "relative luminance".
+    fn luminance(self) -> f64 {
+        let linear = |part: u8| match f64::from(part) / 255.0 {
+            part if part <= 0.04045 => part / 12.92,
+            part => ((part + 0.055) / 1.055).powf(2.4),
+        };
+        let [red, green, blue] = self.0.map(linear);
+        0.2126 * red + 0.7152 * green + 0.0722 * blue
+    }
+}
+
+impl fmt::Display for Colour {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [red, green, blue] = self.0;
+        write!(f, "#{red:02x}{green:02x}{blue:02x}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn colours_are_read_as_people_copy_them() {
+        for (given, read) in [
+            ("#1b5e7a", "#1b5e7a"),
+            (" 1B5E7A ", "#1b5e7a"),
+            ("#1be", "#11bbee"),
+        ] {
+            let colour = Colour::parse(given).map(|colour| colour.to_string());
+            assert_eq!(colour.as_deref(), Some(read), "{given}");
+        }
+        for wrong in [
+            "",
+            "#",
+            "blue",
+            "#1b5e7",
+            "#1b5e7g",
+            "##1b5e7",
+            "#1b5e7a00",
+            "é1b5e7",
+        ] {
+            assert_eq!(Colour::parse(wrong), None, "{wrong}");
+        }
+    }
+
+    #[test]
+    fn text_can_be_read_on_every_colour() {
+        let steps = || (0..=255u8).step_by(15);
+        for red in steps() {
+            for green in steps() {
+                for blue in steps() {
+                    let colour = Colour([red, green, blue]);
+                    assert!(colour.contrast(colour.text()) > 4.5, "{colour}");
+                }
+            }
+        }
+        assert_eq!(Colour([0xf4, 0xb3, 0xc2]).text(), Colour::BLACK);
+        assert_eq!(Colour([0x1b, 0x5e, 0x7a]).text(), Colour::WHITE);
+    }
+}

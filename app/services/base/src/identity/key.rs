@@ -1,0 +1,125 @@
+//! API keys for programs: `usher_<id>_<secret>`, sent in place of an identity token. The catalogue stores a
+//! hash of each key. A node checks its own replica at every request, so it refuses a revoked key as soon as
+//! it has applied the revocation.
+//!
+//! Requests with invalid keys are answered with status 429 above [`WRONG_PER_S_MAX`]. The limit does not
+//! apply to valid keys, so an attacker cannot lock their holders out.
+
+
+use std::sync::{Mutex, PoisonError};
+
+use catalogue::{KeyId, KeyRole, text};
+use ledger::Timestamp;
+use sha2::{Digest, Sha256};
+
+use super::Role;
+
+/// The prefix of every key, by which secret scanners recognize leaked ones.
+pub const PREFIX: &str = "usher_";
+
+/// Requests with invalid keys that one node answers with the reason, per second.
+pub const WRONG_PER_S_MAX: u32 = 20;
+
+/// A key as its holder has it. It has no `Debug`, so that it does not get into logs.
+#[derive(Clone, PartialEq, Eq)]
+pub struct ApiKey {
+    pub id: KeyId,
+    pub secret: [u8; 32],
+}
+
+impl ApiKey {
+    /// `random` must come from a cryptographic source.
+    pub fn from_random(random: &[u8; 40]) -> Self {
+        let (id, secret) = random.split_at(8);
+        Self {
+            id: KeyId(u64::from_be_bytes(id.try_into().expect("8 bytes"))),
+            secret: secret.try_into().expect("32 bytes"),
+        }
+    }
+
+    /// The text to send as a bearer token.
+    pub fn text(&self) -> String {
+        format!("{PREFIX}{}_{}", self.id, text::hex(&self.secret))
+    }
+
+    pub fn parse(text: &str) -> Option<Self> {
+        let (id, secret) = text.strip_prefix(PREFIX)?.split_once('_')?;
+        let key = Self {
+            id: KeyId::parse(id)?,
+            secret: text::parse_hex(secret)?.try_into().ok()?,
+        };
+        // Each key has one valid text: capital letters are refused.
+        (key.text() == text).then_some(key)
+    }
+
+    /// The hash that the catalogue stores.
+    pub fn hash(&self) -> [u8; 32] {
+        Sha256::digest(self.secret).into()
+    }
+}
+
+pub fn role(role: KeyRole) -> Role {
+    match role {
+        KeyRole::Organizer => Role::Organizer,
+        KeyRole::Operator => Role::Operator,
+        KeyRole::Gate => Role::Gate,
+        KeyRole::ReadOnly => Role::ReadOnly,
+    }
+}
+
+/// The inverse of [`role`] and [`Role::name`].
+pub fn role_named(name: &str) -> Option<KeyRole> {
+    let mut all = KeyRole::ALL.into_iter();
+    all.find(|&known| role(known).name() == name)
+}
+
+/// The current second of the wall clock and the number of invalid keys in it.
+#[derive(Default)]
+pub struct WrongKeys(Mutex<(u64, u32)>);
+
+impl WrongKeys {
+    /// Counts an invalid key. `true` when that exceeds [`WRONG_PER_S_MAX`].
+    pub fn exceeds_limit(&self, now: Timestamp) -> bool {
+        let mut seen = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let second = now.0 / 1_000;
+        if seen.0 != second {
+            *seen = (second, 0);
+        }
+        seen.1 = seen.1.saturating_add(1);
+        seen.1 > WRONG_PER_S_MAX
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_parses_from_its_text_and_from_no_other() {
+        let key = ApiKey::from_random(&std::array::from_fn(|at| at as u8));
+        let text = key.text();
+        assert_eq!(text.len(), 6 + 16 + 1 + 64);
+        assert!(ApiKey::parse(&text) == Some(key));
+        for wrong in [
+            "",
+            "usher_",
+            &text[1..],
+            &text[..text.len() - 1],
+            &format!("{text}0"),
+            &text.to_uppercase(),
+            &text.replace("usher_0", "usher_+"),
+            &text.replace('1', "\u{661}"),
+        ] {
+            assert!(ApiKey::parse(wrong).is_none(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn the_limit_of_wrong_keys_starts_again_every_second() {
+        let wrong = WrongKeys::default();
+        let at = |second: u64| Timestamp(second * 1_000 + 7);
+        let below = (0..100).filter(|_| !wrong.exceeds_limit(at(5))).count();
+        assert_eq!(below, WRONG_PER_S_MAX as usize);
+        assert!(!wrong.exceeds_limit(at(6)));
+    }
+}

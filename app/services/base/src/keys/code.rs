@@ -1,0 +1,311 @@
+//! The code of a ticket, as short as an offline signature allows: 45 x 45 modules, which phones read in dim light.
+//!
+//! Its layout is documented for makers of scanners in `docs/integrators/ticket-codes.md`. Codes of earlier releases ([`super::verify`]) are read
+//! as well, and a code can be typed ([`ShortCode`]).
+
+
+use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
+use ledger::{EventId, SeatNo, SectionNo, TicketId};
+use sha2::{Digest, Sha256};
+
+/// Letters that QR codes write in 5.5 bits, and that addresses contain as they are.
+const ALPHABET: &[u8; 41] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ-.+*$";
+
+const LAYOUT: u8 = 2;
+
+const SIGNED: usize = 32;
+
+const BYTES: usize = SIGNED + 64;
+
+pub(super) const CHARS: usize = BYTES / 2 * 3;
+
+/// What is signed begins with this text, so that no other signature of the key can be a ticket.
+const PURPOSE: &[u8] = b"usher ticket 2";
+
+const STANDING: u16 = u16::MAX;
+
+/// What a code says about its ticket.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CodeFacts {
+    /// The ticket's code id, or its own id in a code that was issued below cluster version 5.
+    pub ticket: TicketId,
+    /// How often the ticket got a new code.
+    pub revision: u16,
+    /// First half of the event's id.
+    pub event: u64,
+    pub section: SectionNo,
+    /// `None` in a standing section.
+    pub seat: Option<SeatNo>,
+}
+
+/// The first half of an event's id, as codes contain it.
+pub fn event_half(event: EventId) -> u64 {
+    (event.0 >> 64) as u64
+}
+
+/// The first byte of the hash of a key's id.
+fn key_tag(key_id: &str) -> u8 {
+    Sha256::digest(key_id)[0]
+}
+
+pub fn sign(facts: &CodeFacts, key_id: &str, key: &SigningKey) -> String {
+    let mut bytes = Vec::with_capacity(BYTES);
+    bytes.extend([LAYOUT, key_tag(key_id)]);
+    bytes.extend(facts.ticket.0.to_be_bytes());
+    bytes.extend(facts.event.to_be_bytes());
+    bytes.extend(facts.revision.to_be_bytes());
+    bytes.extend(facts.section.0.to_be_bytes());
+    bytes.extend(facts.seat.map_or(STANDING, |seat| seat.0).to_be_bytes());
+    let signature = key.sign(&[PURPOSE, &bytes].concat());
+    bytes.extend(signature.to_bytes());
+    encode(&bytes)
+}
+
+/// The content of a code that one of `keys` has signed. `text` is everything that a scanner has read.
+pub fn verify(text: &str, keys: &[(String, VerifyingKey)]) -> Option<CodeFacts> {
+    let bytes = decode(text)?;
+    let (signed, signature) = bytes.split_at(SIGNED);
+    let signature = Signature::from_slice(signature).ok()?;
+    let message = [PURPOSE, signed].concat();
+    let mut candidates = keys.iter().filter(|(id, _)| key_tag(id) == signed[1]);
+    let is_signed = candidates.any(|(_, key)| key.verify_strict(&message, &signature).is_ok());
+    if signed[0] != LAYOUT || !is_signed {
+        return None;
+    }
+    let number = |at: usize| u16::from_be_bytes([signed[at], signed[at + 1]]);
+    let seat = Some(number(30)).filter(|seat| *seat != STANDING);
+    Some(CodeFacts {
+        ticket: TicketId(u128::from_be_bytes(signed[2..18].try_into().ok()?)),
+        event: u64::from_be_bytes(signed[18..26].try_into().ok()?),
+        revision: number(26),
+        section: SectionNo(number(28)),
+        seat: seat.map(SeatNo),
+    })
+}
+
+fn encode(bytes: &[u8]) -> String {
+    let mut text = String::with_capacity(bytes.len() / 2 * 3);
+    for pair in bytes.chunks_exact(2) {
+        let number = usize::from(pair[0]) * 256 + usize::from(pair[1]);
+        let digits = [number / 1681, number / 41 % 41, number % 41];
+        text.extend(digits.map(|digit| char::from(ALPHABET[digit])));
+    }
+    text
+}
+
+/// The first part of an address that has the length of a code. Other parts are left for later additions.
+fn decode(text: &str) -> Option<Vec<u8>> {
+    let code = text.trim().split('/').find(|part| part.len() == CHARS)?;
+    let digit = |letter: &u8| {
+        let letter = letter.to_ascii_uppercase();
+        ALPHABET.iter().position(|known| *known == letter)
+    };
+    let mut bytes = Vec::with_capacity(BYTES);
+    for letters in code.as_bytes().chunks_exact(3) {
+        let digits: Option<Vec<usize>> = letters.iter().map(digit).collect();
+        let number = digits?.into_iter().fold(0, |sum, digit| sum * 41 + digit);
+        bytes.extend(u16::try_from(number).ok()?.to_be_bytes());
+    }
+    Some(bytes)
+}
+
+/// What people type when a code cannot be read: 80 bits, which nobody can guess. Lists for doors without a connection are
+/// encrypted with keys that follow from it, so that they tell nothing about tickets that were not scanned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ShortCode(pub [u8; 10]);
+
+/// Crockford's Base32, without letters that look like digits.
+const TYPED: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+impl ShortCode {
+    /// The typed code of a signed code with this id. It is as secret as the id: see [`CodeFacts::ticket`].
+    pub fn of(ticket: TicketId, revision: u16) -> Self {
+        let hash = Sha256::new().chain_update(b"usher ticket short code 1");
+        let hash = hash.chain_update(ticket.0.to_be_bytes());
+        let hash = hash.chain_update(revision.to_be_bytes()).finalize();
+        Self(std::array::from_fn(|at| hash[at]))
+    }
+
+    /// As in `K7QM-2PXR-9TAB-CDEF`.
+    pub fn text(self) -> String {
+        let mut text = String::with_capacity(19);
+        for (number, five) in self.0.chunks_exact(5).enumerate() {
+            let bits = five
+                .iter()
+                .fold(0u64, |bits, byte| bits << 8 | u64::from(*byte));
+            for at in 0..8 {
+                if at % 4 == 0 && number + at > 0 {
+                    text.push('-');
+                }
+                let digit = bits >> (35 - 5 * at) & 31;
+                text.push(char::from(TYPED[digit as usize]));
+            }
+        }
+        text
+    }
+
+    /// Letter case, spaces and dashes do not matter, nor do letters that look like digits.
+    pub fn parse(text: &str) -> Option<Self> {
+        let letters = text
+            .chars()
+            .filter(|letter| !letter.is_whitespace() && *letter != '-');
+        let digits: Option<Vec<u64>> = letters
+            .map(|letter| {
+                let letter = match letter.to_ascii_uppercase() {
+                    'O' => '0',
+                    'I' | 'L' => '1',
+                    other => other,
+                };
+                let known = TYPED.iter().position(|known| char::from(*known) == letter);
+                known.map(|digit| digit as u64)
+            })
+            .collect();
+        let digits = digits.filter(|digits| digits.len() == 16)?;
+        let mut bytes = [0; 10];
+        for (five, digits) in bytes.chunks_exact_mut(5).zip(digits.chunks_exact(8)) {
+            let bits = digits.iter().fold(0, |bits, digit| bits << 5 | digit);
+            five.copy_from_slice(&bits.to_be_bytes()[3..]);
+        }
+        Some(Self(bytes))
+    }
+
+    /// The code that people have typed, or what stands for the code of another system. There, letter case, spaces and dashes do not
+    /// matter either.
+    pub fn read(text: &str) -> Self {
+        let text = text.trim();
+        Self::parse(text).unwrap_or_else(|| {
+            let letters = text
+                .bytes()
+                .filter(|letter| !matches!(letter, b' ' | b'\t' | b'\r' | b'\n' | b'-'));
+            let letters: Vec<u8> = letters.map(|letter| letter.to_ascii_uppercase()).collect();
+            let hash = Sha256::new().chain_update(b"usher other code 1");
+            let hash = hash.chain_update(letters).finalize();
+            Self(std::array::from_fn(|at| hash[at]))
+        })
+    }
+
+    /// The same retail barcode with other numbers of leading zeros. UPC-A has 12 digits, EAN-13 has 13 and GTIN-14 has 14, and readers
+    /// add or drop zeros to convert between them. Empty for other texts.
+    pub fn other_lengths(text: &str) -> Vec<Self> {
+        let others = Self::other_spellings(text);
+        others.iter().map(|other| Self::read(other)).collect()
+    }
+
+    /// The digits of [`Self::other_lengths`].
+    pub fn other_spellings(text: &str) -> Vec<String> {
+        const LENGTHS: [usize; 3] = [12, 13, 14];
+        let digits = text.trim().replace([' ', '-'], "");
+        if !LENGTHS.contains(&digits.len()) || !digits.bytes().all(|it| it.is_ascii_digit()) {
+            return Vec::new();
+        }
+        let number = digits.trim_start_matches('0');
+        let lengths = LENGTHS
+            .into_iter()
+            .filter(|it| *it != digits.len() && *it >= number.len());
+        lengths
+            .map(|length| format!("{number:0>length$}"))
+            .collect()
+    }
+
+    /// Names the ticket in lists for doors.
+    pub fn hash(self) -> [u8; 8] {
+        let hash = Sha256::new().chain_update(b"usher gate hash 1");
+        let hash = hash.chain_update(self.0).finalize();
+        std::array::from_fn(|at| hash[at])
+    }
+
+    /// Leads from a signed code to the row of its ticket, if that has another [`Self::hash`]. Never used for typed codes.
+    pub fn link(self) -> [u8; 8] {
+        let hash = Sha256::new().chain_update(b"usher gate link 1");
+        let hash = hash.chain_update(self.0).finalize();
+        std::array::from_fn(|at| hash[at])
+    }
+
+    /// Encrypts the ticket's details in lists for doors (AES-128-GCM).
+    pub fn key(self) -> [u8; 16] {
+        let hash = Sha256::new().chain_update(b"usher gate key 1");
+        let hash = hash.chain_update(self.0).finalize();
+        std::array::from_fn(|at| hash[at])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn facts() -> CodeFacts {
+        CodeFacts {
+            ticket: TicketId(0x0190_b1a0_7c3e_8001_8000_0000_0000_00aa),
+            revision: 3,
+            event: 0x0190_b1a0_7c3e_7000,
+            section: SectionNo(7),
+            seat: Some(SeatNo(512)),
+        }
+    }
+
+    fn keys(seed: u8) -> (SigningKey, Vec<(String, VerifyingKey)>) {
+        let key = SigningKey::from_bytes(&[seed; 32]);
+        let public = vec![("t1".to_owned(), key.verifying_key())];
+        (key, public)
+    }
+
+    #[test]
+    fn a_code_is_valid_as_an_address_and_alone_but_not_changed_or_with_another_key() {
+        let (key, public) = keys(1);
+        let code = sign(&facts(), "t1", &key);
+        assert_eq!(code.len(), CHARS);
+        let address = format!("HTTPS://TICKETS.EXAMPLE/T/{code}");
+        for text in [&code, &address, &format!("{address}/123456")] {
+            assert_eq!(verify(text, &public), Some(facts()), "{text}");
+        }
+        assert_eq!(verify(&code, &keys(2).1), None);
+        for at in 0..code.len() {
+            let mut changed = code.clone().into_bytes();
+            changed[at] = if changed[at] == b'7' { b'8' } else { b'7' };
+            let changed = String::from_utf8(changed).expect("ASCII");
+            assert_eq!(verify(&changed, &public), None, "letter {at}");
+        }
+    }
+
+    #[test]
+    fn a_short_code_is_read_as_people_type_it() {
+        let short = ShortCode::of(facts().ticket, 0);
+        let text = short.text();
+        assert_eq!((text.len(), text.matches('-').count()), (19, 3));
+        let typed = text
+            .to_lowercase()
+            .replace('-', " ")
+            .replace('1', "l")
+            .replace('0', "o");
+        assert_eq!(ShortCode::parse(&typed), Some(short));
+        assert_eq!(ShortCode::parse(&text[1..]), None);
+        assert_ne!(ShortCode::of(facts().ticket, 1), short);
+        assert_eq!(ShortCode::read(&typed), short);
+    }
+
+    #[test]
+    fn only_retail_barcodes_have_other_lengths() {
+        // The tests of the gate's page have the same examples.
+        for (text, others) in [
+            ("412345678903", &["0412345678903", "00412345678903"][..]),
+            ("0 412345 678903", &["412345678903", "00412345678903"]),
+            ("4012345678901", &["04012345678901"]),
+            ("047", &[]),
+            ("0A12345678903", &[]),
+        ] {
+            let others: Vec<_> = others.iter().map(|it| ShortCode::read(it)).collect();
+            assert_eq!(ShortCode::other_lengths(text), others, "{text}");
+        }
+    }
+
+    #[test]
+    fn codes_of_other_systems_are_read_as_people_type_them() {
+        // The tests of the gate's page have the same example.
+        for text in ["TK-0047 1a", "tk00471A\n"] {
+            assert_eq!(
+                catalogue::text::hex(&ShortCode::read(text).0),
+                "430185467fed247e7f1e"
+            );
+        }
+    }
+}

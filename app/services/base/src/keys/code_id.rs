@@ -1,0 +1,82 @@
+//! Code ids: the keyed ids by which codes name their tickets (ADR 0078).
+//!
+//! A ticket's typed code and its entry in the scanners' list follow from the id in its QR code. Ticket ids are no secrets, so the
+//! QR code contains the ticket's id and revision in encrypted form (P11). Scanners treat it as an id and need no key.
+//!
+//! The cipher is a Feistel network over the 110 free bits of the UUID. The shard stays readable, and the UUID's version tells a code
+//! id (4) from a ticket id (8).
+
+
+use ledger::TicketId;
+use sha2::{Digest, Sha256};
+
+const HIGH_MASK: u64 = u64::MAX >> 16;
+
+const LOW_MASK: u64 = u64::MAX >> 2;
+
+const VERSION_MASK: u128 = 0xf << 76;
+
+const TICKET_VERSION: u128 = 8 << 76;
+
+const CODE_VERSION: u128 = 4 << 76;
+
+const ROUNDS: u8 = 4;
+
+/// The key of all code ids. Without `Debug`, so that it does not get into logs.
+#[derive(Clone, Copy)]
+pub struct CodeIds(pub [u8; 32]);
+
+impl CodeIds {
+    /// The code id of one revision of a ticket.
+    pub fn of(self, ticket: TicketId, revision: u16) -> TicketId {
+        let plain = ticket.0 ^ u128::from(revision);
+        TicketId(self.permute(plain, 0..ROUNDS) & !VERSION_MASK | CODE_VERSION)
+    }
+
+    /// The ticket that a code with this id and revision names. Earlier codes and tokens contain the ticket's own id.
+    pub fn ticket(self, id: TicketId, revision: u16) -> TicketId {
+        if !is_code_id(id) {
+            return id;
+        }
+        let plain = self.permute(id.0, (0..ROUNDS).rev()) & !VERSION_MASK | TICKET_VERSION;
+        TicketId(plain ^ u128::from(revision))
+    }
+
+    /// Each round is its own inverse.
+    fn permute(self, id: u128, rounds: impl Iterator<Item = u8>) -> u128 {
+        rounds.fold(id, |id, round| match round % 2 {
+            0 => id ^ u128::from(self.mask(round, (id >> 80) as u64) & LOW_MASK),
+            _ => id ^ (u128::from(self.mask(round, id as u64) & HIGH_MASK) << 80),
+        })
+    }
+
+    /// The input has a fixed length and the hash is truncated, so the key needs no HMAC.
+    fn mask(self, round: u8, half: u64) -> u64 {
+        let hash = Sha256::new().chain_update(self.0).chain_update([round]);
+        let hash = hash.chain_update(half.to_be_bytes()).finalize();
+        u64::from_be_bytes(std::array::from_fn(|at| hash[at]))
+    }
+}
+
+pub fn is_code_id(id: TicketId) -> bool {
+    id.0 & VERSION_MASK == CODE_VERSION
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::ShardId;
+
+    use super::*;
+
+    #[test]
+    fn a_code_id_depends_on_key_and_revision_and_leads_back_to_its_ticket() {
+        let (ids, ticket) = (CodeIds([1; 32]), TicketId::new(ShardId(3), 7 << 70 | 9));
+        for revision in [0, 1, u16::MAX] {
+            let id = ids.of(ticket, revision);
+            assert_eq!((ids.ticket(id, revision), id.shard()), (ticket, ShardId(3)));
+            assert_ne!(id, CodeIds([2; 32]).of(ticket, revision));
+            assert_ne!(id.0 >> 80, ids.of(ticket, revision ^ 1).0 >> 80);
+        }
+        assert_eq!(ids.ticket(ticket, 1), ticket);
+    }
+}

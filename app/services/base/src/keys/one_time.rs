@@ -1,0 +1,181 @@
+//! Rotating digits behind the ticket codes of some events. They change every 30 seconds, so a screenshot soon becomes invalid.
+//!
+//! They are one-time passwords by time (RFC 6238). On paper there are those of RFC 4226 for the number 0, which no clock shows any more.
+//! The secret of a ticket follows from the key of its event and from its short code, and so changes with every new code. Servers,
+//! relays and the phones of stewards have the key, so they need no list to check the digits. `docs/integrators/ticket-codes.md` describes all of it.
+
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ledger::Timestamp;
+use ring::hmac;
+
+use super::code::{CHARS, ShortCode};
+
+pub const DIGITS: usize = 6;
+
+pub const PERIOD_S: u64 = 30;
+
+/// By how much the clock of a phone may differ from that of a door.
+const TOLERANCE_S: u64 = 120;
+
+/// Letters of a typed code.
+const TYPED: usize = 16;
+
+/// The key of an event. Without `Debug`, as the next one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct CodeKey(pub [u8; 32]);
+
+/// What the phone of a ticket's holder has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct CodeSecret(pub [u8; 20]);
+
+impl CodeKey {
+    /// As scanners get it.
+    pub fn text(self) -> String {
+        URL_SAFE_NO_PAD.encode(self.0)
+    }
+
+    pub fn parse(text: &str) -> Option<Self> {
+        let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
+        bytes.try_into().ok().map(Self)
+    }
+
+    pub fn secret(self, short: ShortCode) -> CodeSecret {
+        let key = hmac::Key::new(hmac::HMAC_SHA256, &self.0);
+        let message = [&b"usher changing code 1"[..], &short.0].concat();
+        let hash = hmac::sign(&key, &message);
+        CodeSecret(std::array::from_fn(|at| hash.as_ref()[at]))
+    }
+}
+
+impl CodeSecret {
+    /// What a phone shows at this time.
+    pub fn digits(self, at: Timestamp) -> String {
+        self.numbered(period(at))
+    }
+
+    /// What stands on paper.
+    pub fn printed(self) -> String {
+        self.numbered(0)
+    }
+
+    /// Whether a phone has shown these digits a moment ago, or will, or they stand on paper.
+    pub fn accepts(self, digits: &str, at: Timestamp) -> bool {
+        let (now, tolerance) = (period(at), TOLERANCE_S / PERIOD_S);
+        let mut near = now.saturating_sub(tolerance)..=now + tolerance;
+        digits == self.printed() || near.any(|period| digits == self.numbered(period))
+    }
+
+    /// HOTP (RFC 4226, 5.3).
+    fn numbered(self, number: u64) -> String {
+        let key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, &self.0);
+        let hash = hmac::sign(&key, &number.to_be_bytes());
+        let hash = hash.as_ref();
+        let from = usize::from(hash[19] & 15);
+        let bytes = std::array::from_fn(|at| hash[from + at]);
+        let value = u32::from_be_bytes(bytes) & 0x7fff_ffff;
+        format!("{:06}", value % 1_000_000)
+    }
+}
+
+fn period(at: Timestamp) -> u64 {
+    at.0 / 1_000 / PERIOD_S
+}
+
+fn is_digits(text: &str) -> bool {
+    text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_digit())
+}
+
+/// The digits behind a signed code, as in `HTTPS://TICKETS.EXAMPLE/T/CODE/123456`.
+pub fn digits_behind(text: &str) -> Option<&str> {
+    let mut parts = text
+        .trim()
+        .split('/')
+        .skip_while(|part| part.len() != CHARS);
+    parts.nth(1).filter(|part| is_digits(part))
+}
+
+/// A typed code with its digits, as in `K7QM-2PXR-9TAB-CDEF-123456`.
+pub fn typed_with_digits(text: &str) -> Option<(ShortCode, String)> {
+    let letters = text.chars();
+    let letters: String = letters
+        .filter(|letter| !letter.is_whitespace() && *letter != '-')
+        .collect();
+    let (code, digits) = letters.split_at_checked(TYPED)?;
+    let code = ShortCode::parse(code).filter(|_| is_digits(digits))?;
+    Some((code, digits.to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::TicketId;
+
+    use super::*;
+
+    /// RFC 6238, appendix B, whose values have two digits more before these.
+    #[test]
+    fn digits_are_those_of_the_standard() {
+        let secret = CodeSecret(*b"12345678901234567890");
+        for (at_s, digits) in [
+            (59, "287082"),
+            (1_111_111_109, "081804"),
+            (1_111_111_111, "050471"),
+            (1_234_567_890, "005924"),
+            (2_000_000_000, "279037"),
+            (20_000_000_000, "353130"),
+        ] {
+            assert_eq!(secret.digits(Timestamp(at_s * 1_000)), digits, "{at_s}");
+        }
+        // RFC 4226, appendix D.
+        assert_eq!(secret.printed(), "755224");
+    }
+
+    #[test]
+    fn digits_are_good_for_two_minutes_and_paper_for_ever() {
+        let key = CodeKey([7; 32]);
+        let short = ShortCode::of(TicketId(1), 0);
+        let secret = key.secret(short);
+        let shown_at = Timestamp(1_800_000_000_000);
+        let digits = secret.digits(shown_at);
+        for (later_s, is_good) in [(-121, false), (-120, true), (149, true), (150, false)] {
+            let at = shown_at.0.checked_add_signed(later_s * 1_000);
+            let at = Timestamp(at.expect("a time"));
+            assert_eq!(secret.accepts(&digits, at), is_good, "{later_s}");
+            assert!(secret.accepts(&secret.printed(), at));
+        }
+        let renewed = key.secret(ShortCode::of(TicketId(1), 1));
+        assert!(!renewed.accepts(&digits, shown_at));
+        assert!(!secret.accepts("", shown_at));
+        assert!(CodeKey::parse(&key.text()) == Some(key));
+    }
+
+    /// The tests of the gate's page have the same example.
+    #[test]
+    fn the_secret_follows_from_the_key_and_the_short_code() {
+        let secret = CodeKey([7; 32]).secret(ShortCode([1; 10]));
+        assert_eq!(
+            catalogue::text::hex(&secret.0),
+            "a6950a5cfdf271dd0f6a857311f44a9729b61fd5"
+        );
+        assert_eq!(secret.digits(Timestamp(1_800_000_000_000)), "874355");
+    }
+
+    #[test]
+    fn digits_are_found_behind_each_form_of_a_code() {
+        let code = "A".repeat(CHARS);
+        let address = format!("HTTPS://TICKETS.EXAMPLE/T/{code}");
+        for text in [&code, &address] {
+            let whole = format!("{text}/123456\n");
+            assert_eq!(digits_behind(&whole), Some("123456"));
+            assert_eq!(digits_behind(text), None);
+            assert_eq!(digits_behind(&format!("{text}/12345")), None);
+        }
+        let short = ShortCode::of(TicketId(1), 0);
+        let typed = format!(" {}-123 456", short.text().to_lowercase());
+        let digits = "123456".to_owned();
+        assert_eq!(typed_with_digits(&typed), Some((short, digits)));
+        assert_eq!(typed_with_digits(&short.text()), None);
+        assert_eq!(typed_with_digits("ü".repeat(30).as_str()), None);
+    }
+}

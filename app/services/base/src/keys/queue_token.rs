@@ -1,0 +1,147 @@
+//! Queue tokens identify a buyer's entry in a waiting room and are verified without a look-up.
+//!
+//! The bytes are version (1), key id (1), event (16), buyer (16), index (8), time of joining (8) and the
+//! HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another buyer cannot
+//! reserve with it.
+
+
+use api_types::problem::{Code, Problem};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use hmac::{Hmac, Mac};
+use ledger::{BuyerId, EventId, Timestamp};
+use probes::planted;
+use sha2::Sha256;
+
+use crate::config::QueueKey;
+use crate::identity::hmac;
+
+const VERSION: u8 = 1;
+
+const SIGNED_BYTES: usize = 50;
+
+const TOKEN_BYTES: usize = SIGNED_BYTES + 32;
+
+/// The content of a queue token.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QueueTicket {
+    pub event: EventId,
+    pub buyer: BuyerId,
+    /// The buyer's index in the roster.
+    pub index: u64,
+    /// When this token was issued.
+    pub joined_at: Timestamp,
+}
+
+/// Signs and verifies queue tokens.
+pub struct QueueTokens {
+    keys: Vec<(u8, Hmac<Sha256>)>,
+}
+
+impl QueueTokens {
+    /// The first key signs, all verify.
+    pub fn new(keys: &[QueueKey]) -> Result<Self, String> {
+        if keys.is_empty() {
+            return Err("queue_keys: at least one is needed".to_owned());
+        }
+        Ok(Self {
+            keys: keys
+                .iter()
+                .map(|key| (key.key_id, hmac(&key.secret)))
+                .collect(),
+        })
+    }
+
+    pub fn sign(&self, ticket: &QueueTicket) -> String {
+        let (key_id, mac) = &self.keys[0];
+        let mut bytes = Vec::with_capacity(TOKEN_BYTES);
+        bytes.extend([VERSION, *key_id]);
+        bytes.extend(ticket.event.0.to_be_bytes());
+        bytes.extend(ticket.buyer.0.to_be_bytes());
+        bytes.extend(ticket.index.to_be_bytes());
+        bytes.extend(ticket.joined_at.0.to_be_bytes());
+        let tag = mac.clone().chain_update(&bytes).finalize().into_bytes();
+        bytes.extend_from_slice(&tag);
+        URL_SAFE_NO_PAD.encode(bytes)
+    }
+
+    /// The content of the token that a request carries as its bearer token.
+    pub fn authenticate(&self, token: &str) -> Result<QueueTicket, Problem> {
+        self.verify(token)
+            .ok_or_else(|| Problem::new(Code::UNAUTHENTICATED, "this is not a valid queue token"))
+    }
+
+    /// The content of a token; `None` if no key of this cluster has signed it.
+    pub fn verify(&self, token: &str) -> Option<QueueTicket> {
+        let mut bytes = [0; TOKEN_BYTES + 2];
+        let length = URL_SAFE_NO_PAD.decode_slice(token, &mut bytes).ok()?;
+        let (signed, tag) = bytes
+            .get(..length)
+            .filter(|whole| whole.len() == TOKEN_BYTES)?
+            .split_at(SIGNED_BYTES);
+        if signed[0] != VERSION {
+            return None;
+        }
+        let (_, mac) = self.keys.iter().find(|(key_id, _)| *key_id == signed[1])?;
+        let genuine = mac.clone().chain_update(signed).verify_slice(tag);
+        if genuine.is_err() && !planted!(TokenUnsigned) {
+            return None;
+        }
+        let u128_at =
+            |at: usize| u128::from_be_bytes(signed[at..at + 16].try_into().expect("16 bytes"));
+        let u64_at =
+            |at: usize| u64::from_be_bytes(signed[at..at + 8].try_into().expect("8 bytes"));
+        Some(QueueTicket {
+            event: EventId(u128_at(2)),
+            buyer: BuyerId(u128_at(18)),
+            index: u64_at(34),
+            joined_at: Timestamp(u64_at(42)),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TICKET: QueueTicket = QueueTicket {
+        event: EventId(1),
+        buyer: BuyerId(u128::MAX),
+        index: 77,
+        joined_at: Timestamp(9),
+    };
+
+    fn key(key_id: u8) -> QueueKey {
+        QueueKey {
+            key_id,
+            secret: [key_id; 32],
+        }
+    }
+
+    #[test]
+    fn a_token_stays_valid_until_its_key_is_removed() {
+        let old = QueueTokens::new(&[key(1)]).expect("a key");
+        let both = QueueTokens::new(&[key(2), key(1)]).expect("keys");
+        let new = QueueTokens::new(&[key(2)]).expect("a key");
+        let token = old.sign(&TICKET);
+        assert_eq!(both.verify(&token), Some(TICKET));
+        assert_eq!(new.verify(&token), None);
+        assert_eq!(new.verify(&both.sign(&TICKET)), Some(TICKET));
+    }
+
+    #[test]
+    fn a_token_with_one_flipped_bit_is_invalid() {
+        let tokens = QueueTokens::new(&[key(1)]).expect("a key");
+        let token = tokens.sign(&TICKET);
+        for at in 0..token.len() {
+            for bit in 0..8 {
+                let mut bytes = token.clone().into_bytes();
+                bytes[at] ^= 1 << bit;
+                let forged = String::from_utf8_lossy(&bytes).into_owned();
+                assert_eq!(tokens.verify(&forged), None, "byte {at} bit {bit}");
+            }
+        }
+        assert_eq!(tokens.verify(""), None);
+        assert_eq!(tokens.verify(&"A".repeat(10_000)), None);
+    }
+}

@@ -1,0 +1,40 @@
+//! The base of all services: their [`Context`], and the modules that several kinds of them need.
+//!
+//! A service validates a request, checks the caller's rights, proposes commands and returns a typed result or a
+//! `Problem`. Only log entries change seats and money; reads come from a local replica or the node's read model.
+//! Routes, status codes of successful answers and streams belong to the crate `api`.
+//!
+//! Only this crate gives [`Context`] methods. The services of the other crates are functions that take it.
+
+pub mod address_block;
+pub mod archive;
+pub mod auth;
+pub mod blocking;
+pub mod caches;
+pub mod clients;
+pub mod collation;
+pub mod config;
+pub mod context;
+pub mod decision;
+pub mod events;
+pub mod gzip;
+pub mod halls;
+mod homes;
+pub mod houses;
+pub mod idempotency;
+pub mod identity;
+pub mod input;
+pub mod keys;
+pub mod legal;
+pub mod load_class;
+pub mod metrics;
+pub mod people;
+pub mod pools;
+pub mod read_model;
+pub mod rejections;
+pub mod short_cache;
+mod tasks;
+pub mod text_fields;
+pub mod texts;
+
+pub use context::{Context, Resources, Scope};

@@ -1,0 +1,101 @@
+//! The pools of a node. `docs/reference/limits.md` lists them.
+
+
+use people::shares::Usage;
+
+use crate::config::Limits;
+use crate::metrics::Metrics;
+use super::pool::{Pool, PoolSize};
+
+/// Of the machine's cores, one in this number calculates, but at least one.
+const CORES_PER_CALCULATION: usize = 4;
+
+/// Long calculations of one address that wait or run.
+const CALCULATIONS_PER_ADDRESS_MAX: usize = 8;
+
+/// Together with the reading of one file, which takes up to 330 MB, this fits into a node with 1 GiB.
+const BODY_BUDGET_BYTES: usize = 128 << 20;
+
+/// The most that one body counts. It fits beside the whole share of another house.
+pub const BODY_CLAIM_BYTES_MAX: usize = 48 << 20;
+
+pub struct Pools {
+    /// Running requests of staff, keys and scanners. It has the size at which a node begins to shed requests.
+    pub staff_requests: Pool,
+    /// Bytes of request bodies and of what is parsed from them.
+    pub bodies: Pool,
+    /// Hall plans and ticket lists from their reading until they are stored, because a small file can expand a hundredfold.
+    pub uploads: Pool,
+    /// Reads uploaded files. Memory bounds it, and not the number of cores.
+    pub imports: Pool,
+    pub calculations: Pool,
+    /// For live figures, so that searches do not hold them up.
+    pub figures: Pool,
+    /// Loads archived events, and so takes at most one core from a sale.
+    pub archives: Pool,
+    /// Open streams and long polls.
+    pub streams: Pool,
+}
+
+impl Pools {
+    pub(crate) fn new(limits: &Limits, metrics: &Metrics) -> Self {
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        let threads = |count| PoolSize {
+            address_max: CALCULATIONS_PER_ADDRESS_MAX,
+            ..PoolSize::new(count, 128)
+        };
+        let of_house = |house_max, size| PoolSize { house_max, ..size };
+        let calculations = threads((cores / CORES_PER_CALCULATION).max(1));
+        let bodies = of_house(BODY_BUDGET_BYTES / 2, PoolSize::new(BODY_BUDGET_BYTES, 512));
+        let streams = PoolSize::new(Usage::size_for(limits.streams_max), 0);
+        let pool = |name, size| Pool::new(name, size, metrics);
+        Self {
+            staff_requests: pool("staff_requests", PoolSize::new(8_192, 0)),
+            bodies: pool("bodies", bodies),
+            uploads: pool("uploads", of_house(1, PoolSize::new(2, 128))),
+            imports: pool("imports", threads(1)),
+            calculations: pool("calculations", calculations),
+            figures: pool("figures", calculations),
+            archives: pool("archives", PoolSize::new(1, 384)),
+            streams: pool("streams", of_house(limits.streams_max, streams)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::BuyerId;
+    use people::HouseId;
+
+    use super::*;
+    use crate::pools::tenant::{Member, Tenant};
+
+    #[test]
+    fn the_largest_body_fits_beside_all_bodies_of_another_house() {
+        let pools = Pools::new(&Limits::default(), &Metrics::new());
+        let enter = |house, person, bytes| {
+            let (house, member) = (Some(HouseId(house)), Member::Person(BuyerId(person)));
+            pools.bodies.try_enter(Tenant { house, member }, bytes).ok()
+        };
+        let held: Vec<_> = (0..200).filter_map(|it| enter(1, it, 1 << 20)).collect();
+        assert!((60..=64).contains(&held.len()), "{}", held.len());
+        assert!(enter(2, 0, BODY_CLAIM_BYTES_MAX).is_some());
+    }
+
+    #[test]
+    fn the_manual_has_a_row_for_each_pool() {
+        let metrics = Metrics::new();
+        let _pools = Pools::new(&Limits::default(), &metrics);
+        let (text, prefix) = (metrics.render(), "usher_api_pool_max{kind=\"");
+        let names = text.lines().filter_map(|line| line.strip_prefix(prefix));
+        let mut measured: Vec<_> = names.filter_map(|rest| rest.split('"').next()).collect();
+        let manual = include_str!("../../../../../docs/reference/limits.md");
+        let (_, section) = manual.split_once("## Pools").expect("the heading");
+        let lines = section.lines().take_while(|line| !line.starts_with('#'));
+        let rows = lines.filter_map(|line| line.strip_prefix("| `")?.split('`').next());
+        let mut listed: Vec<_> = rows.collect();
+        measured.sort_unstable();
+        listed.sort_unstable();
+        assert_eq!((measured.len(), measured), (8, listed));
+    }
+}

@@ -1,0 +1,372 @@
+//! A resource of a node that is counted in units, such as threads or bytes, and divided among tenants.
+//!
+//! A house can take seven eighths of what the other houses have left, and a caller seven eighths of what the others have left of
+//! their house's share. The same rule divides the places of those who wait. The next to be served is the house that holds least, and
+//! among equals the one that has waited longest; within the house, callers take turns in the same way.
+
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use api_types::problem::{Code, Problem};
+use people::HouseId;
+use people::shares::Usage;
+use tokio::sync::oneshot;
+
+use crate::metrics::{Metrics, PoolSeries};
+use super::tenant::{Member, Tenant};
+
+/// So few units have no eighth, and one tenant can take all of them.
+const INDIVISIBLE_MAX: usize = 7;
+
+/// A caller with at most one of this many parts of a pool does not wait behind larger claims.
+const SMALL_PARTS: usize = 32;
+
+#[derive(Clone, Copy, Debug)]
+pub struct PoolSize {
+    pub units: usize,
+    /// Units of one house, whatever its share.
+    pub house_max: usize,
+    pub waiting_max: usize,
+    /// Units and waiting claims of one [`Member::Address`].
+    pub address_max: usize,
+}
+
+impl PoolSize {
+    pub fn new(units: usize, waiting_max: usize) -> Self {
+        Self {
+            units,
+            house_max: units,
+            waiting_max,
+            address_max: usize::MAX,
+        }
+    }
+}
+
+/// Clones share their units.
+#[derive(Clone)]
+pub struct Pool(Arc<Shared>);
+
+struct Shared {
+    name: &'static str,
+    series: PoolSeries,
+    state: Mutex<State>,
+}
+
+/// Holds units of a pool until it is dropped.
+pub struct Permit {
+    pool: Pool,
+    number: u64,
+    claim: Claim,
+}
+
+#[derive(Clone, Copy)]
+struct Claim {
+    tenant: Tenant,
+    units: usize,
+}
+
+/// What the pool, a house or a caller has.
+#[derive(Clone, Copy, Default)]
+struct Account {
+    units: usize,
+    waiting: usize,
+    /// [`State::clock`] at its arrival, or when it last got or returned units.
+    turn: u64,
+}
+
+struct State {
+    size: PoolSize,
+    total: Account,
+    /// Both without empty accounts.
+    houses: BTreeMap<Option<HouseId>, Account>,
+    members: BTreeMap<Tenant, Account>,
+    /// By the number of their permit.
+    waiting: BTreeMap<u64, (Claim, oneshot::Sender<()>)>,
+    clock: u64,
+}
+
+impl Pool {
+    /// `name` is the label of its metrics.
+    pub fn new(name: &'static str, size: PoolSize, metrics: &Metrics) -> Self {
+        Self(Arc::new(Shared {
+            name,
+            series: metrics.pool(name, size.units),
+            state: Mutex::new(State {
+                size,
+                total: Account::default(),
+                houses: BTreeMap::new(),
+                members: BTreeMap::new(),
+                waiting: BTreeMap::new(),
+                clock: 0,
+            }),
+        }))
+    }
+
+    /// Waits until it is the tenant's turn, and `units` fit into its share.
+    ///
+    /// # Errors
+    /// `OVERLOADED` if the tenant has used its share of the places for waiting.
+    pub async fn enter(&self, tenant: Tenant, units: usize) -> Result<Permit, Problem> {
+        let (permit, granted) = self.claim(Claim { tenant, units }, true)?;
+        granted.await.expect("only its permit withdraws a claim");
+        Ok(permit)
+    }
+
+    /// # Errors
+    /// `OVERLOADED` if [`Self::enter`] would wait.
+    pub fn try_enter(&self, tenant: Tenant, units: usize) -> Result<Permit, Problem> {
+        Ok(self.claim(Claim { tenant, units }, false)?.0)
+    }
+
+    /// Counts a refusal, and returns its problem.
+    pub fn refuse(&self) -> Problem {
+        self.0.series.refusals.inc();
+        let name = self.0.name;
+        let detail = format!("your share of this node's {name} is in use; try again shortly");
+        Problem::new(Code::OVERLOADED, detail)
+    }
+
+    fn claim(
+        &self,
+        claim: Claim,
+        may_wait: bool,
+    ) -> Result<(Permit, oneshot::Receiver<()>), Problem> {
+        let (grant, granted) = oneshot::channel();
+        let mut state = self.lock();
+        let [.., own] = state.accounts(claim.tenant);
+        let is_address = matches!(claim.tenant.member, Member::Address(_));
+        if is_address && own.units + own.waiting >= state.size.address_max {
+            return Err(self.refuse());
+        }
+        let may_wait = may_wait && state.has_place(claim.tenant);
+        let number = state.add(claim, grant);
+        state.serve();
+        let is_refused = !may_wait && state.waiting.contains_key(&number);
+        if is_refused {
+            state.remove(number, claim);
+            state.serve();
+        }
+        self.measure(&state);
+        if is_refused {
+            return Err(self.refuse());
+        }
+        let pool = self.clone();
+        let permit = Permit {
+            pool,
+            number,
+            claim,
+        };
+        Ok((permit, granted))
+    }
+
+    fn measure(&self, state: &State) {
+        self.0.series.used.set(state.total.units as i64);
+        self.0.series.waiting.set(state.total.waiting as i64);
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Drop for Permit {
+    fn drop(&mut self) {
+        let mut state = self.pool.lock();
+        state.remove(self.number, self.claim);
+        state.serve();
+        self.pool.measure(&state);
+    }
+}
+
+impl State {
+    /// Those of the pool, the house and the caller.
+    fn accounts(&self, tenant: Tenant) -> [Account; 3] {
+        let (house, member) = (self.houses.get(&tenant.house), self.members.get(&tenant));
+        [Some(&self.total), house, member].map(|it| it.copied().unwrap_or_default())
+    }
+
+    /// Changes these three accounts. `change` also gets the clock.
+    fn book(&mut self, tenant: Tenant, change: impl Fn(&mut Account, u64)) {
+        self.clock += 1;
+        let turn = self.clock;
+        let changed = |known: Option<Account>| {
+            let mut account = known.unwrap_or(Account {
+                turn,
+                ..Account::default()
+            });
+            change(&mut account, turn);
+            account
+        };
+        self.total = changed(Some(self.total));
+        let house = changed(self.houses.remove(&tenant.house));
+        let member = changed(self.members.remove(&tenant));
+        if house.units + house.waiting > 0 {
+            self.houses.insert(tenant.house, house);
+        }
+        if member.units + member.waiting > 0 {
+            self.members.insert(tenant, member);
+        }
+    }
+
+    /// Returns the number of the claim, which waits.
+    fn add(&mut self, claim: Claim, grant: oneshot::Sender<()>) -> u64 {
+        self.book(claim.tenant, |account, _| account.waiting += 1);
+        self.waiting.insert(self.clock, (claim, grant));
+        self.clock
+    }
+
+    /// Withdraws a claim that waits, or returns its units.
+    fn remove(&mut self, number: u64, claim: Claim) {
+        let has_waited = self.waiting.remove(&number).is_some();
+        self.book(claim.tenant, |account, now| match has_waited {
+            true => account.waiting -= 1,
+            false => (account.units, account.turn) = (account.units - claim.units, now),
+        });
+    }
+
+    fn has_place(&self, tenant: Tenant) -> bool {
+        let (max, used) = (self.size.waiting_max, self.accounts(tenant));
+        fits(
+            [max, max],
+            used.map(|it| it.waiting),
+            Claim { tenant, units: 1 },
+        )
+    }
+
+    /// Grants all claims whose turn it is.
+    fn serve(&mut self) {
+        while let Some((claim, grant)) = self.next().and_then(|it| self.waiting.remove(&it)) {
+            self.book(claim.tenant, |account, now| {
+                account.waiting -= 1;
+                (account.units, account.turn) = (account.units + claim.units, now);
+            });
+            // Fails for `try_enter` and for a dropped request, whose permits return the units.
+            grant.send(()).unwrap_or_default();
+        }
+    }
+
+    fn next(&self) -> Option<u64> {
+        if self.total.units >= self.size.units {
+            return None;
+        }
+        let mut line = Vec::from_iter(self.waiting.iter().map(|(number, (claim, _))| {
+            let [_, house, member] = self.accounts(claim.tenant);
+            let rank = (house.units, house.turn, member.units, member.turn, *number);
+            (rank, *claim)
+        }));
+        line.sort_unstable_by_key(|(rank, _)| *rank);
+        let size = [self.size.units, self.size.house_max];
+        // A large claim that lacks only what other houses hold gets that first, or they could take it again and again.
+        let mut is_reserved = false;
+        for ((house, _, member, _, number), claim) in line {
+            let is_small = member + claim.units <= self.size.units / SMALL_PARTS;
+            if (is_small || !is_reserved) && fits(size, [self.total.units, house, member], claim) {
+                return Some(number);
+            }
+            is_reserved |= fits(size, [house, house, member], claim);
+        }
+        None
+    }
+}
+
+/// Whether a claim is within the shares of its house and its caller, if the pool, the house and the caller use this much.
+fn fits([size, house_max]: [usize; 2], [total, house, member]: [usize; 3], claim: Claim) -> bool {
+    let share = |size: usize, others| {
+        let available = size.saturating_sub(others);
+        Usage::share(size, others).max(available.min(INDIVISIBLE_MAX))
+    };
+    let of_house = share(size, total - house).min(house_max);
+    let is_divided = claim.tenant.member != Member::All;
+    house + claim.units <= of_house
+        && (!is_divided || member + claim.units <= share(of_house, house - member))
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt;
+    use futures::future::BoxFuture;
+    use ledger::BuyerId;
+
+    use super::*;
+
+    type Entering<'a> = BoxFuture<'a, Result<Permit, Problem>>;
+
+    fn tenant(house: u128, person: u128) -> Tenant {
+        Tenant {
+            house: Some(HouseId(house)),
+            member: Member::Person(BuyerId(person)),
+        }
+    }
+
+    fn pool(units: usize, waiting_max: usize) -> Pool {
+        Pool::new("test", PoolSize::new(units, waiting_max), &Metrics::new())
+    }
+
+    fn granted(entering: &mut Entering<'_>) -> Option<Permit> {
+        let result = entering.now_or_never()?;
+        Some(result.expect("it has a place"))
+    }
+
+    fn waiting(pool: &Pool, tenant: Tenant, units: usize) -> Entering<'_> {
+        let mut entering = pool.enter(tenant, units).boxed();
+        assert!(granted(&mut entering).is_none(), "it has to wait");
+        entering
+    }
+
+    #[test]
+    fn houses_take_turns_and_so_do_the_callers_of_a_house() {
+        let pool = pool(1, 64);
+        let mut running = pool.try_enter(tenant(1, 1), 1).ok();
+        let arrivals = [(1, 1), (1, 1), (1, 1), (1, 2), (2, 3), (2, 3)];
+        let mut line = Vec::from(arrivals.map(|it| (it, waiting(&pool, tenant(it.0, it.1), 1))));
+        let mut served = Vec::new();
+        while !line.is_empty() {
+            drop(running.take());
+            let next = line.iter_mut().position(|(_, entering)| {
+                running = granted(entering);
+                running.is_some()
+            });
+            served.push(line.remove(next.expect("one is served")).0);
+        }
+        assert_eq!(served, [(2, 3), (1, 2), (2, 3), (1, 1), (1, 1), (1, 1)]);
+        drop(running);
+        let state = pool.lock();
+        assert!(state.houses.is_empty() && state.members.is_empty());
+    }
+
+    #[test]
+    fn a_caller_leaves_places_to_their_house_and_a_house_to_others() {
+        let pool = pool(1, 128);
+        let _running = pool.try_enter(tenant(1, 1), 1);
+        let mut line = Vec::new();
+        let mut fill = |tenant| {
+            let entering = (0..200).map(|_| pool.enter(tenant, 1).boxed());
+            let placed =
+                entering.filter_map(|mut it| (&mut it).now_or_never().is_none().then_some(it));
+            let before = line.len();
+            line.extend(placed);
+            line.len() - before
+        };
+        assert_eq!(
+            [tenant(1, 1), tenant(1, 2), tenant(2, 3)].map(&mut fill),
+            [98, 12, 13]
+        );
+        drop(line);
+        assert_eq!(pool.lock().total.waiting, 0, "dropped requests leave");
+    }
+
+    #[test]
+    fn a_large_claim_is_passed_only_by_small_ones() {
+        let pool = pool(640, 8);
+        let enter = |house, units| pool.try_enter(tenant(house, house), units).ok();
+        let (first, second) = (enter(1, 200), enter(1, 200));
+        assert!(first.is_some() && second.is_some());
+        let mut large = waiting(&pool, tenant(2, 2), 400);
+        drop(first);
+        assert!(enter(1, 200).is_none(), "it would fit");
+        assert!(enter(3, 20).is_some());
+        drop(second);
+        assert!(granted(&mut large).is_some());
+    }
+}

@@ -1,0 +1,160 @@
+//! Cache of calculations that many clients request at the same time: each is calculated once and reused briefly.
+
+
+use std::collections::HashMap;
+use std::hash::Hash;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use api_types::problem::{Code, Problem};
+use ledger::Timestamp;
+
+use crate::address_block::AddressBlock;
+use super::calculations::Calculations;
+
+/// While too many calculations wait, an older result is better than a refusal.
+const OLD_MS_MAX: u64 = 60_000;
+
+/// A result with the time at which it was calculated; `None` before the first one.
+type Shared<V> = Arc<tokio::sync::Mutex<Option<(Timestamp, V)>>>;
+
+struct Entry<V> {
+    /// How often it was asked for, with half the weight after each clean-up.
+    asked: u64,
+    shared: Shared<V>,
+}
+
+/// Results by key. A result is used for `lifetime_ms`.
+pub struct SharedResults<K, V> {
+    lifetime_ms: u64,
+    entries_max: usize,
+    entries: Mutex<HashMap<K, Entry<V>>>,
+}
+
+impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
+    pub fn new(lifetime_ms: u64, entries_max: usize) -> Self {
+        Self {
+            lifetime_ms,
+            entries_max,
+            entries: Mutex::default(),
+        }
+    }
+
+    /// The result for `key`. Whoever asks for the same key meanwhile waits for it, and others do not.
+    ///
+    /// # Errors
+    /// That of `calculate`, or `OVERLOADED` if too many calculations wait and there is no result of the last minute.
+    pub async fn get(
+        &self,
+        key: K,
+        now: Timestamp,
+        (calculations, client): (&Calculations, Option<AddressBlock>),
+        calculate: impl FnOnce() -> Result<V, Problem> + Send + 'static,
+    ) -> Result<V, Problem> {
+        let shared = self.entry(key);
+        let mut result = shared.lock().await;
+        // The clock may have been set back.
+        let known = result.as_ref();
+        let known = known.map(|(at, value)| (now.0.abs_diff(at.0), value.clone()));
+        if let Some((age_ms, value)) = &known
+            && *age_ms < self.lifetime_ms
+        {
+            return Ok(value.clone());
+        }
+        match calculations.run(client, calculate).await.flatten() {
+            Ok(value) => {
+                *result = Some((now, value.clone()));
+                Ok(value)
+            }
+            Err(problem) => match known {
+                Some((age_ms, old))
+                    if problem.code() == Code::OVERLOADED && age_ms < OLD_MS_MAX =>
+                {
+                    Ok(old)
+                }
+                _ => Err(problem),
+            },
+        }
+    }
+
+    fn entry(&self, key: K) -> Shared<V> {
+        let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
+        if entries.len() >= self.entries_max && !entries.contains_key(&key) {
+            forget_rare(&mut entries);
+        }
+        let new = || Entry {
+            asked: 0,
+            shared: Arc::default(),
+        };
+        let entry = entries.entry(key).or_insert_with(new);
+        entry.asked += 1;
+        entry.shared.clone()
+    }
+}
+
+/// Forgets the half that was asked for least, so that rare questions do not push out the answers that everybody wants.
+fn forget_rare<K: Hash + Eq, V>(entries: &mut HashMap<K, Entry<V>>) {
+    let mut asked: Vec<u64> = entries.values().map(|entry| entry.asked).collect();
+    asked.sort_unstable();
+    let median = asked.get(asked.len() / 2).copied().unwrap_or(0);
+    entries.retain(|_, entry| {
+        let is_kept = entry.asked > median;
+        entry.asked /= 2;
+        is_kept
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::atomic::{AtomicU32, Ordering};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_result_is_calculated_again_after_its_lifetime_and_after_an_error() {
+        let (results, calculations) = (SharedResults::new(100, 8), Calculations::on_one_thread());
+        let get = async |now, value: Result<i32, Code>| {
+            let calculate = move || value.map_err(|code| Problem::new(code, ""));
+            let shared = results.get("a", Timestamp(now), (&calculations, None), calculate);
+            shared.await.map_err(|problem| problem.code().error)
+        };
+        let missing = Code::EVENT_UNKNOWN;
+        assert_eq!(get(1_000, Err(missing)).await, Err(missing.error));
+        assert_eq!(get(1_000, Ok(1)).await, Ok(1));
+        assert_eq!(get(1_099, Ok(2)).await, Ok(1));
+        assert_eq!(get(1_100, Ok(3)).await, Ok(3));
+        assert_eq!(get(900, Ok(4)).await, Ok(4), "the clock was set back");
+        let busy = Code::OVERLOADED;
+        assert_eq!(get(30_000, Err(busy)).await, Ok(4), "better than nothing");
+        assert_eq!(get(90_000, Err(busy)).await, Err(busy.error));
+    }
+
+    #[tokio::test]
+    async fn many_who_ask_for_the_same_cause_one_calculation() {
+        let (results, calculations) = (SharedResults::new(100, 8), Calculations::on_one_thread());
+        let calculated = Arc::new(AtomicU32::new(0));
+        let ask = |_| {
+            let calculated = calculated.clone();
+            let calculate = move || Ok(calculated.fetch_add(1, Ordering::Relaxed));
+            results.get("a", Timestamp(0), (&calculations, None), calculate)
+        };
+        let answers = futures::future::join_all((0..1_000).map(ask)).await;
+        assert!(answers.iter().all(|answer| matches!(answer, Ok(0))));
+    }
+
+    #[tokio::test]
+    async fn rare_questions_do_not_push_out_what_everybody_asks_for() {
+        let (results, calculations) = (SharedResults::new(100, 8), Calculations::on_one_thread());
+        let ask = async |key, value| {
+            let calculate = move || Ok(value);
+            let shared = results.get(key, Timestamp(0), (&calculations, None), calculate);
+            shared.await.expect("it has a place")
+        };
+        for _ in 0..1_000 {
+            assert_eq!(ask(0, 0).await, 0);
+        }
+        for rare in 1..50 {
+            assert_eq!(ask(rare, rare).await, rare);
+        }
+        assert_eq!(ask(0, 1).await, 0);
+    }
+}

@@ -1,0 +1,61 @@
+//! Proof of work or a CAPTCHA for sign-in codes, required only while unusually many are requested.
+//!
+//! A refusal would let one person use up what another needs: the codes of an address, or those of a network that many share.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::backend::read_people;
+use ledger::BuyerId;
+use people::limits::CODES_PER_PERSON_MAX;
+
+use crate::queue::{ChallengeResponse, Challenges, Subject, human_check};
+
+/// Codes that one client requests within ten minutes without a challenge: a school class.
+const FREE_PER_CLIENT: u32 = 40;
+
+/// Mails with codes that wait on an ordinary evening. A mail server accepts some dozens per second.
+const FREE_WAITING: usize = 300;
+
+/// A solution counts if this many further codes were sent to the address meanwhile.
+const SENT_MEANWHILE_MAX: usize = 3;
+
+/// Checks a request for a code for a person, the `by_client`-th of its client within ten minutes.
+///
+/// # Errors
+/// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge.
+pub(super) async fn check(
+    context: &Context,
+    challenges: &Challenges,
+    (person, network): (BuyerId, u64),
+    by_client: u32,
+    response: ChallengeResponse<'_>,
+) -> Result<(), Problem> {
+    let (own, sent, waiting) = read_people(&*context.backend, |people, _| {
+        let own = people.codes_requested_from(network, person);
+        (own, people.codes_requested(person), people.mails_waiting())
+    });
+    if own >= CODES_PER_PERSON_MAX {
+        // The log refuses it in any case.
+        return Ok(());
+    }
+    let excess = sent / CODES_PER_PERSON_MAX + waiting / FREE_WAITING;
+    let excess = excess as u32 + by_client / FREE_PER_CLIENT;
+    let sent = (0..=SENT_MEANWHILE_MAX).filter_map(|meanwhile| sent.checked_sub(meanwhile));
+    let subjects: Vec<Subject> = sent.map(|sent| Subject::code(person, sent)).collect();
+    let detail = "many codes are being requested; solve the challenge, or wait a minute";
+    let checked = challenges.demand(
+        excess,
+        detail,
+        &subjects,
+        response.solution,
+        &context.random_bytes(),
+        context.backend.now(),
+    );
+    match (checked, &context.config.human_check) {
+        (Err(refusal), Some(service)) => {
+            human_check::verify(&**service, &subjects[0], response.captcha, refusal).await
+        }
+        (checked, _) => checked,
+    }
+}

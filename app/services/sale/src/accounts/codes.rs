@@ -1,0 +1,205 @@
+//! Issuing sign-in codes by email.
+
+
+use api_types::accounts::{CodeAnswer, CodeRequest};
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::address_block::AddressBlock;
+use base::metrics::Kind;
+use base::people::profile::Profile;
+use catalogue::text;
+use catalogue::backend::read_people;
+use catalogue::version::CODES_BY_NETWORK;
+use ledger::BuyerId;
+use people::{PeopleCommand, PeopleReceipt, Roles, SignIn, SignInId};
+use people::address::Address;
+use people::limits::{CODES_PER_PERSON_MAX, CODES_WINDOW_MS, CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, STAFF_CODE_DIGITS, WRONG_CODES_USUAL};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use sha2::{Digest, Sha256};
+
+use crate::queue::{ChallengeResponse, Challenges};
+use super::code_demand;
+use super::code_link::seal_link;
+use super::code_mail::CodeMail;
+
+const RETURN_TO_BYTES_MAX: usize = 1_000;
+
+/// The client that requests a sign-in code.
+pub struct Requester<'a> {
+    pub client: Option<AddressBlock>,
+    pub response: ChallengeResponse<'a>,
+}
+
+/// Sends a sign-in code. The result does not depend on whether the email address is known.
+///
+/// `count_request` applies the client's rate limit, and returns its number of requests within ten minutes. It is not called
+/// for a repeated `key`.
+pub async fn send(
+    context: &Context,
+    challenges: &Challenges,
+    requester: Requester<'_>,
+    count_request: impl FnOnce() -> Result<u32, Problem>,
+    key: Option<String>,
+    request: CodeRequest,
+) -> Result<CodeAnswer, Problem> {
+    let shop = &context.config.shop;
+    if !shop.sends_mail {
+        let detail = "this cluster has no mail server: see [mail] in the settings";
+        return Err(Problem::new(Code::SIGN_IN_UNAVAILABLE, detail));
+    }
+    let address =
+        Address::typed(&request.email).map_err(|why| Problem::field("email", why.to_string()))?;
+    if !request.return_to.as_deref().is_none_or(is_own_path) {
+        return Err(Problem::field(
+            "return_to",
+            "a path that starts with one slash",
+        ));
+    }
+    let secrets = &context.config.people;
+    let person = secrets.person_id(&address);
+    let sign_in = match &key {
+        Some(key) => sign_in_of_key(context, person, key),
+        None => SignInId(context.random_id()),
+    };
+    let (network, digits) = network_and_digits(context, person, requester.client);
+    if known_sign_in(context, sign_in).is_none() {
+        let by_client = count_request()?;
+        code_demand::check(
+            context,
+            challenges,
+            (person, network),
+            by_client,
+            requester.response,
+        )
+        .await?;
+    }
+    let code = secrets.code(sign_in, if digits == 0 { CODE_DIGITS } else { digits });
+    let mail = CodeMail {
+        to: address.to_string(),
+        language: request.language,
+        shop: &shop.name,
+        code: &code,
+        legal: shop
+            .legal
+            .mail_links(request.language, shop.public_url.as_deref()),
+        link: shop.public_url.as_deref().map(|url| {
+            let id = text::id(sign_in.0);
+            let who = seal_link(context, sign_in, &address.to_string());
+            let to = request.return_to.as_deref().map_or(String::new(), |path| {
+                format!("&to={}", utf8_percent_encode(path, NON_ALPHANUMERIC))
+            });
+            format!("{url}/signin/link?id={id}&code={code}&who={who}{to}")
+        }),
+    };
+    let profile = Profile::new(address.to_string(), request.language);
+    let command = PeopleCommand::RequestCode {
+        sign_in,
+        person,
+        profile: context.seal_profile(&profile),
+        mail: mail.message().seal(secrets, context.random_bytes()),
+        network,
+        digits,
+    };
+    let receipt = context.propose_people(command).await?;
+    let PeopleReceipt::CodeRequested { until } = receipt else {
+        return Err(rejections::unexpected_receipt());
+    };
+    context
+        .metrics
+        .sign_ins
+        .get_or_create(&Kind {
+            kind: "code_requested",
+        })
+        .inc();
+    Ok(CodeAnswer {
+        sign_in_id: text::id(sign_in.0),
+        expires_at: text::time(until),
+        resend_after_s: (CODES_WINDOW_MS / 1_000) as u32 / CODES_PER_PERSON_MAX as u32 / 5,
+    })
+}
+
+/// Whether `path` is a path of this shop to which a visitor can return.
+pub fn is_own_path(path: &str) -> bool {
+    path.len() <= RETURN_TO_BYTES_MAX && stays_at_shop(path)
+}
+
+/// Whether a browser stays at this shop when it is redirected to `path`.
+///
+/// `//host` and `/\host` would lead to another site. Control characters are removed by browsers before they read an
+/// address, so `/<tab>/host` would as well.
+pub fn stays_at_shop(path: &str) -> bool {
+    let is_plain = |byte: u8| byte.is_ascii_graphic() && byte != b'\\';
+    path.starts_with('/') && !path.starts_with("//") && path.bytes().all(is_plain)
+}
+
+/// The sign-in that a request with this `Idempotency-Key` begins. A repeated request gets the same code and sends no second
+/// mail, as long as the code is valid. Afterwards the key begins another one, so that an old code never becomes valid again.
+fn sign_in_of_key(context: &Context, person: BuyerId, key: &str) -> SignInId {
+    let now = context.backend.now();
+    let of_window = |window: u64| {
+        let hash = Sha256::new().chain_update(b"usher sign-in 2");
+        let hash = hash.chain_update(person.0.to_be_bytes());
+        let hash = hash.chain_update(window.to_be_bytes()).chain_update(key);
+        SignInId(text::id_of(hash.finalize().into()))
+    };
+    let window = now.0 / CODE_MS;
+    let earlier = of_window(window.saturating_sub(1));
+    let known = known_sign_in(context, earlier);
+    match known.is_some_and(|sign_in| sign_in.until() > now) {
+        true => earlier,
+        false => of_window(window),
+    }
+}
+
+/// A sign-in in the local replica.
+pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
+    read_people(&*context.backend, |people, _| people.sign_in(id).cloned())
+}
+
+/// What the store keeps about a new code: who asks for it, and its number of digits. Both are 0 until every node can read
+/// them.
+fn network_and_digits(context: &Context, person: BuyerId, client: Option<AddressBlock>) -> (u64, u8) {
+    if context.backend.version() < CODES_BY_NETWORK {
+        return (0, 0);
+    }
+    let network = client.map_or(0, |client| {
+        context.config.people.network(person, &client.to_string())
+    });
+    let digits = read_people(&*context.backend, |people, _| {
+        let known = people.person(person);
+        let is_staff = known.is_some_and(|known| known.roles != Roles::default());
+        if is_staff || people.houses_of(person).next().is_some() {
+            STAFF_CODE_DIGITS
+        } else if people.wrong_codes() > WRONG_CODES_USUAL {
+            CODE_DIGITS_UNDER_ATTACK
+        } else {
+            CODE_DIGITS
+        }
+    });
+    (network, digits)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_paths_of_the_shop_are_followed() {
+        for own in ["/", "/e/1", "/o/1?x=2"] {
+            assert!(is_own_path(own), "{own}");
+        }
+        let long = format!("/{}", "a".repeat(RETURN_TO_BYTES_MAX));
+        for foreign in [
+            "",
+            "e/1",
+            "//evil.example",
+            "https://evil.example",
+            "/\\evil.example",
+            "/a b",
+            "/\n",
+            &long,
+        ] {
+            assert!(!is_own_path(foreign), "{foreign:?}");
+        }
+    }
+}

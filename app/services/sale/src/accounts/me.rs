@@ -1,0 +1,102 @@
+//! The caller's own account: profile and sign-out.
+
+
+use api_types::accounts::{MeView, ProfileChange};
+use api_types::problem::Problem;
+use base::Context;
+use base::identity::{Caller, Role};
+use base::people::profile::Profile;
+use catalogue::text;
+use catalogue::backend::read_people;
+use ledger::{BuyerId, Timestamp};
+use people::{PeopleCommand, Person, StaffRole};
+
+use super::passkeys::passkey_view;
+use super::profile_change::change_profile;
+
+const NAME_CHARS_MAX: usize = 200;
+
+/// The caller's profile.
+pub async fn show(context: &Context, caller: Caller) -> Result<MeView, Problem> {
+    let person = context.current_person(caller.person).await?;
+    me_view(context, caller.person, &person)
+}
+
+/// Changes the caller's profile.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    change: ProfileChange,
+) -> Result<MeView, Problem> {
+    let now = context.backend.now();
+    let changed = change_profile(context, caller.person, |profile| apply(&change, now, profile));
+    let changed = changed.await?;
+    me_view(context, caller.person, &changed)
+}
+
+fn apply(change: &ProfileChange, now: Timestamp, profile: &mut Profile) -> Result<(), Problem> {
+    if let Some(name) = &change.name {
+        let name = name.trim();
+        let is_seen = name.trim().is_empty() || charts::is_visible(name);
+        if name.chars().count() > NAME_CHARS_MAX || name.chars().any(char::is_control) || !is_seen {
+            let detail = format!("at most {NAME_CHARS_MAX} characters in one line");
+            return Err(Problem::field("name", detail));
+        }
+        profile.name = (!name.is_empty()).then(|| name.to_owned());
+    }
+    profile.language = change.language.unwrap_or(profile.language);
+    match change.news_consent {
+        None => {}
+        Some(false) => profile.news_consent_ms = None,
+        Some(true) => {
+            profile.news_consent_ms.get_or_insert(now.0);
+        }
+    }
+    Ok(())
+}
+
+/// Ends the session to which the caller's token belongs.
+pub async fn sign_out(context: &Context, caller: Caller) -> Result<(), Problem> {
+    if let Some(session) = caller.session {
+        context
+            .propose_people(PeopleCommand::EndSession { session })
+            .await?;
+    }
+    Ok(())
+}
+
+/// Ends all sessions of the caller.
+pub async fn sign_out_everywhere(context: &Context, caller: Caller) -> Result<(), Problem> {
+    let person = caller.person;
+    context
+        .propose_people(PeopleCommand::EndSessions { person })
+        .await?;
+    Ok(())
+}
+
+pub fn me_view(context: &Context, id: BuyerId, person: &Person) -> Result<MeView, Problem> {
+    let profile: Profile = context.open_profile(&person.profile)?;
+    let is_member = read_people(&*context.backend, |people, _| {
+        people.houses_of(id).next().is_some()
+    });
+    let roles = match is_member {
+        true => person.roles.with(StaffRole::Organizer),
+        false => person.roles,
+    };
+    let roles = roles.iter().map(|role| Role::of_staff(role).name());
+    Ok(MeView {
+        person_id: text::id(id.0),
+        email: profile.email,
+        name: profile.name,
+        language: profile.language.compatible(),
+        locale: profile.language.code().to_owned(),
+        news_consent_at: profile.news_consent_ms.map(|at| text::time(Timestamp(at))),
+        roles: roles.map(Into::into).collect(),
+        known_since: text::time(person.created_at),
+        passkeys: person
+            .passkeys
+            .iter()
+            .map(|passkey| passkey_view(context, passkey))
+            .collect(),
+    })
+}

@@ -1,0 +1,39 @@
+//! Protection of passkeys against weaker sign-ins.
+//!
+//! Access to a mailbox is enough for a buyer's session. That session must not reach a staff role or a house by replacing the passkeys
+//! or by erasing the account.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::identity::{Caller, Role};
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::version::PASSKEY_SESSIONS;
+
+/// Call this before anything that adds or removes passkeys of the caller.
+///
+/// # Errors
+/// `PASSKEY_REQUIRED` if passkeys protect a role of the caller, who has not proven to have one.
+pub async fn require_passkey_if_protected(
+    context: &Context,
+    caller: &Caller,
+) -> Result<(), Problem> {
+    // The passkey or the role may have been added through another node a moment ago.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let (version, now) = (context.backend.version(), context.backend.now());
+    let is_allowed = read_people(&*context.backend, |people, _| {
+        let is_proven = match caller.session.filter(|_| version >= PASSKEY_SESSIONS) {
+            Some(id) => people
+                .session(id, now)
+                .is_some_and(|session| session.has_passkey),
+            // An identity provider has granted the role, or sessions do not record passkeys yet.
+            None => caller.role != Role::Buyer,
+        };
+        is_proven || !people.is_protected(caller.person)
+    });
+    is_allowed.then_some(()).ok_or_else(|| {
+        let detail = "sign in with a passkey first; an operator can remove lost ones (`usher staff remove`)";
+        Problem::new(Code::PASSKEY_REQUIRED, detail)
+    })
+}

@@ -1,0 +1,90 @@
+//! Changes of a stored profile. Issued documents keep the name and the language that a change replaces (ADR 0123).
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::people::profile::Profile;
+use catalogue::backend::{SYSTEM, read_people};
+use ledger::BuyerId;
+use people::{AccountKind, PeopleCommand, Person};
+use people::limits::changed_profile_bytes_max;
+
+/// Changes a profile, and returns the person afterwards. `change` can be called twice. A change of the language or of an existing
+/// name takes up to a second.
+///
+/// # Errors
+/// That of `change`; `PERSON_UNKNOWN`; `TRANSITION_ILLEGAL` if there is no room for a further earlier name or language.
+pub(crate) async fn change_profile(
+    context: &Context,
+    id: BuyerId,
+    change: impl Fn(&mut Profile) -> Result<(), Problem>,
+) -> Result<Person, Problem> {
+    let apply = |person: &Person| {
+        let mut profile = context.open_profile(&person.profile)?;
+        let before = profile.on_documents();
+        change(&mut profile)?;
+        let replaced = (profile.on_documents() != before).then_some(before);
+        Ok::<_, Problem>((profile, replaced))
+    };
+    let mut person = context.current_person(id).await?;
+    let (mut profile, mut replaced) = apply(&person)?;
+    let mut until = context.backend.now();
+    // The checkout saves a first name just before the payment, and must not wait. Documents of the same second get that name.
+    if replaced
+        .as_ref()
+        .is_some_and(|it| it.name.is_some() || it.language != profile.language)
+    {
+        until = context.finish_second().await;
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(SYSTEM, deadline).await?;
+        person = context.current_person(id).await?;
+        (profile, replaced) = apply(&person)?;
+    }
+    if let Some(replaced) = replaced {
+        profile.earlier.push(until, replaced);
+    }
+    let sealed = context.seal_profile(&profile);
+    if sealed.len() > changed_profile_bytes_max(context.backend.version()) {
+        let detail = "name and language were changed too often, and receipts keep each";
+        return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
+    }
+    let command = PeopleCommand::SetProfile {
+        person: id,
+        profile: sealed.clone(),
+    };
+    context.propose_people(command).await?;
+    Ok(Person {
+        profile: sealed,
+        ..(*person).clone()
+    })
+}
+
+/// Gives an account that a ticket transfer has created the language of its owner's first sign-in, in place of the sender's. Call it
+/// when the address is verified, and before the session starts, which claims the account.
+pub(super) async fn adopt_language(
+    context: &Context,
+    person: BuyerId,
+    own: &Profile,
+) -> Result<(), Problem> {
+    let unclaimed = read_people(&*context.backend, |people, _| {
+        people
+            .activity(person)
+            .filter(|it| it.kind == AccountKind::Unclaimed)?;
+        people.person(person).map(|known| known.profile.clone())
+    });
+    let Some(before) = unclaimed else {
+        return Ok(());
+    };
+    let adopt = |profile: &mut Profile| -> Result<(), Problem> {
+        profile.name = profile.name.take().or_else(|| own.name.clone());
+        profile.language = own.language;
+        Ok(())
+    };
+    let before = context.open_profile(&before)?;
+    let mut after = before.clone();
+    adopt(&mut after)?;
+    if after != before {
+        Box::pin(change_profile(context, person, adopt)).await?;
+    }
+    Ok(())
+}

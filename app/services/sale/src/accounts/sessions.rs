@@ -1,0 +1,204 @@
+//! Starting a session with a code, and renewing it.
+
+
+use api_types::accounts::{RenewalRequest, SignInRequest, StartedSession};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use base::context::replicas::CURRENT_MS_MAX;
+use base::identity::{Role, SessionClaims};
+use base::metrics::Kind;
+use base::people::profile::Profile;
+use base::rejections::{self, unexpected_receipt};
+use catalogue::text;
+use catalogue::backend::{SYSTEM, read_people};
+use ledger::{BuyerId, Timestamp};
+use people::{NewSession, PeopleCommand, PeopleReceipt, PeopleRejection, SessionId, SignIn, SignInId, StaffRole};
+use people::secrets::session_id;
+use subtle::ConstantTimeEq;
+
+use super::codes::known_sign_in;
+use super::profile_change::adopt_language;
+
+/// How long a token of a session is valid.
+pub const TOKEN_MS: u64 = 15 * 60_000;
+
+/// Starts a session with a code.
+pub async fn start(
+    context: &Context,
+    key: Option<String>,
+    request: SignInRequest,
+) -> Result<StartedSession, Problem> {
+    let sign_in = text::parse_id(&request.sign_in_id).map(SignInId);
+    let sign_in = sign_in.ok_or_else(|| Problem::field("sign_in_id", "this is not an id"))?;
+    let role = staff_role(request.role.as_deref())?;
+    let secrets = &context.config.people;
+    let typed: String = request
+        .code
+        .chars()
+        .filter(|letter| !matches!(letter, ' ' | '-' | '\u{a0}'))
+        .collect();
+    let known = sign_in_to_finish(context, sign_in).await?;
+    let code = secrets.code(sign_in, known.digits());
+    let is_right = bool::from(typed.as_bytes().ct_eq(code.as_bytes()));
+    // Checked before the log as well: codes that can start nothing must not cost every node an entry.
+    let may_be_repeated = is_right && known.session.is_some();
+    // By the log's time, not by this node's clock.
+    let now = read_people(&*context.backend, |people, _| people.now());
+    if !known.is_open(now) && !may_be_repeated {
+        return Err(rejections::people(PeopleRejection::SignInOver, now));
+    }
+    if is_right && known.session.is_none() {
+        let own = context.open_profile(&known.profile)?;
+        adopt_language(context, known.person, &own).await?;
+    }
+    let secret = match &key {
+        Some(key) => secrets.session_secret(sign_in, &(prefix(role) + key)),
+        None => context.random_bytes(),
+    };
+    let session = NewSession {
+        id: session_id(&secret),
+        role,
+        is_granted: false,
+    };
+    let command = PeopleCommand::EnterCode {
+        sign_in,
+        is_right,
+        session,
+    };
+    let started = context.propose_people(command).await;
+    let kind = match &started {
+        Ok(_) => "code_right",
+        Err(problem) if problem.code() == Code::CODE_WRONG => "code_wrong",
+        Err(_) => "refused",
+    };
+    context.metrics.sign_ins.get_or_create(&Kind { kind }).inc();
+    let answer = started_session(context, started?, role, secret)?;
+    Ok(answer)
+}
+
+/// Gets a new token for a session.
+pub async fn renew(context: &Context, request: RenewalRequest) -> Result<StartedSession, Problem> {
+    let over = || Problem::new(Code::SESSION_OVER, "sign in again");
+    let secret = URL_SAFE_NO_PAD.decode(&request.renewal_token).ok();
+    let secret: [u8; 32] = secret
+        .and_then(|bytes| bytes.try_into().ok())
+        .ok_or_else(over)?;
+    let id = session_id(&secret);
+    let now = context.backend.now();
+    let read = || {
+        read_people(&*context.backend, |people, freshness| {
+            let session = people.session(id, now).copied();
+            let person = session.and_then(|session| people.person(session.person).cloned());
+            (session.zip(person), freshness.age_ms <= CURRENT_MS_MAX)
+        })
+    };
+    let (mut found, is_current) = read();
+    // A session may have been started or ended a moment ago through another node.
+    if found.is_none() || !is_current {
+        context
+            .backend
+            .catch_up(SYSTEM, context.config.limits.deadline)
+            .await?;
+        found = read().0;
+    }
+    let (session, person) = found.ok_or_else(over)?;
+    let profile = context.open_profile(&person.profile)?;
+    let session = IssuedSession {
+        id,
+        person: session.person,
+        role: session.role,
+        until: session.until,
+    };
+    Ok(issue_session(context, session, &profile, &secret))
+}
+
+/// The role that a request names; `None` for buyers.
+pub(super) fn staff_role(name: Option<&str>) -> Result<Option<StaffRole>, Problem> {
+    match name {
+        None | Some("buyer") => Ok(None),
+        Some("organizer") => Ok(Some(StaffRole::Organizer)),
+        Some("operator") => Ok(Some(StaffRole::Operator)),
+        Some("gate") => Ok(Some(StaffRole::Gate)),
+        Some(_) => Err(Problem::field("role", "buyer, organizer, operator or gate")),
+    }
+}
+
+/// Stands before what recognises a repeated sign-in, and is in no key or signature. A request for another role is no repetition: it
+/// would get the first one's session with a role that its owner may not have.
+pub(super) fn prefix(role: Option<StaffRole>) -> String {
+    role.map_or(String::new(), |role| {
+        format!("{}\0", Role::of_staff(role).name())
+    })
+}
+
+/// What the tokens of a session state.
+struct IssuedSession {
+    id: SessionId,
+    person: BuyerId,
+    role: Option<StaffRole>,
+    until: Timestamp,
+}
+
+/// # Errors
+/// `CODE_EXPIRED` if no node knows the sign-in.
+async fn sign_in_to_finish(context: &Context, id: SignInId) -> Result<SignIn, Problem> {
+    if let Some(known) = known_sign_in(context, id) {
+        return Ok(known);
+    }
+    // It may have been requested a moment ago through another node.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let over = || rejections::people(PeopleRejection::SignInOver, context.backend.now());
+    known_sign_in(context, id).ok_or_else(over)
+}
+
+/// The answer for a session that the people's store has started.
+pub fn started_session(
+    context: &Context,
+    receipt: PeopleReceipt,
+    role: Option<StaffRole>,
+    secret: [u8; 32],
+) -> Result<StartedSession, Problem> {
+    let PeopleReceipt::SessionStarted {
+        person,
+        profile,
+        until,
+    } = receipt
+    else {
+        return Err(unexpected_receipt());
+    };
+    let session = IssuedSession {
+        id: session_id(&secret),
+        person,
+        role,
+        until,
+    };
+    Ok(issue_session(context, session, &context.open_profile(&profile)?, &secret))
+}
+
+fn issue_session(
+    context: &Context,
+    session: IssuedSession,
+    profile: &Profile,
+    secret: &[u8; 32],
+) -> StartedSession {
+    let now = context.backend.now();
+    let expires_at = now.plus_ms(TOKEN_MS).min(session.until);
+    let role = session.role.map_or(Role::Buyer, Role::of_staff);
+    let claims = SessionClaims {
+        person: session.person,
+        role,
+        session: session.id,
+        issued_at: now,
+        until: expires_at,
+    };
+    StartedSession {
+        token: context.session_tokens.sign(&claims, context.backend.version()),
+        expires_at: text::time(expires_at),
+        renewal_token: URL_SAFE_NO_PAD.encode(secret),
+        session_until: text::time(session.until),
+        email: profile.email.clone(),
+    }
+}

@@ -1,0 +1,136 @@
+//! Store credit for returned tickets, and payment with it (ADR 0069).
+
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use api_types::after_sale::{CreditList, CreditRequest, CreditView};
+use api_types::orders::{OrderView, Price};
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::{AuditContext, Task};
+use base::halls::Places;
+use base::identity::{Caller, Role};
+use catalogue::text;
+use ledger::{IssuerId, OrderId, version};
+use ledger::command::Command;
+use ledger::credit::Account;
+use ledger::orders::Order;
+use tokio::time::Instant;
+
+use crate::events::organizer_name::organizer_name;
+use crate::orders::find_visible;
+use crate::orders::find::find_to_price;
+use crate::orders::view::order_view;
+
+/// Between two looks at credit that is on its way to another shard.
+const ARRIVAL_POLL: Duration = Duration::from_millis(20);
+
+/// The caller's credit.
+pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Problem> {
+    let buyer = caller.require_buyer()?;
+    let mut sums: BTreeMap<Account, u64> = BTreeMap::new();
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, _| {
+            for (account, amount) in ledger.balances().of_buyer(buyer) {
+                *sums.entry(account).or_default() += amount;
+            }
+        })?;
+    }
+    let mut credit = Vec::with_capacity(sums.len());
+    for (account, amount) in sums {
+        // The event at which it was granted has orders, so it is live or archived.
+        let events = context.any_events(|_, organizer| organizer == account.issuer.0);
+        let Some(event) = events
+            .into_iter()
+            .find(|it| it.currency() == account.currency)
+        else {
+            continue;
+        };
+        let record = context.whole_record(&event).await?;
+        credit.push(CreditView {
+            organizer: organizer_name(&record),
+            name: context.seller(&record),
+            balance: Price::of(&record, amount),
+        });
+    }
+    Ok(CreditList { credit })
+}
+
+/// Pays as much as possible of a held order with its buyer's credit.
+pub async fn spend(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    request: CreditRequest,
+) -> Result<OrderView, Problem> {
+    let order = find_to_price(context, id, &caller).await?;
+    let (buyer, home) = (order.buyer, order.id.home());
+    context.require_version(home, version::AFTER_SALE)?;
+    let record = context.event(order.event)?;
+    let account = Account {
+        buyer,
+        issuer: IssuerId(record.organizer),
+        currency: record.plan.rules.currency,
+    };
+    if request.spend {
+        if caller.role != Role::Buyer {
+            let entry = audit.entry(context, "office.credit", text::id(order.id.0));
+            context.add_audit_entry(entry).await?;
+        }
+        gather(context, account, order.id).await?;
+    }
+    let command = Command::UseCredit {
+        order: order.id,
+        buyer,
+        issuer: request.spend.then_some(account.issuer),
+    };
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let places = Places::of(context, &record)?;
+    Ok(order_view(&places, &found, true))
+}
+
+/// Brings the buyer's balance to the home shard of an order that has granted credit, so that a command can take it back.
+pub async fn gather_granted(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let account = context.read(id.home(), |ledger, _| ledger.granted_to(ledger.order(id)?))?;
+    match account {
+        // Balances never enter the archive.
+        Some(account) => gather(&context.live(), account, id).await,
+        None => Ok(()),
+    }
+}
+
+/// Brings the credit that other shards have to the home shard of an order, and waits until it is there.
+async fn gather(context: &Context, account: Account, order: OrderId) -> Result<(), Problem> {
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
+    // Balances stay in the shards when events are archived.
+    let context = &context.live();
+    let at_home = || {
+        context.read(home, |ledger, _| {
+            let spent = ledger.order(order).and_then(Order::credit);
+            ledger.balances().of(account) + spent.map_or(0, |credit| credit.spent)
+        })
+    };
+    let mut expected = at_home()?;
+    for shard in context.router()?.shards().filter(|shard| *shard != home) {
+        let balance = context.read(shard, |ledger, _| ledger.balances().of(account))?;
+        if balance > 0 {
+            let command = Command::SendCredit { account, to: home };
+            let sent = context.backend.propose(shard, command, deadline).await?;
+            sent.outcome.map_err(rejections::problem)?;
+            expected += balance;
+        }
+    }
+    let until = Instant::now() + deadline;
+    while at_home()? < expected {
+        if Instant::now() >= until {
+            return Err(Problem::new(Code::OVERLOADED, "the credit is on its way"));
+        }
+        tokio::time::sleep(ARRIVAL_POLL).await;
+    }
+    Ok(())
+}

@@ -1,0 +1,8 @@
+//! From a held order to a paid one: promo codes, store credit and the payment.
+
+pub mod credit;
+mod expected_price;
+pub mod pay;
+mod payable;
+pub mod use_code;
+

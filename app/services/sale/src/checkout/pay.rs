@@ -1,0 +1,375 @@
+//! Payment of an order: starts it and waits a bounded time for its outcome.
+//!
+//! The leader of the order's home shard talks to the payment provider. A request only watches the local
+//! replica for the result; it holds no lock and no log slot meanwhile. Repeating the request is safe.
+
+
+use std::time::Duration;
+
+use api_types::orders::{BuyerActionView, ExpectedPrice, PayRequest, Price, ResumeRequest};
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::Task;
+use base::identity::{Caller, hmac};
+use hmac::Mac;
+use ledger::{Instrument, Ledger, OrderId, Rejection, version};
+use ledger::command::Command;
+use ledger::limits::PAYMENT_METHOD_BYTES_MAX;
+use ledger::office::is_office_method;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::payments::AttemptState;
+use ledger::quota::Claimant;
+use tokio::time::{Instant, sleep_until, timeout};
+
+use crate::orders::{FoundOrder, answers, find, self};
+use crate::orders::view::buyer_action_view;
+use crate::receipts::address;
+use super::payable;
+use super::expected_price::{check_expected_price, self};
+
+/// A busy shard applies thousands of entries a second. The order is not read after each of them.
+const READ_INTERVAL: Duration = Duration::from_millis(5);
+
+/// A payment does not fail because the provider cannot tell cards apart at the moment.
+const FINGERPRINT_WITHIN: Duration = Duration::from_secs(2);
+
+/// The state of a payment when the wait for it ended. A declined payment is a [`Problem`].
+pub enum PayOutcome {
+    Paid {
+        ticket_ids: Vec<String>,
+    },
+    /// The buyer has to confirm the payment, for example with 3-D Secure.
+    ActionRequired(Option<BuyerActionView>),
+    /// Not decided yet: the request has to be repeated.
+    Processing,
+    /// The payment was abandoned, and the order can be paid again.
+    Pending,
+}
+
+/// Pays the caller's order, or issues the tickets of one that costs nothing.
+pub async fn pay(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    request: PayRequest,
+) -> Result<PayOutcome, Problem> {
+    let buyer = caller.require_buyer()?;
+    let method = request.payment_method;
+    if let Some(method) = &method {
+        check_method(method)?;
+    }
+    let mut found = orders::find_own_held(context, id, buyer).await?;
+    let is_open = matches!(found, FoundOrder::Open(_));
+    if is_open && (method.is_none() || found.is_free()) {
+        // The ticket types, and with them the price, may have been changed through another node a moment ago.
+        (found, _) = orders::find_visible(context, id, &caller, Task::Orders, true).await?;
+    }
+    answers::require_complete(context, &found).await?;
+    address::keep_for_payment(context, &found).await?;
+    let order = found.id();
+    let (token, instrument) = match method {
+        // No card is asked about an order that costs nothing, and none is limited by it.
+        _ if found.is_free() => (String::new(), None),
+        None => {
+            let missing = Problem::new(Code::BODY_INVALID, "missing field `payment_method`");
+            return Err(missing.at("payment_method"));
+        }
+        Some(method) => {
+            let token = payable::bind(context, &found, method.clone())?;
+            let instrument = match found.phase() {
+                OrderPhase::Opening | OrderPhase::Held => {
+                    instrument(context, order, &method).await?
+                }
+                // A repeated request.
+                _ => None,
+            };
+            (token, instrument)
+        }
+    };
+    let price = match request.price {
+        Some(price) => check_expected_price(price, context, order).await?,
+        None => None,
+    };
+    if let Some(card) = instrument {
+        let record = context.event(found.event())?;
+        context
+            .introduce(&record.plan, Claimant::Card(card), order.home())
+            .await?;
+    }
+    let deadline = Instant::now() + context.config.limits.pay_wait;
+    let index = start_payment(context, order, buyer, token, instrument, price).await?;
+    wait_for_outcome(context, order, index, deadline, not_paid).await
+}
+
+fn check_method(method: &str) -> Result<(), Problem> {
+    let is_valid = (1..=PAYMENT_METHOD_BYTES_MAX).contains(&method.len())
+        && method.bytes().all(|byte| byte.is_ascii_graphic())
+        && !is_office_method(method);
+    if !is_valid {
+        let detail = format!("1 to {PAYMENT_METHOD_BYTES_MAX} visible ASCII characters");
+        return Err(Problem::field("payment_method", detail));
+    }
+    Ok(())
+}
+
+/// Pays an order with money that the box office has taken. `method` is empty for tickets that cost nothing.
+///
+/// # Errors
+/// As [`refuse_other_payment`].
+pub async fn pay_at_office(
+    context: &Context,
+    order: &Order,
+    method: String,
+    price: Option<ExpectedPrice>,
+) -> Result<PayOutcome, Problem> {
+    let price = match price.filter(|_| !method.is_empty()) {
+        Some(price) => check_expected_price(price, context, order.id).await?,
+        None => None,
+    };
+    let deadline = Instant::now() + context.config.limits.pay_wait;
+    let index = start_payment(context, order.id, order.buyer, method.clone(), None, price).await?;
+    let outcome = wait_for_outcome(context, order.id, index, deadline, not_paid).await?;
+    // The ledger takes a second payment for a repetition of the first, which may have begun since the order was read.
+    context.read(order.id.home(), |ledger, freshness| {
+        match freshness.index >= index {
+            true => refuse_other_payment(ledger, order.id, &method),
+            false => Ok(()),
+        }
+    })??;
+    Ok(outcome)
+}
+
+/// # Errors
+/// `ORDER_IN_PAYMENT` if the order is paid or being paid with another method than `method`, which names the clerk too.
+pub fn refuse_other_payment(
+    ledger: &Ledger,
+    id: OrderId,
+    method: &str,
+) -> Result<(), Problem> {
+    let has_payment = |order: &&Order| match order.phase() {
+        OrderPhase::Paying
+        | OrderPhase::InDoubt
+        | OrderPhase::AwaitingBuyer
+        | OrderPhase::Committed
+        | OrderPhase::Paid => true,
+        OrderPhase::Opening
+        | OrderPhase::Held
+        | OrderPhase::Refunding
+        | OrderPhase::Refunded
+        | OrderPhase::Closed(_) => false,
+    };
+    let Some(order) = ledger.order(id).filter(has_payment) else {
+        return Ok(());
+    };
+    // The method is in the order until an attempt begins, which never happens without a price. An answer makes it the reference.
+    let attempt = ledger.attempt(id, order.attempts);
+    let attempt = attempt.filter(|attempt| attempt.captured || order.amount() > 0);
+    let used = match attempt.filter(|_| order.method().is_empty()) {
+        None => order.method(),
+        Some(attempt) if attempt.reference.is_empty() => attempt.rare.method(),
+        Some(attempt) => &*attempt.reference,
+    };
+    let detail = "nothing was recorded; another payment has paid the order, or is paying it";
+    match used == method {
+        true => Ok(()),
+        false => Err(Problem::new(Code::ORDER_IN_PAYMENT, detail)),
+    }
+}
+
+/// Continues a payment after the buyer has confirmed it or refused to.
+pub async fn resume(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    request: ResumeRequest,
+) -> Result<PayOutcome, Problem> {
+    let buyer = caller.require_buyer()?;
+    let proof = request.proof;
+    if proof.len() > PAYMENT_METHOD_BYTES_MAX || !proof.bytes().all(|byte| byte.is_ascii_graphic())
+    {
+        let detail = format!("at most {PAYMENT_METHOD_BYTES_MAX} visible ASCII characters");
+        return Err(Problem::field("proof", detail));
+    }
+    let order = find::find_own(context, id, buyer).await?.id();
+    let command = Command::ResumePayment {
+        order,
+        buyer,
+        proof,
+    };
+    change_payment(context, order, command, not_paid).await
+}
+
+/// Cancels a payment that waits for its buyer. The seats stay held.
+pub async fn abandon(context: &Context, caller: Caller, id: &str) -> Result<PayOutcome, Problem> {
+    let buyer = caller.require_buyer()?;
+    let order = find::find_own(context, id, buyer).await?.id();
+    let command = Command::AbandonPayment { order, buyer };
+    change_payment(context, order, command, |_, _| Ok(PayOutcome::Pending)).await
+}
+
+async fn change_payment(
+    context: &Context,
+    order: OrderId,
+    command: Command,
+    when_held: WhenHeld,
+) -> Result<PayOutcome, Problem> {
+    let limits = &context.config.limits;
+    let deadline = Instant::now() + limits.pay_wait;
+    let home = order.home();
+    context.require_version(home, version::PAYMENTS_WAIT)?;
+    let committed = context
+        .backend
+        .propose(home, command, limits.deadline)
+        .await?;
+    committed.outcome.map_err(rejections::problem)?;
+    wait_for_outcome(context, order, committed.index, deadline, when_held).await
+}
+
+/// Waits for the outcome of the payment that the entry `started` has started.
+async fn wait_for_outcome(
+    context: &Context,
+    order: OrderId,
+    started: u64,
+    deadline: Instant,
+    when_held: WhenHeld,
+) -> Result<PayOutcome, Problem> {
+    loop {
+        let read_at = Instant::now();
+        let Ok((found, index)) = find::read_local(context, order) else {
+            // Without a local replica the client has to repeat the request.
+            return Ok(PayOutcome::Processing);
+        };
+        if index >= started
+            && let Some(outcome) =
+                final_outcome(context, &found.ok_or_else(orders::unknown_order)?, when_held)
+        {
+            return outcome;
+        }
+        let left = deadline.saturating_duration_since(Instant::now());
+        let changed = timeout(left, context.backend.changed(order.home(), index));
+        tokio::select! {
+            biased;
+            changed = changed => {
+                if changed.is_err() {
+                    return Ok(PayOutcome::Processing);
+                }
+            }
+            // A node that stops waits for open requests, and its replica does not change any more.
+            () = context.backend.stopping() => return Ok(PayOutcome::Processing),
+        }
+        sleep_until(read_at + READ_INTERVAL).await;
+    }
+}
+
+/// `None` while the payment is not decided.
+fn final_outcome(
+    context: &Context,
+    order: &FoundOrder,
+    when_held: WhenHeld,
+) -> Option<Result<PayOutcome, Problem>> {
+    match order.phase() {
+        OrderPhase::Opening | OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::Committed => {
+            None
+        }
+        OrderPhase::Paid => Some(Ok(PayOutcome::Paid {
+            ticket_ids: order.ticket_ids(),
+        })),
+        OrderPhase::AwaitingBuyer => Some(Ok(PayOutcome::ActionRequired(buyer_action_view(order)))),
+        OrderPhase::Held => Some(when_held(context, order)),
+        OrderPhase::Refunding | OrderPhase::Refunded => Some(Err(Problem::new(
+            Code::ORDER_OVER,
+            "the order was refunded",
+        )
+        .with("reason", "refunded"))),
+        OrderPhase::Closed(why) => Some(Err(rejections::problem(Rejection::OrderClosed { why }))),
+    }
+}
+
+/// The result of a request whose order is held again.
+type WhenHeld = fn(&Context, &FoundOrder) -> Result<PayOutcome, Problem>;
+
+/// The provider declined, the payment was cancelled by another request, or the seats could not be pinned in time.
+fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem> {
+    let FoundOrder::Open(order) = found else {
+        return Err(orders::unknown_order());
+    };
+    let declined = context.read(order.id.home(), |ledger, _| {
+        let attempt = ledger.attempt(order.id, order.attempts);
+        attempt.is_some_and(|attempt| attempt.state == AttemptState::Declined)
+    })?;
+    Err(if declined {
+        Problem::new(
+            Code::PAYMENT_DECLINED,
+            "the provider declined; the seats are still held",
+        )
+        .with("attempts_left", found.attempts_left())
+    } else {
+        Problem::new(
+            Code::ORDER_NOT_HELD_YET,
+            "the payment did not start; try again",
+        )
+        .retry_after_s(1)
+    })
+}
+
+/// Which card a payment method stands for; `None` if the provider does not say.
+async fn instrument(
+    context: &Context,
+    order: OrderId,
+    method: &str,
+) -> Result<Option<Instrument>, Problem> {
+    let version = context.read(order.home(), |ledger, _| ledger.version())?;
+    if version < version::INSTRUMENTS_LIMITED {
+        return Ok(None);
+    }
+    let fingerprint = timeout(FINGERPRINT_WITHIN, context.gateway.fingerprint(method)).await;
+    Ok(fingerprint.ok().flatten().map(|fingerprint| {
+        let hash = hmac(&context.config.instrument_key).chain_update(fingerprint);
+        let hash: [u8; 32] = hash.finalize().into_bytes().into();
+        let (number, _) = hash.split_first_chunk().expect("a hash has 32 bytes");
+        Instrument(u64::from_be_bytes(*number))
+    }))
+}
+
+/// Returns the log index of the entry that started the payment, or found it started.
+async fn start_payment(
+    context: &Context,
+    order: OrderId,
+    buyer: ledger::BuyerId,
+    method: String,
+    instrument: Option<Instrument>,
+    price: Option<u64>,
+) -> Result<u64, Problem> {
+    let held_by = Instant::now() + find::HELD_WITHIN;
+    let mut pause = Duration::from_millis(10);
+    loop {
+        let command = Command::StartPayment {
+            order,
+            buyer,
+            method: method.clone(),
+            instrument,
+            price,
+        };
+        let committed = context
+            .backend
+            .propose(order.home(), command, context.config.limits.deadline)
+            .await?;
+        match committed.outcome {
+            Ok(_) | Err(Rejection::OrderInPayment) => return Ok(committed.index),
+            // A reservation is answered before the order's home shard has recorded all of its seats as held.
+            Err(Rejection::OrderNotHeldYet) if Instant::now() < held_by => {
+                tokio::time::sleep(pause).await;
+                pause = (pause * 2).min(Duration::from_millis(250));
+            }
+            Err(Rejection::PriceChanged { price }) => {
+                let found = find::read_local(context, order)?
+                    .0
+                    .ok_or_else(orders::unknown_order)?;
+                let record = context.event(found.event())?;
+                return Err(expected_price::changed(&Price::of(&record, price)));
+            }
+            Err(why) => return Err(rejections::problem(why)),
+        }
+    }
+}

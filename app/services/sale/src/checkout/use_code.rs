@@ -1,0 +1,60 @@
+//! Application of a promo code to a held order, by the buyer or the box office.
+
+
+use api_types::orders::OrderView;
+use api_types::problem::Problem;
+use api_types::vouchers::VoucherCodeRequest;
+use base::{Context, rejections};
+use base::auth::Task;
+use base::halls::Places;
+use base::identity::Caller;
+use ledger::{Rejection, version};
+use ledger::command::{Command, VoucherCode};
+
+use crate::orders::find_visible;
+use crate::orders::find::find_to_price;
+use crate::orders::view::order_view;
+use crate::vouchers::tries::CodeTries;
+
+/// Uses a voucher for an order, in place of any other.
+pub async fn set(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    request: VoucherCodeRequest,
+) -> Result<OrderView, Problem> {
+    let held = find_to_price(context, id, &caller).await?;
+    let (order, buyer) = (held.id, held.buyer);
+    context.require_version(order.home(), version::VOUCHERS)?;
+    let record = context.event(held.event)?;
+    let unknown = || rejections::problem(Rejection::VoucherUnknown).at("code");
+    let code = match &request.code {
+        Some(typed) => {
+            let code = CodeTries::of(&caller).find(context, &record.plan.rules, typed)?;
+            Some(code.ok_or_else(unknown)?)
+        }
+        None => None,
+    };
+    // The complimentary tickets of a group would get their price back.
+    let used = held.voucher().map(|used| used.code);
+    if used == Some(VoucherCode::COMPLIMENTARY) && held.amount() > 0 {
+        return Err(rejections::problem(Rejection::VoucherNotForSeats).at("code"));
+    }
+    // Below cluster version 5 the ledger does not check this.
+    let is_other = used != code;
+    if is_other && !held.is_sold() && held.needs_voucher(&record.plan) {
+        return Err(rejections::problem(Rejection::VoucherNeeded).at("code"));
+    }
+    let command = Command::UseVoucher { order, buyer, code };
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await?;
+    committed
+        .outcome
+        .map_err(|why| rejections::problem(why).at("code"))?;
+    let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let places = Places::of(context, &record)?;
+    Ok(order_view(&places, &found, true))
+}

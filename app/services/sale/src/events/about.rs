@@ -1,0 +1,57 @@
+//! The view of an event's description.
+
+
+use api_types::after_sale::AfterSaleRules;
+use api_types::events::{About, DoorRules};
+use api_types::questions::Question;
+use api_types::receipts::Tax;
+use catalogue::{EventDetails, EventRecord, text};
+use jiff::tz::TimeZone;
+use ledger::Timestamp;
+use locale::format::known;
+
+use super::questions::question_view;
+
+pub fn about_view(details: &EventDetails) -> About {
+    About {
+        starts_at: details.starts_at.map(text::time),
+        doors_at: details.doors_at.map(text::time),
+        ends_at: details.ends_at.map(text::time),
+        sale_ends_at: details.sale_ends_at.map(text::time),
+        time_zone: known(&details.time_zone),
+        town: known(&details.town),
+        address: known(&details.address),
+        description: known(&details.description),
+        picture: details.picture.map(|picture| text::id(picture.0)),
+        seller: known(&details.seller),
+        age_min: Some(details.age_min).filter(|age| *age > 0),
+        refund_rules: known(&details.refund_rules),
+        re_entry: Some(true).filter(|_| details.re_entry),
+        no_single_seats: Some(true).filter(|_| details.no_single_seats),
+        changing_codes: Some(true).filter(|_| details.changing_codes),
+        doors: Some(details.doors.iter().map(DoorRules::of).collect())
+            .filter(|doors: &Vec<DoorRules>| !doors.is_empty()),
+        questions: Some(details.questions.iter().map(question_view).collect())
+            .filter(|questions: &Vec<Question>| !questions.is_empty()),
+        tax: Tax::of_event(details),
+        after_sale: AfterSaleRules::of(details),
+    }
+}
+
+/// Venue, address and town, as people read them. Unknown ones are left out.
+pub fn place_line(parts: [Option<&String>; 3]) -> String {
+    let parts = parts.into_iter().flatten().filter(|part| !part.is_empty());
+    parts.map(String::as_str).collect::<Vec<_>>().join(", ")
+}
+
+/// The event's end, or else the last minute of its day at the venue. `None` if it has no date.
+pub fn end_of_event(record: &EventRecord) -> Option<Timestamp> {
+    let details = &record.details;
+    details.ends_at.or_else(|| {
+        let start = details.starts_at?;
+        let zone = TimeZone::get(&details.time_zone).unwrap_or(TimeZone::UTC);
+        let at = jiff::Timestamp::from_millisecond(start.0.try_into().ok()?).ok()?;
+        let last = zone.to_timestamp(zone.to_datetime(at).date().at(23, 59, 0, 0));
+        Some(start.max(Timestamp(last.ok()?.as_millisecond().try_into().ok()?)))
+    })
+}

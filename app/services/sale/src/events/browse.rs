@@ -1,0 +1,320 @@
+//! Views of events with the number of seats in each state, read from the local replicas.
+
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use api_types::events::{About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView};
+use api_types::orders::currency;
+use api_types::problem::Problem;
+use base::Context;
+use base::halls::{InHall, Places};
+use base::houses::public::public_house;
+use catalogue::{EventRecord, House, TicketType, seat_ids, text};
+use ledger::{EventId, SectionNo, ShardId, Timestamp};
+use ledger::event::{Layout, SectionPlan};
+use locale::format::known;
+
+use super::about::about_view;
+use super::filter::Filter;
+use super::organizer_name::organizer_name;
+
+/// A page of these events.
+///
+/// # Errors
+/// This node has no replica of a shard.
+pub fn page(
+    context: &Context,
+    filter: &Filter,
+    records: Vec<Arc<EventRecord>>,
+) -> Result<EventList, Problem> {
+    let (records, has_more) = filter.page(records);
+    let last = records.last().filter(|_| has_more);
+    Ok(EventList {
+        next: last.map(|record| text::id(record.plan.event.0)),
+        events: summaries(context, &records)?,
+    })
+}
+
+/// The events with their numbers of seats.
+///
+/// # Errors
+/// This node has no replica of a shard.
+pub fn summaries(
+    context: &Context,
+    records: &[Arc<EventRecord>],
+) -> Result<Vec<EventSummary>, Problem> {
+    let mut counts: HashMap<EventId, CountsView> = HashMap::with_capacity(records.len());
+    if !records.is_empty() {
+        for shard in context.router()?.shards() {
+            context.read(shard, |ledger, _| {
+                for event in records.iter().map(|record| record.plan.event) {
+                    let in_shard = CountsView::of(ledger.seats().counts(event));
+                    counts.entry(event).or_default().add(in_shard);
+                }
+            })?;
+        }
+    }
+    let has_standby = |record: &&Arc<EventRecord>| !record.plan.rules.standby_sections.is_empty();
+    for record in records.iter().filter(has_standby) {
+        let total = CountsView::total(&counts_by_section(context, record)?);
+        counts.insert(record.plan.event, total);
+    }
+    let now = context.backend.now();
+    let summary = |record: &Arc<EventRecord>| {
+        let counts = counts.get(&record.plan.event).copied().unwrap_or_default();
+        let prices = record.plan.sections.iter().map(|section| section.price);
+        let about = about_view(&record.details);
+        EventSummary {
+            starts_at: about.starts_at,
+            time_zone: about.time_zone,
+            town: about.town,
+            picture: about.picture,
+            price_min: prices.clone().min().unwrap_or(0),
+            price_max: prices.max().unwrap_or(0),
+            production_id: text::id(record.production().0),
+            event_id: text::id(record.plan.event.0),
+            organizer: organizer_name(record),
+            name: record.name.clone(),
+            venue: record.venue.clone(),
+            opens_at: text::time(record.plan.rules.opens_at),
+            currency: currency(record),
+            sale: sale_state(record, now, &counts).into(),
+            counts,
+        }
+    };
+    Ok(records.iter().map(summary).collect())
+}
+
+/// An event with its numbers of seats at one moment.
+pub struct EventSnapshot<'a> {
+    pub revision: EventRevision,
+    places: Places<'a>,
+    house: Option<Arc<House>>,
+}
+
+impl<'a> EventSnapshot<'a> {
+    /// # Errors
+    /// This node has no replica of a shard, or has not loaded the event's hall plan.
+    pub fn read(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+        let by_section = counts_by_section(context, record)?;
+        Self::new(context, record, by_section)
+    }
+
+    /// An event that does not exist yet, with all seats as planned.
+    pub fn planned(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+        let by_section = record.plan.sections.iter().map(planned_counts).collect();
+        Self::new(context, record, by_section)
+    }
+
+    fn new(
+        context: &Context,
+        record: &'a EventRecord,
+        by_section: Vec<CountsView>,
+    ) -> Result<Self, Problem> {
+        let house = context.house_of(record);
+        let places = Places::of(context, record)?;
+        let total = CountsView::total(&by_section);
+        let revision = EventRevision {
+            version: record.plan.version,
+            sale: sale_state(record, context.backend.now(), &total),
+            has_hall: places.hall().is_some(),
+            house: house.as_ref().map_or(0, |house| house.revision),
+            by_section,
+        };
+        Ok(Self {
+            revision,
+            places,
+            house,
+        })
+    }
+
+    pub fn view(&self) -> EventView {
+        let house = self.house.as_deref();
+        event_view(self.places.record(), &self.places, &self.revision, house)
+    }
+}
+
+fn event_view(
+    record: &EventRecord,
+    places: &Places,
+    revision: &EventRevision,
+    house: Option<&House>,
+) -> EventView {
+    let rules = &record.plan.rules;
+    let by_section = revision.by_section.iter().copied();
+    let numbered = record.plan.sections.iter().zip(by_section).enumerate();
+    let sections = numbered
+        .map(|(number, (plan, counts))| {
+            let number = SectionNo(number as u16);
+            let name = record.section_name(number);
+            SectionView {
+                zone: places.zone(number),
+                ..section_view(name, plan, counts, places.in_hall(number))
+            }
+        })
+        .collect();
+    let ticket_type = |known: &TicketType| TicketTypeView {
+        name: known.name.clone(),
+        companion: known.is_companion,
+        retired: known.is_retired,
+    };
+    EventView {
+        event_id: text::id(record.plan.event.0),
+        production_id: text::id(record.production().0),
+        organizer: organizer_name(record),
+        name: record.name.clone(),
+        venue: record.venue.clone(),
+        opens_at: text::time(rules.opens_at),
+        currency: currency(record),
+        hold_seconds: rules.hold_ms / 1_000,
+        max_per_order: rules.order_seats_max,
+        max_per_buyer: rules.buyer_seats_max,
+        sale: revision.sale.into(),
+        queue: rules.queue.as_ref().map(|queue| QueueView {
+            admit_per_minute: queue.admit_per_minute,
+        }),
+        chart_id: record.details.chart.map(|chart| text::id(chart.0)),
+        ticket_types: record
+            .details
+            .ticket_types
+            .iter()
+            .map(ticket_type)
+            .collect(),
+        about: About {
+            tax: None,
+            ..about_view(&record.details)
+        },
+        exclusive_doors: record.details.exclusive_doors().collect(),
+        house: house.map(|house| public_house(house, record.plan.event)),
+        previous_starts_at: record.details.previous_starts_at.map(text::time),
+        previous_doors_at: record.details.previous_doors_at.map(text::time),
+        previous_name: known(&record.details.previous_name),
+        previous_place: known(&record.details.previous_place),
+        returns_until: (rules.after_sale.returns)
+            .and(record.details.returns_end())
+            .map(text::time),
+        invoices: record.details.tax.is_some(),
+        notice: rules.notice,
+        version: record.plan.version,
+        has_vouchers: !rules.vouchers.is_empty(),
+        counts: CountsView::total(&revision.by_section),
+        sections,
+    }
+}
+
+fn section_view(
+    name: &str,
+    plan: &SectionPlan,
+    counts: CountsView,
+    in_hall: Option<InHall>,
+) -> SectionView {
+    let InHall {
+        block,
+        category,
+        category_name,
+    } = in_hall.unwrap_or_default();
+    let (accessible, accessible_seats) = match &plan.layout {
+        Layout::Seated(grid) => {
+            let listed = grid.accessible.iter().filter(|_| block.is_none());
+            let ids = listed.map(|seat| seat_ids::seat_id(name, grid.seats_per_row, *seat));
+            (grid.accessible.len() as u32, ids.collect())
+        }
+        Layout::Standing { .. } => (0, Vec::new()),
+    };
+    let (kind, rows, seats_per_row) = match &plan.layout {
+        Layout::Seated(grid) => ("seated", Some(grid.rows), Some(grid.seats_per_row)),
+        Layout::Standing { .. } => ("standing", None, None),
+    };
+    SectionView {
+        name: name.to_owned(),
+        kind: kind.into(),
+        rows,
+        seats_per_row,
+        accessible,
+        accessible_seats,
+        price: plan.price,
+        type_prices: plan.type_prices.clone(),
+        block,
+        category,
+        category_name,
+        zone: 0,
+        tier: plan.tier,
+        counts,
+    }
+}
+
+/// A section whose shard has not installed the event yet counts as planned.
+pub fn counts_by_section(
+    context: &Context,
+    record: &EventRecord,
+) -> Result<Vec<CountsView>, Problem> {
+    let mut counts: Vec<CountsView> = record.plan.sections.iter().map(planned_counts).collect();
+    for shard in shards(record) {
+        context.read_seats(shard, record.plan.event, |seats, _| {
+            for section in seats.sections() {
+                if let Some(planned) = counts.get_mut(usize::from(section.key().section.0)) {
+                    *planned = CountsView::of(section.counts());
+                }
+            }
+        })?;
+    }
+    for section in record.plan.rules.kept_sections() {
+        if let Some(counts) = counts.get_mut(usize::from(section.0)) {
+            *counts = counts.kept_for_standby();
+        }
+    }
+    Ok(counts)
+}
+
+fn planned_counts(plan: &SectionPlan) -> CountsView {
+    let capacity = u64::from(plan.layout.capacity());
+    let blocked = match &plan.layout {
+        Layout::Seated(grid) => grid.blocked.len() as u64,
+        Layout::Standing { .. } => 0,
+    };
+    CountsView {
+        capacity,
+        available: capacity - blocked.min(capacity),
+        blocked,
+        held: 0,
+        sold: 0,
+    }
+}
+
+/// The shards that own an event's sections, each once.
+pub fn shards(record: &EventRecord) -> Vec<ShardId> {
+    let sections = record.plan.sections.iter();
+    let mut shards: Vec<ShardId> = sections.map(|section| section.shard).collect();
+    shards.sort_unstable();
+    shards.dedup();
+    shards
+}
+
+/// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
+pub fn sale_state(
+    record: &EventRecord,
+    now: Timestamp,
+    counts: &CountsView,
+) -> &'static str {
+    // Seats that are offered to people on the standby list can be reserved for half a day.
+    let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
+    let sold_out = counts.available == 0 && is_settled && counts.sold > 0;
+    match super::sale_state::state(&record.plan.rules, now) {
+        "open" if sold_out => "sold_out",
+        "open" | "paused" if super::sale_state::is_over(record, now) => "closed",
+        state => state,
+    }
+}
+
+/// Everything that an [`EventView`] depends on. An event's version changes with everything that organizers can change.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventRevision {
+    pub version: u64,
+    pub sale: &'static str,
+    /// A node can have an event before its hall plan.
+    pub has_hall: bool,
+    /// Revision of what the event's house says about itself.
+    pub house: u64,
+    pub by_section: Vec<CountsView>,
+}

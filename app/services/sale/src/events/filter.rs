@@ -1,0 +1,168 @@
+//! Filter, order and pagination of the list of events.
+
+
+use std::sync::Arc;
+
+use api_types::events::ListQuery;
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, ProductionId, text};
+use ledger::{EventId, Timestamp};
+
+use super::organizer_name::organizer_name;
+
+const PAGE_EVENTS: usize = 100;
+
+const PAGE_EVENTS_MAX: usize = 500;
+
+/// Events in the answer to a request without parameters, whose sender may not know that there are pages. About 4 MB.
+const ALL_EVENTS_MAX: usize = 10_000;
+
+const SEARCH_CHARS_MAX: usize = 100;
+
+/// A valid [`ListQuery`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Filter {
+    pub after: Option<EventId>,
+    pub limit: usize,
+    /// In lower case.
+    words: Vec<String>,
+    town: Option<String>,
+    organizer: Option<String>,
+    production: Option<ProductionId>,
+    from: Option<Timestamp>,
+    until: Option<Timestamp>,
+    ends_from: Option<Timestamp>,
+    by_start: bool,
+}
+
+/// When an event takes place. Events of earlier releases have no date, and count from their opening.
+fn time_of(record: &EventRecord) -> Timestamp {
+    record
+        .details
+        .starts_at
+        .unwrap_or(record.plan.rules.opens_at)
+}
+
+impl Filter {
+    /// # Errors
+    /// A parameter is invalid; the problem names it.
+    pub fn parse(query: ListQuery) -> Result<Self, Problem> {
+        let invalid =
+            |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+        let limit = match query.limit {
+            _ if query == ListQuery::default() => ALL_EVENTS_MAX,
+            None => PAGE_EVENTS,
+            Some(limit) if (1..=PAGE_EVENTS_MAX).contains(&limit) => limit,
+            Some(_) => return Err(invalid("limit", format!("1 to {PAGE_EVENTS_MAX}"))),
+        };
+        let after = query.after.map(|after| {
+            text::parse_event(&after).ok_or_else(|| invalid("after", "no event id".to_owned()))
+        });
+        let time = |field: &str, given: Option<String>| {
+            let parsed = given.map(|given| {
+                text::parse_time(&given)
+                    .ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
+            });
+            parsed.transpose()
+        };
+        for (field, given) in [
+            ("search", &query.search),
+            ("town", &query.town),
+            ("organizer", &query.organizer),
+        ] {
+            if given
+                .as_ref()
+                .is_some_and(|text| text.chars().count() > SEARCH_CHARS_MAX)
+            {
+                return Err(invalid(
+                    field,
+                    format!("at most {SEARCH_CHARS_MAX} characters"),
+                ));
+            }
+        }
+        let production = query.production.map(|id| {
+            let id = text::parse_id(&id).map(ProductionId);
+            id.ok_or_else(|| invalid("production", "no production id".to_owned()))
+        });
+        let by_start = match query.order.as_deref() {
+            None | Some("id") => false,
+            Some("start") => true,
+            Some(_) => return Err(invalid("order", "id or start".to_owned())),
+        };
+        let search = query.search.unwrap_or_default().to_lowercase();
+        Ok(Self {
+            after: after.transpose()?,
+            production: production.transpose()?,
+            limit,
+            words: search.split_whitespace().map(str::to_owned).collect(),
+            town: query
+                .town
+                .map(|town| town.trim().to_lowercase())
+                .filter(|town| !town.is_empty()),
+            organizer: query.organizer.filter(|name| !name.is_empty()),
+            from: time("from", query.from)?,
+            until: time("until", query.until)?,
+            ends_from: time("ends_from", query.ends_from)?,
+            by_start,
+        })
+    }
+
+    /// The events of the page, and whether more follow.
+    pub fn page(&self, mut records: Vec<Arc<EventRecord>>) -> (Vec<Arc<EventRecord>>, bool) {
+        let key = |record: &EventRecord| {
+            let at = if self.by_start {
+                time_of(record)
+            } else {
+                Timestamp(0)
+            };
+            (at, record.plan.event)
+        };
+        let after = self.after.map(|after| {
+            // An event that was deleted meanwhile: the list by time begins anew.
+            let known = records.iter().find(|record| record.plan.event == after);
+            known.map_or((Timestamp(0), after), |record| key(record))
+        });
+        records.retain(|record| {
+            after.is_none_or(|after| key(record) > after) && self.contains(record)
+        });
+        records.sort_by_key(|record| key(record));
+        let has_more = records.len() > self.limit;
+        records.truncate(self.limit);
+        (records, has_more)
+    }
+
+    /// Events without a date take place at any time.
+    pub fn contains(&self, record: &EventRecord) -> bool {
+        if self.production.is_some_and(|it| it != record.production()) {
+            return false;
+        }
+        let at = record.details.starts_at;
+        let end = record.details.ends_at.or(at);
+        let names = [
+            &record.name,
+            &record.venue,
+            &record.details.town,
+            &record.details.seller,
+        ];
+        let names = names.map(|name| name.to_lowercase());
+        self.from.is_none_or(|from| at.is_none_or(|at| at >= from))
+            && self
+                .until
+                .is_none_or(|until| at.is_none_or(|at| at < until))
+            && self.town.as_ref().is_none_or(|town| *town == names[2])
+            && self
+                .organizer
+                .as_ref()
+                .is_none_or(|name| *name == organizer_name(record))
+            && self
+                .ends_from
+                .is_none_or(|from| end.is_none_or(|end| end >= from))
+            && self.has_words(&names)
+    }
+
+    /// Whether each word of the search is in one of these names, which are in lower case.
+    pub fn has_words(&self, names: &[String]) -> bool {
+        let mut words = self.words.iter();
+        words.all(|word| names.iter().any(|name| name.contains(word)))
+    }
+}

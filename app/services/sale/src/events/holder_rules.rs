@@ -1,0 +1,64 @@
+//! What an event's rules for returns and resale allow at a given time.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::{EventDetails, EventRecord};
+use ledger::{BuyerId, OrderId, TicketId, Timestamp};
+use ledger::after_sale::Returned;
+use ledger::event::Sale;
+
+/// Resales end before the doors open, so that stewards without a connection know every ticket.
+pub const RESALE_BEFORE_DOORS_MS: u64 = 3_600_000;
+
+/// For events without a date.
+const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
+
+/// What `holder` gets for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
+pub fn stated_refund(
+    context: &Context,
+    id: OrderId,
+    tickets: &[TicketId],
+    holder: BuyerId,
+) -> Result<Option<Returned>, Problem> {
+    let found = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?;
+        let refund = ledger.refund_by_rules(id, tickets)?;
+        Some((refund, order.buyer, order.is_by_office()))
+    })?;
+    let Some((refund, buyer, is_by_office)) = found else {
+        return Ok(None);
+    };
+    // Credit goes to the order's buyer. A customer who has left no email address at the counter could never spend it.
+    let is_lost = refund.credit > 0
+        && is_by_office
+        && buyer != holder
+        && context.order_profile(buyer, id)?.is_none();
+    Ok((!is_lost).then_some(refund))
+}
+
+/// Whether it is too late to return an order's tickets. The ledger does not know when an event takes place, and a shard learns of a cancellation
+/// later than the catalogue, so the API decides this. After a cancellation every buyer gets the whole price.
+pub fn have_returns_ended(
+    context: &Context,
+    record: &EventRecord,
+    order: OrderId,
+) -> Result<bool, Problem> {
+    let bought_at = context.read(order.home(), |ledger, _| {
+        let order = ledger.order(order);
+        order.map_or(Vec::new(), |order| {
+            ledger.times_of_purchase(order).collect()
+        })
+    })?;
+    let now = context.backend.now();
+    let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    Ok(is_cancelled || !record.details.is_in_return_period(&bought_at, now))
+}
+
+/// When tickets that are sold on come back to their holders.
+pub fn end_of_resale(details: &EventDetails, now: Timestamp) -> Timestamp {
+    match details.doors_at.or(details.starts_at) {
+        Some(doors) => Timestamp(doors.0.saturating_sub(RESALE_BEFORE_DOORS_MS)),
+        None => now.plus_ms(WITHOUT_DATE_MS),
+    }
+}

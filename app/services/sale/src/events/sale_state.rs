@@ -1,0 +1,33 @@
+//! The state of a sale: not yet open, running or over.
+
+
+use api_types::problem::{Code, Problem};
+use catalogue::EventRecord;
+use ledger::Timestamp;
+use ledger::event::{EventRules, Sale};
+
+/// Whether the time in which tickets are sold online has passed.
+pub(super) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
+    let end = record.details.sale_end(record.plan.rules.opens_at);
+    end.is_some_and(|end| end <= now)
+}
+
+/// # Errors
+/// `SALE_CLOSED` when that time has passed.
+pub(crate) fn check_end(record: &EventRecord, now: Timestamp) -> Result<(), Problem> {
+    match is_over(record, now) {
+        true => Err(Problem::new(Code::SALE_CLOSED, "the sale has ended")),
+        false => Ok(()),
+    }
+}
+
+/// `scheduled`, `open`, `paused`, `closed` or `cancelled`.
+pub fn state(rules: &EventRules, now: Timestamp) -> &'static str {
+    match rules.sale {
+        Sale::Closed => "closed",
+        Sale::Cancelled => "cancelled",
+        Sale::Paused => "paused",
+        Sale::Scheduled if now < rules.opens_at => "scheduled",
+        Sale::Scheduled | Sale::Open => "open",
+    }
+}

@@ -1,0 +1,250 @@
+//! Seat maps, read from the local replicas.
+//!
+//! No decision depends on a map: reserving checks the seats again.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::context::replicas::linearizable;
+use catalogue::{EventRecord, text};
+use ledger::{SeatNo, SectionNo};
+use ledger::seats::{Counts, SeatStatus, SeatsView, Section, Shape};
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use super::browse::shards;
+
+/// The smallest `age_ms`. Healthy replicas are younger, so that all their maps have the same value.
+const AGE_MS_MIN: u64 = 256;
+
+/// The states of an event's seats.
+pub struct SeatMap {
+    /// A hash over the revisions of the sections.
+    pub tag: String,
+    /// Upper bound of the age of the replicas, rounded up to a power of two, so that a cached map remains correct.
+    pub age_ms: u64,
+    pub document: Value,
+}
+
+/// The section to which a request limits the map; `None` for all.
+pub fn find_section(
+    record: &EventRecord,
+    name: Option<&str>,
+) -> Result<Option<SectionNo>, Problem> {
+    let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("section");
+    name.map(|name| record.section_no(name).ok_or_else(unknown))
+        .transpose()
+}
+
+/// If `consistency` asks for a linearizable read, waits until the event's replicas have caught up.
+pub async fn catch_up(
+    context: &Context,
+    record: &EventRecord,
+    consistency: Option<&str>,
+) -> Result<(), Problem> {
+    if linearizable(consistency)? {
+        let deadline = context.config.limits.deadline;
+        for shard in shards(record) {
+            context.backend.catch_up(shard, deadline).await?;
+        }
+    }
+    Ok(())
+}
+
+/// An upper bound of an age that has few values, so that maps can be shared.
+fn age_bound(age_ms: u64) -> u64 {
+    age_ms.clamp(AGE_MS_MIN, 1 << 40).next_power_of_two()
+}
+
+/// The tag of a map: a hash over the revisions of its sections.
+struct Tag(Sha256);
+
+impl Tag {
+    fn new() -> Self {
+        Self(Sha256::new())
+    }
+
+    fn add(&mut self, section: &Section, is_kept: bool) {
+        self.0.update(section.key().section.0.to_be_bytes());
+        self.0.update(section.revision().to_be_bytes());
+        if is_kept {
+            self.0.update(b"kept");
+        }
+    }
+
+    fn finish(self) -> String {
+        text::hex(&self.0.finalize()[..10])
+    }
+}
+
+/// The [`SeatMap::tag`] and [`SeatMap::age_ms`] that a map read now would have.
+pub fn current_tag(
+    context: &Context,
+    record: &EventRecord,
+    only: Option<SectionNo>,
+) -> Result<(String, u64), Problem> {
+    let (mut tag, mut age_ms) = (Tag::new(), 0);
+    for_each_section(context, record, only, |_, section, freshness| {
+        tag.add(section, is_kept(record, section));
+        age_ms = age_ms.max(freshness.age_ms);
+    })?;
+    Ok((tag.finish(), age_bound(age_ms)))
+}
+
+/// Visits the sections in an order that is the same on every node.
+fn for_each_section(
+    context: &Context,
+    record: &EventRecord,
+    only: Option<SectionNo>,
+    mut visit: impl FnMut(SeatsView<'_>, &Section, catalogue::backend::Freshness),
+) -> Result<(), Problem> {
+    let owner = only
+        .and_then(|section| record.plan.section(section))
+        .map(|plan| plan.shard);
+    let mut visited = 0;
+    for shard in shards(record)
+        .into_iter()
+        .filter(|shard| owner.is_none_or(|owner| owner == *shard))
+    {
+        context.read_seats(shard, record.plan.event, |seats, freshness| {
+            for section in seats.sections() {
+                if only.is_none_or(|only| only == section.key().section) {
+                    visited += 1;
+                    visit(seats, section, freshness);
+                }
+            }
+        })?;
+    }
+    let wanted = if only.is_some() {
+        1
+    } else {
+        record.plan.sections.len()
+    };
+    if visited < wanted {
+        return Err(Problem::new(
+            Code::NOT_READY,
+            "the event is being installed",
+        ));
+    }
+    Ok(())
+}
+
+/// Reads the map of an event, or of `only` one section.
+pub fn read(
+    context: &Context,
+    record: &EventRecord,
+    only: Option<SectionNo>,
+) -> Result<SeatMap, Problem> {
+    let mut tag = Tag::new();
+    let (mut revision, mut index, mut age_ms) = (0u64, 0u64, 0u64);
+    // Copied under the lock of the ledger, and encoded afterwards.
+    let mut sections: Vec<SectionCopy> = Vec::new();
+    for_each_section(context, record, only, |seats, section, freshness| {
+        tag.add(section, is_kept(record, section));
+        revision += section.revision();
+        index = index.max(freshness.index);
+        age_ms = age_ms.max(freshness.age_ms);
+        sections.push(SectionCopy::of(seats, section, is_kept(record, section)));
+    })?;
+    let age_ms = age_bound(age_ms);
+    sections.sort_by_key(|section| section.number);
+    let sections: Vec<Value> = sections
+        .into_iter()
+        .map(|section| section.encode(record))
+        .collect();
+    let event_id = text::id(record.plan.event.0);
+    let document = json!({
+        "event_id": event_id, "revision": revision, "index": index, "age_ms": age_ms, "sections": sections,
+    });
+    Ok(SeatMap {
+        tag: tag.finish(),
+        age_ms,
+        document,
+    })
+}
+
+/// What a map shows of a section.
+struct SectionCopy {
+    number: SectionNo,
+    revision: u64,
+    shape: Shape,
+    counts: Counts,
+    /// A letter for each seat; empty in a standing section.
+    states: String,
+    /// Seats that their holders sell on; `None` for a standing place.
+    resold: Vec<Option<SeatNo>>,
+}
+
+impl SectionCopy {
+    fn of(seats: SeatsView<'_>, section: &Section, is_kept: bool) -> Self {
+        Self {
+            resold: seats.seats_on_sale(section.key().section).collect(),
+            number: section.key().section,
+            revision: section.revision(),
+            shape: section.shape(),
+            counts: shown_counts(section.counts(), is_kept),
+            states: section
+                .states()
+                .map(|status| letter(status, is_kept))
+                .collect(),
+        }
+    }
+
+    fn encode(self, record: &EventRecord) -> Value {
+        let name = record.section_name(self.number);
+        let mut section = match self.shape {
+            Shape::Seated {
+                rows,
+                seats_per_row,
+            } => json!({
+                "name": name, "kind": "seated", "revision": self.revision,
+                "rows": rows, "seats_per_row": seats_per_row, "states": self.states,
+            }),
+            Shape::Standing => standing(name, self.revision, self.counts),
+        };
+        let seats: Vec<u16> = self.resold.iter().flatten().map(|seat| seat.0).collect();
+        match (seats.len(), self.resold.len()) {
+            (_, 0) => {}
+            (0, places) => section["resold_places"] = json!(places),
+            _ => section["resold"] = json!(seats),
+        }
+        section
+    }
+}
+
+/// Whether free seats of a section are for the people on the standby list. Everybody else sees them as held.
+fn is_kept(record: &EventRecord, section: &Section) -> bool {
+    let kept = record.plan.rules.kept_sections();
+    kept.contains(&section.key().section)
+}
+
+pub fn shown_counts(counts: Counts, is_kept: bool) -> Counts {
+    match is_kept {
+        true => Counts {
+            available: 0,
+            held: counts.held + counts.available,
+            ..counts
+        },
+        false => counts,
+    }
+}
+
+/// A standing section has no numbered seats, only counts.
+pub fn standing(name: &str, revision: u64, counts: Counts) -> Value {
+    json!({
+        "name": name, "kind": "standing", "revision": revision,
+        "available": counts.available, "held": counts.held + counts.pinned, "sold": counts.sold,
+    })
+}
+
+/// `None`: the cell has no seat. Pinned seats are shown as held: neither can be reserved.
+pub fn letter(status: Option<SeatStatus>, is_kept: bool) -> char {
+    match status {
+        None => '-',
+        Some(SeatStatus::Available) if is_kept => 'H',
+        Some(SeatStatus::Available) => 'A',
+        Some(SeatStatus::Held | SeatStatus::Pinned) => 'H',
+        Some(SeatStatus::Sold) => 'S',
+        Some(SeatStatus::Blocked) => 'B',
+    }
+}

@@ -1,0 +1,16 @@
+//! The services that a buyer waits for, in their order: `events`, `queue`, `accounts`, `reserve`, `checkout`, `payment_reports`,
+//! and then `tickets`, `receipts` and `mails`.
+
+pub mod accounts;
+pub mod checkout;
+pub mod events;
+pub mod mails;
+pub mod orders;
+pub mod payment_reports;
+pub mod queue;
+pub mod receipts;
+pub mod reserve;
+pub mod texts;
+pub mod tickets;
+pub mod vouchers;
+

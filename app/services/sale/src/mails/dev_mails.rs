@@ -1,0 +1,48 @@
+//! The outbox of a development node. Without a mail server, emails stay there until they expire.
+
+
+use api_types::accounts::{MailList, MailView};
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::backend::read_people;
+use mail::{Message, Queued};
+
+use super::due::due_messages;
+use super::passed_on::message as holder_message;
+
+const MAILS_MAX: usize = 200;
+
+/// The mails in the outbox.
+pub async fn list(context: &Context) -> Result<MailList, Problem> {
+    let now = context.backend.now();
+    let sealed = read_people(&*context.backend, |people, _| {
+        let mails = people.mails().filter(|(_, mail)| mail.until > now);
+        let newest = mails.rev().take(MAILS_MAX);
+        newest.map(|(_, mail)| mail.clone()).collect::<Vec<_>>()
+    });
+    let secrets = &context.config.people;
+    let mails = sealed
+        .iter()
+        .filter_map(|mail| match Queued::open(secrets, &mail.content)? {
+            Queued::Message(message) => Some(*message),
+            Queued::Tickets { order, has_changed } => {
+                holder_message(context, order, mail.person, has_changed).ok()
+            }
+        });
+    let mails = mails.chain(due_messages(context, MAILS_MAX)?);
+    let view = |message: Message| MailView {
+        files: message
+            .attachments
+            .into_iter()
+            .map(|file| file.name)
+            .collect(),
+        to: message.to,
+        subject: message.subject,
+        text: message.text,
+        html: message.html,
+    };
+    let mails = mails.map(view);
+    Ok(MailList {
+        mails: mails.collect(),
+    })
+}

@@ -1,0 +1,92 @@
+//! Downloads for an order: its tickets as a PDF, and its event as a calendar file.
+
+
+use api_types::problem::{Code, Problem};
+use base::{Context, blocking};
+use base::halls::Places;
+use base::identity::{Caller, Role};
+use base::people::profile::Profile;
+use catalogue::EventRecord;
+use ledger::event::Sale;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use locale::Language;
+
+use crate::orders::FoundOrder;
+use crate::orders::held_tickets::find_with_tickets;
+use crate::orders::recipient::recipient_of;
+use crate::tickets::delivery::check_delivered;
+use crate::tickets::words::{Words, order_page};
+use super::order_mail::{calendar_file, tickets_pdf};
+use super::tickets::pages;
+
+/// The caller's valid tickets of a paid order as a PDF.
+pub async fn tickets(context: &Context, caller: &Caller, id: &str) -> Result<Vec<u8>, Problem> {
+    let written = file(context, caller, id, is_paid, tickets_pdf).await?;
+    written.ok_or_else(no_tickets)
+}
+
+/// The event of an order as an iCalendar file. For a cancelled event it is also available after the refund.
+pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<String, Problem> {
+    let has_entry = |order: &Order, record: &EventRecord| {
+        is_paid(order, record) || order.is_sold() && record.plan.rules.sale == Sale::Cancelled
+    };
+    let write = |context: &Context, words: &Words<'_>| {
+        let tickets = match words.order.phase() {
+            OrderPhase::Paid => pages(context, words)?,
+            _ => Vec::new(),
+        };
+        // A buyer who has transferred all tickets does not attend.
+        let has_event = !tickets.is_empty() || words.is_cancelled();
+        Ok(has_event.then(|| calendar_file(context, words, &tickets)))
+    };
+    let written = file(context, caller, id, has_entry, write).await?;
+    let written = written.ok_or_else(no_tickets)?;
+    let unknown = || Problem::new(Code::NOT_FOUND, "the date of this event is not known");
+    written.ok_or_else(unknown)
+}
+
+/// A file about an order that `has_file`.
+async fn file<T: Send + 'static>(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+    has_file: impl FnOnce(&Order, &EventRecord) -> bool,
+    write: impl FnOnce(&Context, &Words<'_>) -> Result<T, Problem> + Send + 'static,
+) -> Result<T, Problem> {
+    let (found, record, holder) = find_with_tickets(context, id, caller).await?;
+    let order = match found {
+        FoundOrder::Open(order) if has_file(&order, &record) => order,
+        _ => return Err(no_tickets()),
+    };
+    if order.phase() == OrderPhase::Paid {
+        check_delivered(context, caller, order.id, &record)?;
+    }
+    // Buyers with a token of another issuer have no profile here.
+    let for_house = caller.role != Role::Buyer;
+    let profile = recipient_of(context, holder, order.id)?;
+    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
+    let context = context.clone();
+    let written = blocking::run(move || -> Result<T, Problem> {
+        let words = Words {
+            places: &Places::of(&context, &record)?,
+            order: &order,
+            holder,
+            for_house,
+            profile: &profile,
+            page: order_page(&context, &order),
+        };
+        write(&context, &words)
+    });
+    written
+        .await
+        .ok_or_else(|| Problem::new(Code::INTERNAL, "the file could not be written"))?
+}
+
+fn no_tickets() -> Problem {
+    Problem::new(Code::NOT_PAID, "the order has no valid tickets")
+}
+
+fn is_paid(order: &Order, _: &EventRecord) -> bool {
+    order.phase() == OrderPhase::Paid
+}

@@ -1,0 +1,397 @@
+//! The mails about a shard's orders that are due, from its replicated state.
+//!
+//! Before a mail counts as finished, those to other holders of the order's tickets are in the outbox (`holders`).
+
+
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+
+use api_types::problem::Problem;
+use base::{Context, blocking};
+use base::halls::Places;
+use catalogue::text;
+use catalogue::backend::{BackendError, SYSTEM, take_turns};
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
+use ledger::command::Command;
+use ledger::mail::{MailNumber, MailReason, MailResult, OrderMail};
+use ledger::orders::Order;
+use mail::{DueMails, MailSource, Message, NoMessage};
+use people::{PeopleCommand, PeopleRejection};
+
+use crate::orders::recipient::{is_walk_in, recipient_of};
+use crate::tickets::words::{Words, order_page};
+use super::{holders, order_mail};
+use super::outbox::TICKETS_MS;
+
+/// Tickets are drawn on a few of the machine's cores, beside a sale that may be running.
+const CONCURRENT_MAX: usize = 2;
+
+/// The orders of one shard, as a source of mails.
+pub struct OrderMails {
+    context: Context,
+    shard: ShardId,
+    /// Mails that could not be recorded yet, although the other holders have theirs.
+    told: Mutex<BTreeSet<(MailId, BuyerId)>>,
+}
+
+/// A mail about an order, which a later one can replace while it waits or is being sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MailId {
+    order: OrderId,
+    reason: MailReason,
+    number: MailNumber,
+    /// How often the event had been changed.
+    notice: u32,
+}
+
+impl MailId {
+    /// The mail that is due about an order.
+    pub fn due(ledger: &Ledger, order: &Order) -> Option<Self> {
+        let OrderMail::Due(reason) = order.mail else {
+            return None;
+        };
+        let event = ledger.event(order.event);
+        Some(Self {
+            order: order.id,
+            reason,
+            number: order.mail_number,
+            notice: event.map_or(0, |event| event.plan.rules.notice),
+        })
+    }
+}
+
+/// The mail stays due.
+pub(super) fn not_now(problem: Problem) -> NoMessage {
+    NoMessage::NotNow(problem.detail().to_owned())
+}
+
+/// `Never` and `NotWanted` are only certain if the local replica of the people's store is up to date.
+pub fn message(
+    context: &Context,
+    order: &Order,
+    reason: MailReason,
+) -> Result<Message, NoMessage> {
+    if is_walk_in(context, order) {
+        return Err(NoMessage::NotWanted);
+    }
+    with_words(context, order, order.buyer, |words| {
+        // A file that this release cannot write may be possible for the next one.
+        order_mail::message(context, words, reason).map_err(not_now)
+    })?
+}
+
+/// Calls `write` with everything that a mail about the order to `holder` can contain.
+pub(super) fn with_words<T>(
+    context: &Context,
+    order: &Order,
+    holder: BuyerId,
+    write: impl FnOnce(&Words<'_>) -> T,
+) -> Result<T, NoMessage> {
+    let never = |why: &str| NoMessage::Never(why.to_owned());
+    let recipient = recipient_of(context, holder, order.id);
+    // Another `secret` than the other nodes have.
+    let profile =
+        recipient.map_err(|_| NoMessage::NotNow("the profile cannot be read".to_owned()))?;
+    let profile = profile.ok_or_else(|| never("the recipient has no address"))?;
+    let record = context
+        .event(order.event)
+        .map_err(|_| never("the event was deleted"))?;
+    let not_loaded = |_| NoMessage::NotNow("the hall plan is not loaded".to_owned());
+    let words = Words {
+        places: &Places::of(context, &record).map_err(not_loaded)?,
+        order,
+        holder,
+        for_house: false,
+        profile: &profile,
+        page: order_page(context, order),
+    };
+    Ok(write(&words))
+}
+
+/// The mails that are due in all shards, at most `max`: what a development node shows.
+pub(crate) fn due_messages(context: &Context, max: usize) -> Result<Vec<Message>, Problem> {
+    let mut messages = Vec::new();
+    for shard in context
+        .backend
+        .router()
+        .into_iter()
+        .flat_map(|it| it.shards())
+    {
+        let due: Vec<_> = context.read(shard, |ledger, _| {
+            let due = ledger.mails_due().take(max);
+            due.map(|(order, reason)| (order.clone(), reason)).collect()
+        })?;
+        for (order, reason) in due {
+            if messages.len() >= max {
+                break;
+            }
+            let others = holders::concerned(context, &order, reason)?.into_iter();
+            let others = others.map(|(holder, news)| news.message(context, &order, holder, reason));
+            let all = std::iter::once(message(context, &order, reason)).chain(others);
+            messages.extend(all.filter_map(Result::ok));
+        }
+    }
+    messages.truncate(max);
+    Ok(messages)
+}
+
+impl OrderMails {
+    pub fn new(context: Context, shard: ShardId) -> Self {
+        Self {
+            context,
+            shard,
+            told: Mutex::default(),
+        }
+    }
+
+    /// The mail that is due about an order.
+    ///
+    /// # Errors
+    /// The shard cannot be read.
+    pub fn due_about(&self, order: OrderId) -> Result<Option<MailId>, Problem> {
+        let due = |ledger: &Ledger, _| MailId::due(ledger, ledger.order(order)?);
+        self.context.read(self.shard, due)
+    }
+
+    fn due_in_turns(
+        &self,
+        max: usize,
+        is_wanted: &dyn Fn(&MailId) -> bool,
+    ) -> Result<DueMails<MailId>, Problem> {
+        let context = &self.context;
+        let (events, waiting, applied) = context.read(self.shard, |ledger, freshness| {
+            // The worker also asks while it is busy, after every entry.
+            let events = ledger.events_with_mails_due().take_while(|_| max > 0);
+            (
+                Vec::from_iter(events),
+                ledger.mails_due_count(),
+                freshness.index,
+            )
+        })?;
+        let known_notice = |event| Some(context.backend.event(event)?.plan.rules.notice);
+        let houses = context.by_house(events.into_iter().map(|it| (it, (it, known_notice(it)))));
+        let ids = context.read(self.shard, |ledger, _| {
+            // The shard can learn of a change before this node's catalogue has the new date.
+            let is_known = |(event, known): &&(EventId, Option<u32>)| {
+                let notice = ledger.event(*event).map(|event| event.plan.rules.notice);
+                notice
+                    .zip(*known)
+                    .is_none_or(|(notice, known)| known >= notice)
+            };
+            let queues = houses.iter().map(|events| {
+                // Nobody can delay the first mails of others by asking for their own again and again.
+                let due = [false, true].into_iter().flat_map(move |is_repeated| {
+                    let events = events.iter().filter(is_known);
+                    let orders = events.flat_map(|(event, _)| ledger.mails_due_of(*event));
+                    let ids = orders.filter_map(|(order, _)| MailId::due(ledger, order));
+                    ids.filter(move |id| (id.reason == MailReason::Again) == is_repeated)
+                });
+                due.filter(is_wanted)
+            });
+            take_turns(&*context.backend, queues).take(max).collect()
+        })?;
+        Ok(DueMails {
+            ids,
+            waiting,
+            applied,
+        })
+    }
+
+    fn order(&self, id: OrderId) -> Result<Option<Order>, Problem> {
+        self.context
+            .read(self.shard, |ledger, _| ledger.order(id).cloned())
+    }
+
+    /// Puts the mails to the other holders of an order's tickets into the outbox.
+    async fn tell_holders(&self, id: MailId) -> Result<(), BackendError> {
+        if !self.context.config.shop.sends_mail {
+            return Ok(());
+        }
+        let later = |_| BackendError::NoLeader { shard: self.shard };
+        let Some(order) = self.order(id.order).map_err(later)? else {
+            return Ok(());
+        };
+        let concerned = holders::concerned(&self.context, &order, id.reason);
+        for (person, news) in concerned.map_err(later)? {
+            let is_told = |told: &mut BTreeSet<_>| told.contains(&(id, person));
+            if self.with_told(is_told) {
+                continue;
+            }
+            let mail = match news.seal(&self.context, &order, person, id.reason) {
+                Ok(mail) => mail,
+                Err(NoMessage::NotWanted) => continue,
+                Err(NoMessage::Never(why)) => {
+                    tracing::debug!(mail = ?id, why, "a holder of tickets gets no mail");
+                    continue;
+                }
+                Err(NoMessage::NotNow(why)) => {
+                    tracing::debug!(mail = ?id, why, "the mail to a holder cannot be written yet");
+                    return Err(BackendError::NoLeader { shard: self.shard });
+                }
+            };
+            let command = PeopleCommand::SendMail {
+                person,
+                mail,
+                until: self.context.backend.now().plus_ms(TICKETS_MS),
+            };
+            let house = self.context.house_id_of(order.event);
+            let queued = self.context.propose_for(house, None, command);
+            let queued = match queued.await {
+                // The buyer's mail must not wait for it.
+                Err(BackendError::TooLarge) => {
+                    tracing::warn!(mail = ?id, "a holder of tickets gets no mail: it is larger than a command may be");
+                    continue;
+                }
+                queued => queued?,
+            };
+            match queued {
+                Ok(_) => {}
+                // There is room again when others were sent.
+                Err(PeopleRejection::Full) => {
+                    return Err(BackendError::Overloaded { shard: SYSTEM });
+                }
+                Err(why) => {
+                    tracing::warn!(mail = ?id, ?why, "a holder of tickets gets no mail");
+                }
+            }
+            self.with_told(|told| told.insert((id, person)));
+        }
+        Ok(())
+    }
+
+    fn with_told<T>(&self, change: impl FnOnce(&mut BTreeSet<(MailId, BuyerId)>) -> T) -> T {
+        change(&mut self.told.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    pub async fn write(&self, id: MailId) -> Result<Message, NoMessage> {
+        let MailId { order, reason, .. } = id;
+        let (state, shard) = (self.context.clone(), self.shard);
+        let written = blocking::run(move || {
+            let found = state
+                .read(shard, |ledger, _| ledger.order(order).cloned())
+                .map_err(not_now)?;
+            let gone = || NoMessage::Never("the order is gone".to_owned());
+            let order = found.ok_or_else(gone)?;
+            message(&state, &order, reason)
+        });
+        let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
+        written.await.unwrap_or_else(stopping)
+    }
+}
+
+impl MailSource for OrderMails {
+    type Id = MailId;
+
+    const CONCURRENT_MAX: usize = CONCURRENT_MAX;
+
+    fn group(&self) -> u16 {
+        self.shard.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
+        // After an error the worker looks again.
+        self.due_in_turns(max, is_wanted).unwrap_or_default()
+    }
+
+    fn is_due(&self, id: &MailId) -> bool {
+        // Without a replica the worker keeps what it knows, so that it does not send a finished mail again.
+        !matches!(self.due_about(id.order), Ok(due) if due != Some(*id))
+    }
+
+    fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        async move {
+            // A clerk corrects the address, and then asks for the tickets again.
+            if id.reason != MailReason::Again {
+                let written = self.write(id).await;
+                if !matches!(written, Err(NoMessage::Never(_) | NoMessage::NotWanted)) {
+                    return written;
+                }
+            }
+            // Somebody who has just signed in may be unknown only to this replica.
+            let deadline = self.context.config.limits.deadline;
+            let caught_up = self.context.backend.catch_up(SYSTEM, deadline).await;
+            caught_up.map_err(|error| NoMessage::NotNow(error.to_string()))?;
+            self.write(id).await
+        }
+        .boxed()
+    }
+
+    /// Mail programs hide a mail that has the id of an earlier one. So the id follows from what the mail says as well: the
+    /// numbers alone are used again after a restore from a backup.
+    fn name(&self, id: &MailId) -> String {
+        let MailId {
+            order,
+            reason,
+            number: MailNumber(number),
+            notice,
+        } = id;
+        let content = || {
+            // Without a replica the mail cannot be written either.
+            let order = self.order(*order).ok()??;
+            with_words(&self.context, &order, order.buyer, |words| {
+                words.content_hash()
+            })
+            .ok()
+        };
+        let named = |reason: &str| {
+            let content = content().unwrap_or_default();
+            format!("{reason}-{notice}-{number}-{content}")
+        };
+        let reason = match reason {
+            MailReason::Tickets => "tickets".to_owned(),
+            MailReason::Change => named("change"),
+            MailReason::Refund => named("refund"),
+            MailReason::RefundAndChange => named("refund-and-change"),
+            MailReason::Resold => named("resold"),
+            MailReason::Again => format!("again-{}", self.context.backend.now().0),
+        };
+        format!("{reason}.{}", text::id(order.0))
+    }
+
+    fn record(&self, finished: Vec<(MailId, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        // A shard of an earlier cluster version cannot tell a mail from the one that was due before it.
+        let finished = finished.into_iter().filter(|(id, _)| self.is_due(id));
+        let finished: Vec<(MailId, bool)> = finished.collect();
+        if finished.is_empty() {
+            return std::future::ready(Ok(())).boxed();
+        }
+        async move {
+            let (mut complete, mut postponed) = (Vec::new(), Ok(()));
+            for (id, is_sent) in finished {
+                match self.tell_holders(id).await {
+                    Ok(()) => complete.push((id, is_sent)),
+                    // A house without room in the outbox does not hold up the others.
+                    Err(full @ BackendError::Overloaded { .. }) => postponed = Err(full),
+                    Err(error) => return Err(error),
+                }
+            }
+            if complete.is_empty() {
+                return postponed;
+            }
+            let result = |(id, is_sent): (MailId, bool)| MailResult {
+                order: id.order,
+                reason: id.reason,
+                number: id.number,
+                is_sent,
+            };
+            let results = complete.iter().copied().map(result).collect();
+            let deadline = self.context.config.limits.deadline;
+            let command = Command::RecordMails { results };
+            let recorded = self.context.backend.propose(self.shard, command, deadline);
+            recorded.await?;
+            let is_recorded = |id: &MailId| complete.iter().any(|(known, _)| known == id);
+            self.with_told(|told| match postponed {
+                Ok(()) => told.clear(),
+                Err(_) => told.retain(|(id, _)| !is_recorded(id)),
+            });
+            postponed
+        }
+        .boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(self.shard, applied)
+    }
+}

@@ -1,0 +1,300 @@
+//! Content of an email about an order, independent of its layout.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::houses::colour::Colour;
+use base::houses::public::{legal_links, public_house};
+use ledger::Timestamp;
+use ledger::mail::MailReason;
+use ledger::outcome::OrderPhase;
+use locale::format::{LocalTime, fill};
+use ticket_files::Page;
+
+use crate::orders::held_tickets::held_tickets;
+use crate::orders::refund_notice::paragraph;
+use crate::texts::ReservationTexts;
+use crate::tickets::delivery::delivered_later;
+use crate::tickets::words::Words;
+use super::holder_rules;
+use super::refund::MailMoney;
+use super::tickets::pages;
+
+pub struct Letter {
+    pub language: &'static str,
+    pub subject: String,
+    /// Name of the house with the colours of ground and text, if it has a colour of its own.
+    pub heading: Option<(String, [Colour; 2])>,
+    /// Why the mail comes; empty for tickets that were just bought.
+    pub opening: String,
+    pub event: String,
+    pub when: String,
+    pub place: String,
+    /// The valid tickets.
+    pub pages: Vec<Page>,
+    pub closing: Vec<String>,
+    pub page_title: &'static str,
+    /// Address of the order's page in the shop.
+    pub page: Option<String>,
+    /// Title and address of the receipt and of what corrects it.
+    pub receipts: Option<(&'static str, String)>,
+    /// Titles and addresses of what the shop says about itself.
+    pub legal: Vec<(&'static str, String)>,
+    /// Joins a title and its address.
+    pub labelled: locale::Message<2>,
+}
+
+impl Letter {
+    pub fn new(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<Self, Problem> {
+        let t = words.texts();
+        let record = words.places.record();
+        let name = words.dated_name();
+        let is_paid = words.order.phase() == OrderPhase::Paid;
+        let money = MailMoney::of(context, words)?;
+        let later = delivered_later(context, words.order.id, record);
+        if let Some(at) = later.filter(|_| is_paid && !words.is_cancelled()) {
+            return Ok(Self::without_tickets(context, words, &money, reason, at));
+        }
+        let pages = match is_paid && !words.is_cancelled() {
+            true => pages(context, words)?,
+            false => Vec::new(),
+        };
+        let has_tickets = !pages.is_empty();
+        let opening = match reason {
+            _ if words.is_cancelled() => money.cancelled(),
+            _ if !is_paid => money.returned(reason),
+            MailReason::Tickets | MailReason::Again if !has_tickets => (
+                fill(t.transferred_subject, &[&name]),
+                t.all_passed_on.to_owned(),
+            ),
+            MailReason::Tickets | MailReason::Again if has_transferred(context, words)? => (
+                fill(t.remaining_subject, &[&pages.len().to_string(), &name]),
+                t.some_passed_on.to_owned(),
+            ),
+            MailReason::Tickets | MailReason::Again => (
+                fill(t.tickets_subject, &[&pages.len().to_string(), &name]),
+                String::new(),
+            ),
+            MailReason::Change => (
+                fill(t.change_subject, &[&name]),
+                changed(context, words, has_tickets)?,
+            ),
+            MailReason::Refund | MailReason::Resold => {
+                let (subject, returned) = money.returned(reason);
+                let rest = match has_tickets {
+                    true => stay_valid(words, pages.len()),
+                    false => t.all_passed_on.to_owned(),
+                };
+                (subject, paragraph([Some(returned), Some(rest)]))
+            }
+            MailReason::RefundAndChange => {
+                let (_, returned) = money.returned(reason);
+                let opening = format!("{returned} {}", changed(context, words, has_tickets)?);
+                (fill(t.change_subject, &[&name]), opening)
+            }
+        };
+        let mut closing = Vec::new();
+        if !pages.is_empty() {
+            closing.push(match record.details.changing_codes {
+                true => t.codes_change.to_owned(),
+                false => t.show_codes.to_owned(),
+            });
+            if record.details.age_min > 0 {
+                closing.push(fill(t.age, &[&record.details.age_min.to_string()]));
+            }
+            let order = format!("{}.", fill(t.order, &[&words.order_name()]));
+            closing.push(paragraph([money.paid(), Some(order)]));
+            let rules = holder_rules::text(context, words)?;
+            closing.push(format!("{} {rules}", t.cannot_come));
+        } else if money.has_earlier_refunds() {
+            closing.extend(money.paid());
+        }
+        Ok(Self::framed(
+            context,
+            words,
+            money.with_open_refunds(reason, opening),
+            event_lines(words, reason),
+            (pages, closing),
+        ))
+    }
+
+    /// A letter about a paid order whose tickets come at `at`.
+    fn without_tickets(
+        context: &Context,
+        words: &Words<'_>,
+        money: &MailMoney<'_>,
+        reason: MailReason,
+        at: Timestamp,
+    ) -> Self {
+        let (t, record) = (words.texts(), words.places.record());
+        let name = &words.dated_name();
+        let at = LocalTime::new(at, &record.details.time_zone);
+        let later = fill(t.later, &[&at.deadline(words.profile.language)]);
+        let (subject, before) = match reason {
+            MailReason::Tickets | MailReason::Again => (fill(t.later_subject, &[name]), None),
+            MailReason::Change => (
+                fill(t.change_subject, &[name]),
+                Some(t.changed_later.to_owned()),
+            ),
+            MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange => {
+                let (subject, returned) = money.returned(reason);
+                (subject, Some(returned))
+            }
+        };
+        let opening = (subject, paragraph([before, Some(later)]));
+        let opening = money.with_open_refunds(reason, opening);
+        let closing = vec![format!("{}.", fill(t.order, &[&words.order_name()]))];
+        let event = event_lines(words, reason);
+        Self::framed(context, words, opening, event, (Vec::new(), closing))
+    }
+
+    /// A letter about an order whose tickets are not part of it.
+    pub fn notice(
+        context: &Context,
+        words: &Words<'_>,
+        opening: (String, String),
+        closing: Vec<String>,
+    ) -> Self {
+        let name = words.places.record().name.clone();
+        let event = [name, words.when(), words.place()];
+        Self::framed(context, words, opening, event, (Vec::new(), closing))
+    }
+
+    /// The notice about a changed event for a customer with an unpaid reservation.
+    pub fn change_before_payment(context: &Context, words: &Words<'_>) -> Self {
+        let (t, r) = (words.texts(), ReservationTexts::of(words.profile.language));
+        let subject = fill(t.change_subject, &[&words.dated_name()]);
+        let event = event_lines(words, MailReason::Change);
+        let closing = vec![
+            fill(r.stays_valid, &[&words.order_name()]),
+            words.reserved_until(),
+        ];
+        Self::framed(
+            context,
+            words,
+            (subject, t.changed.to_owned()),
+            event,
+            (Vec::new(), closing),
+        )
+    }
+
+    /// Adds to the content of a letter what all of them have.
+    fn framed(
+        context: &Context,
+        words: &Words<'_>,
+        (subject, opening): (String, String),
+        [event, when, place]: [String; 3],
+        (pages, closing): (Vec<Page>, Vec<String>),
+    ) -> Self {
+        let (t, record) = (words.texts(), words.places.record());
+        let shop = &context.config.shop;
+        let has_tickets = !pages.is_empty();
+        let house = context.house_of(record);
+        let public = house.map(|house| public_house(&house, record.plan.event));
+        let (language, site) = (words.profile.language, shop.public_url.as_deref());
+        let mut legal = legal_links(
+            &shop.legal,
+            public.as_ref(),
+            language,
+            site.unwrap_or_default(),
+        );
+        // Without the shop's address there are none to its own pages.
+        legal.retain(|(_, address)| !address.starts_with('/'));
+        Self {
+            legal,
+            labelled: t.labelled,
+            heading: public.and_then(|house| {
+                let colour = Colour::parse(house.colour.as_deref()?)?;
+                Some((house.name?, [colour, colour.text()]))
+            }),
+            language: words.profile.language.code(),
+            subject,
+            opening,
+            event,
+            when,
+            place,
+            pages,
+            closing,
+            page_title: match has_tickets {
+                true => t.your_tickets,
+                false => t.your_order,
+            },
+            receipts: words
+                .page
+                .as_ref()
+                .filter(|_| words.is_for_buyer() && words.order.invoice().is_some())
+                .map(|page| (t.receipt, format!("{page}/receipts"))),
+            page: words.page.clone(),
+        }
+    }
+
+    /// The letter for programs that show no HTML.
+    pub fn plain(&self) -> String {
+        let heading = [&self.opening, &self.event, &self.when, &self.place];
+        let mut lines: Vec<String> = heading.into_iter().cloned().collect();
+        lines.extend(self.pages.iter().map(|ticket| ticket.line.clone()));
+        lines.extend(self.closing.iter().cloned());
+        let page = self.page.as_ref();
+        lines.extend(page.map(|page| format!("{}\n{page}", self.page_title)));
+        let legal = self.receipts.iter().chain(&self.legal);
+        lines.extend(legal.map(|(title, address)| fill(self.labelled, &[title, address])));
+        let lines = lines.iter().filter(|line| !line.is_empty());
+        lines.map(|line| format!("{line}\n\n")).collect()
+    }
+}
+
+/// Whether the email is for a buyer who no longer holds all tickets of the order.
+fn has_transferred(context: &Context, words: &Words<'_>) -> Result<bool, Problem> {
+    let held = held_tickets(context, words.order, words.holder)?;
+    Ok(words.is_for_buyer() && held.len() < words.order.tickets().count())
+}
+
+/// The sentences about other seats and other facts of the event.
+fn changed(context: &Context, words: &Words<'_>, has_tickets: bool) -> Result<String, Problem> {
+    let t = words.texts();
+    let [own, others] = words.changed_seats(context)?;
+    let mut sentences = Vec::new();
+    if !own.is_empty() {
+        sentences.push(fill(t.seats_changed, &[&own]));
+        sentences.push(t.new_tickets.to_owned());
+    } else if has_tickets {
+        sentences.push(t.changed_more.to_owned());
+    } else {
+        sentences.push(t.all_passed_on.to_owned());
+    }
+    if words.is_for_buyer() && !others.is_empty() {
+        sentences.push(fill(t.others_moved, &[&others]));
+    }
+    // An event that never changed needs no word about that.
+    let has_moved = !own.is_empty() || !others.is_empty();
+    if !has_moved || !words.places.record().details.changed.is_empty() {
+        sentences.push(t.changed.to_owned());
+    }
+    Ok(sentences.join(" "))
+}
+
+/// `count`: number of the recipient's tickets. The order's price is also that of tickets which were passed on.
+fn stay_valid(words: &Words<'_>, count: usize) -> String {
+    let t = words.texts();
+    match words.order.amount() {
+        _ if count < usize::from(words.order.seat_count()) => t.stay_valid.to_owned(),
+        0 => t.stay_valid.to_owned(),
+        rest => fill(t.stay_valid_and_cost, &[&words.amount(rest)]),
+    }
+}
+
+/// Name, time and place of the event, with what applied before if the letter is about a change.
+fn event_lines(words: &Words<'_>, reason: MailReason) -> [String; 3] {
+    match reason {
+        MailReason::Change | MailReason::RefundAndChange => [
+            words.changed_name(),
+            words.changed_when(),
+            words.changed_place(),
+        ],
+        _ => [
+            words.places.record().name.clone(),
+            words.when(),
+            words.place(),
+        ],
+    }
+}

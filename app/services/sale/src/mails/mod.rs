@@ -1,0 +1,24 @@
+//! Mails about orders, with their files: the tickets as a PDF, and the event as a calendar file.
+
+pub mod dev_mails;
+pub mod downloads;
+mod due;
+pub mod holder_rules;
+pub mod holders;
+mod html;
+mod latest_return;
+mod letter;
+mod order_mail;
+pub mod outbox;
+mod passed_on;
+mod previous;
+mod refund;
+mod resend;
+mod tickets;
+
+pub use due::{OrderMails, message as order_message};
+pub use html::{FONT, escaped};
+pub use order_mail::notice;
+pub use passed_on::HolderMails;
+pub use resend::resend_tickets;
+pub use tickets::seat_words;

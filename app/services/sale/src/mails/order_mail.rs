@@ -1,0 +1,186 @@
+//! A mail about an order with its files.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use ledger::mail::MailReason;
+use locale::format::{calendar_time, fill};
+use mail::{Attachment, Message};
+use ticket_files::{Document, Page, calendar, code_png, pdf};
+
+use crate::orders::held_tickets::held_tickets;
+use crate::tickets::words::Words;
+use super::html;
+use super::letter::Letter;
+use super::tickets::{pages, uid};
+
+/// The tickets of an order as a PDF; `None` without valid tickets.
+///
+/// # Errors
+/// A shard cannot be read, or the file could not be written.
+pub fn tickets_pdf(context: &Context, words: &Words<'_>) -> Result<Option<Vec<u8>>, Problem> {
+    let pages = pages(context, words)?;
+    if pages.is_empty() {
+        return Ok(None);
+    }
+    pdf(&document(context, words, pages))
+        .map(Some)
+        .map_err(unwritten)
+}
+
+fn unwritten(why: String) -> Problem {
+    Problem::new(Code::INTERNAL, why)
+}
+
+fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Document<'a> {
+    Document {
+        logo: context.paper_logo(words.places.record()),
+        title: words.places.record().name.clone(),
+        language: words.profile.language.code(),
+        continued: fill(words.texts().continued, &[&(pages.len() + 1).to_string()]),
+        pages,
+    }
+}
+
+/// The event as a calendar file, with the seats of the valid tickets; `None` if it has no date.
+pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> Option<String> {
+    calendar_entry(context, words, tickets).map(|entry| entry.file(calendar_time))
+}
+
+/// The file that cancels the entry of a holder whose last ticket was exchanged, refunded or resold. `title` says why, because some
+/// calendars do not show that an entry is cancelled.
+pub(super) fn calendar_removal(
+    context: &Context,
+    words: &Words<'_>,
+    title: &str,
+) -> Option<Attachment> {
+    let entry = calendar_entry(context, words, &[])?;
+    let removal = calendar::Entry {
+        sequence: entry.sequence + 1,
+        title: title.to_owned(),
+        description: String::new(),
+        is_cancelled: true,
+        ..entry
+    };
+    Some(calendar_attachment(removal.file(calendar_time)))
+}
+
+fn calendar_attachment(file: String) -> Attachment {
+    Attachment {
+        name: "event.ics".to_owned(),
+        content_type: "text/calendar; charset=utf-8".to_owned(),
+        content_id: None,
+        content: file.into_bytes(),
+    }
+}
+
+fn calendar_entry(
+    context: &Context,
+    words: &Words<'_>,
+    tickets: &[Page],
+) -> Option<calendar::Entry> {
+    let record = words.places.record();
+    let starts_at_ms = record.details.starts_at?.0;
+    let t = words.texts();
+    let mut description: Vec<String> = words.doors().into_iter().collect();
+    description.extend(tickets.iter().map(|ticket| ticket.line.clone()));
+    let page = words.page.as_ref();
+    description.extend(page.map(|page| format!("{}\n{page}", t.your_tickets)));
+    let is_cancelled = words.is_cancelled();
+    Some(calendar::Entry {
+        uid: uid(words.order),
+        // A cancellation is no announced change, and calendars have to accept it as one.
+        sequence: record.plan.rules.notice + u32::from(is_cancelled),
+        // Some calendars do not show that an entry is cancelled.
+        title: words.event(),
+        place: words.address(),
+        description: description.join("\n"),
+        starts_at_ms,
+        ends_at_ms: record.details.ends_at.map(|end| end.0),
+        written_at_ms: context.backend.now().0,
+        is_cancelled,
+    })
+}
+
+/// The complete mail.
+///
+/// # Errors
+/// A shard cannot be read, or a file could not be written.
+pub fn message(
+    context: &Context,
+    words: &Words<'_>,
+    reason: MailReason,
+) -> Result<Message, Problem> {
+    if reason == MailReason::Change && !words.order.was_paid() {
+        let letter = Letter::change_before_payment(context, words);
+        return Ok(addressed(context, words, &letter, Vec::new()));
+    }
+    let letter = Letter::new(context, words, reason)?;
+    let mut attachments = Vec::new();
+    let with_code = letter.pages.iter().enumerate();
+    for (number, ticket) in with_code.filter(|(_, ticket)| !ticket.code.is_empty()) {
+        attachments.push(Attachment {
+            name: format!("ticket-{}.png", number + 1),
+            content_type: "image/png".to_owned(),
+            content_id: Some(format!("ticket-{}", number + 1)),
+            content: code_png(&ticket.code).map_err(unwritten)?,
+        });
+    }
+    if !letter.pages.is_empty() {
+        attachments.push(Attachment {
+            name: "tickets.pdf".to_owned(),
+            content_type: "application/pdf".to_owned(),
+            content_id: None,
+            content: pdf(&document(context, words, letter.pages.clone())).map_err(unwritten)?,
+        });
+    }
+    // The entry of a cancelled event replaces the one in the buyer's calendar.
+    if !letter.pages.is_empty() || words.is_cancelled() {
+        let file = calendar_file(context, words, &letter.pages);
+        attachments.extend(file.map(calendar_attachment));
+    } else if has_lost_all(context, words, reason)? {
+        attachments.extend(calendar_removal(context, words, &letter.subject));
+    }
+    Ok(addressed(context, words, &letter, attachments))
+}
+
+/// Whether a mail reports a return after which its recipient has no ticket of the order.
+fn has_lost_all(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<bool, Problem> {
+    let is_return = matches!(
+        reason,
+        MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange
+    );
+    let order = words.order;
+    Ok(is_return
+        && order.was_paid()
+        && (!order.is_paid() || held_tickets(context, order, words.holder)?.is_empty()))
+}
+
+/// A mail about an order without its files. `opening` is the subject and the first sentences.
+pub fn notice(
+    context: &Context,
+    words: &Words<'_>,
+    opening: (String, String),
+    closing: Vec<String>,
+) -> Message {
+    let letter = Letter::notice(context, words, opening, closing);
+    addressed(context, words, &letter, Vec::new())
+}
+
+fn addressed(
+    context: &Context,
+    words: &Words<'_>,
+    letter: &Letter,
+    attachments: Vec<Attachment>,
+) -> Message {
+    let (sender, reply_to) = context.mail_sender(words.places.record());
+    Message {
+        sender,
+        reply_to,
+        to: words.profile.email.clone(),
+        subject: letter.subject.clone(),
+        text: letter.plain(),
+        html: Some(html::page(letter)),
+        attachments,
+    }
+}

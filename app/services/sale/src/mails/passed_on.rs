@@ -1,0 +1,90 @@
+//! The email with transferred tickets, to the recipient who has accepted them.
+
+
+use std::collections::BTreeSet;
+
+use base::{Context, blocking};
+use catalogue::backend::SYSTEM;
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use ledger::{BuyerId, OrderId, ShardId};
+use ledger::mail::MailReason;
+use ledger::outcome::OrderPhase;
+use mail::{Message, NoMessage, TicketWriter};
+
+use crate::orders::held_tickets::held_tickets;
+use super::order_mail;
+use super::due::{not_now, with_words};
+
+/// Writes them from what the tickets are when the mail is sent.
+pub struct HolderMails {
+    pub context: Context,
+}
+
+impl TicketWriter for HolderMails {
+    fn tickets(
+        &self,
+        order: OrderId,
+        holder: BuyerId,
+        has_changed: bool,
+    ) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        let context = self.context.clone();
+        async move {
+            // Otherwise the tickets could still seem to be the giver's.
+            let deadline = context.config.limits.deadline;
+            let home = order.home();
+            for group in [SYSTEM, home] {
+                let caught_up = context.backend.catch_up(group, deadline).await;
+                caught_up.map_err(|error| NoMessage::NotNow(error.to_string()))?;
+            }
+            let tickets = context
+                .read(home, |ledger, _| {
+                    let order = ledger.order(order);
+                    order.map_or(Vec::new(), |order| order.tickets().collect())
+                })
+                .map_err(not_now)?;
+            let shards = tickets.into_iter();
+            let shards: BTreeSet<ShardId> = shards.map(|ticket| ticket.shard()).collect();
+            for shard in shards.into_iter().filter(|shard| *shard != home) {
+                let caught_up = context.backend.catch_up(shard, deadline).await;
+                caught_up.map_err(|error| NoMessage::NotNow(error.to_string()))?;
+            }
+            let written = blocking::run(move || message(&context, order, holder, has_changed));
+            let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
+            written.await.unwrap_or_else(stopping)
+        }
+        .boxed()
+    }
+}
+
+/// The tickets of an order that belong to `holder`. `has_changed`: they had them before.
+///
+/// # Errors
+/// Why there is nothing to send.
+pub(crate) fn message(
+    context: &Context,
+    order: OrderId,
+    holder: BuyerId,
+    has_changed: bool,
+) -> Result<Message, NoMessage> {
+    let reason = match has_changed {
+        true => MailReason::Change,
+        false => MailReason::Tickets,
+    };
+    let never = |why: &str| NoMessage::Never(why.to_owned());
+    let found = context
+        .read(order.home(), |ledger, _| ledger.order(order).cloned())
+        .map_err(not_now)?;
+    let order = found.filter(|order| order.phase() == OrderPhase::Paid);
+    let order = order.ok_or_else(|| never("the order is over"))?;
+    let held = held_tickets(context, &order, holder).map_err(not_now)?;
+    if held.is_empty() {
+        return Err(never("the tickets belong to somebody else now"));
+    }
+    with_words(context, &order, holder, |words| {
+        match words.is_cancelled() {
+            true => Err(never("the event is cancelled")),
+            false => order_mail::message(context, words, reason).map_err(not_now),
+        }
+    })?
+}

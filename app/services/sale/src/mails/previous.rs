@@ -1,0 +1,112 @@
+//! Previous and current details of a changed event, which buyers compare with their calendars and printed tickets.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::after_sale::Move;
+use ledger::outcome::LegSeats;
+use locale::format::{LocalTime, fill, list};
+
+use crate::orders::type_name;
+use crate::tickets::words::Words;
+use super::holders::holder_at;
+
+impl Words<'_> {
+    fn instead_of(&self, now: String, before: &str) -> String {
+        match before.is_empty() || before == now {
+            true => now,
+            false => fill(self.texts().instead_of, &[&now, before]),
+        }
+    }
+
+    /// The latest change of seats, as in `Stalls F 12 → Stalls H 15`: for the holder's tickets, and for those of others. Empty if there
+    /// are none.
+    pub fn changed_seats(&self, context: &Context) -> Result<[String; 2], Problem> {
+        let (mut own, mut others) = (Vec::new(), Vec::new());
+        let latest = self.order.moves().last();
+        for (from, to) in latest.into_iter().flat_map(Move::pairs) {
+            // A ticket that was returned since has no holder.
+            let Some(holder) = holder_at(context, self.order, to)? else {
+                continue;
+            };
+            let is_retyped = self.type_of(from) != self.type_of(to);
+            let [from, to] = [from, to].map(|place| {
+                let seat = self.name_of(place).unwrap_or_default();
+                match self.type_of(place).filter(|_| is_retyped) {
+                    Some(kind) => format!("{seat} ({kind})"),
+                    None => seat,
+                }
+            });
+            let names = match holder == self.holder {
+                true => &mut own,
+                false => &mut others,
+            };
+            names.push(format!("{from} → {to}"));
+        }
+        Ok([own, others].map(|names| list(&names)))
+    }
+
+    /// All seats of the order that were not returned, as people call them.
+    pub fn seats(&self) -> String {
+        let legs = self.order.held_legs().into_iter();
+        let places = legs.flat_map(|leg| {
+            let number = usize::from(leg.leg);
+            let returned = self.order.returned_seats(number);
+            let seats = (0..leg.seats.count() as u8).filter(move |at| !returned.contains(*at));
+            seats.map(move |at| self.order.place(number, at))
+        });
+        self.names_of(&places.collect::<Vec<_>>())
+    }
+
+    /// Seats and standing areas as people call them.
+    pub fn names_of(&self, places: &[u8]) -> String {
+        let names = places.iter().filter_map(|place| self.name_of(*place));
+        list(&names.collect::<Vec<_>>())
+    }
+
+    fn type_of(&self, place: u8) -> Option<String> {
+        type_name(
+            self.places.record(),
+            self.order.price_at(place)?.ticket_type,
+        )
+    }
+
+    /// A seat or standing area as people call it.
+    fn name_of(&self, place: u8) -> Option<String> {
+        let (leg, ordinal) = self.order.seat_at(place)?;
+        let held = self.order.legs.get(leg)?.held(leg as u8)?;
+        let LegSeats::Numbered(seats) = held.seats else {
+            return Some(self.places.record().section_name(held.section).to_owned());
+        };
+        let seat = seats.as_slice().get(usize::from(ordinal))?;
+        let t = self.texts();
+        Some(self.places.seat(held.section, *seat).name([t.row, t.seat]))
+    }
+
+    pub fn changed_name(&self) -> String {
+        let record = self.places.record();
+        self.instead_of(record.name.clone(), &record.details.previous_name)
+    }
+
+    pub fn changed_when(&self) -> String {
+        let details = &self.places.record().details;
+        let before = details.previous_starts_at.map(|at| {
+            let time = LocalTime::new(at, &details.time_zone);
+            time.date_and_clock(self.profile.language)
+        });
+        self.instead_of(self.when(), &before.unwrap_or_default())
+    }
+
+    pub fn changed_place(&self) -> String {
+        let record = self.places.record();
+        let details = &record.details;
+        let place = self.instead_of(self.address(), &details.previous_place);
+        let clock = |at| LocalTime::new(at, &details.time_zone).clock(self.profile.language);
+        let Some(doors) = details.doors_at.map(clock) else {
+            return place;
+        };
+        let before = details.previous_doors_at.map(clock).unwrap_or_default();
+        let doors = self.instead_of(doors, &before);
+        format!("{place}. {} {doors}.", self.texts().doors)
+    }
+}

@@ -1,0 +1,166 @@
+//! Subjects and sentences of emails about returned tickets, refunds and failed payments. All amounts are sums of postings.
+
+
+use api_types::orders::currency;
+use api_types::problem::Problem;
+use base::Context;
+use ledger::mail::MailReason;
+use locale::Message;
+use locale::format::fill;
+
+use crate::orders::refund_notice::{RefundNotice, paragraph};
+use crate::tickets::words::{Words, dated_name};
+use super::latest_return::{LatestRefund, LatestReturn};
+
+/// The money of the order that an email is about.
+pub struct MailMoney<'a> {
+    words: &'a Words<'a>,
+    notice: RefundNotice,
+    latest: LatestRefund,
+    /// Places of the tickets that were returned last.
+    places: Vec<u8>,
+    /// The event with its date, if they were exchanged for it.
+    exchanged_for: Option<String>,
+}
+
+impl<'a> MailMoney<'a> {
+    pub fn of(context: &Context, words: &'a Words<'a>) -> Result<Self, Problem> {
+        let order = words.order;
+        let returned = LatestReturn::of(order);
+        let (money, latest) = context.read(order.id.home(), |ledger, _| {
+            let mut money = ledger.money_of(order);
+            // Below cluster version 5, money of a till is owed only until the payment worker has seen its refund.
+            if ledger.debts_of(order).is_empty() {
+                money.owed = 0;
+            }
+            (money, returned.refund(&ledger.postings(order)))
+        })?;
+        let places = returned.places();
+        let exchange = order.exchanges().last();
+        let exchange = exchange.filter(|it| places.iter().any(|at| it.places >> at & 1 == 1));
+        let other = exchange.and_then(|it| context.backend.event(it.event));
+        Ok(Self {
+            words,
+            notice: RefundNotice {
+                language: words.profile.language,
+                currency: currency(words.places.record()),
+                order: words.order_name(),
+                money,
+            },
+            latest,
+            places,
+            exchanged_for: other
+                .filter(|_| words.is_for_buyer())
+                .map(|it| dated_name(&it, words.profile.language)),
+        })
+    }
+
+    /// What was paid, and what of it goes back. `None` if nothing was paid, and for others than the buyer.
+    pub fn paid(&self) -> Option<String> {
+        let (words, money) = (self.words, self.notice.money);
+        let [paid, returned] = [money.paid, money.refunded()].map(|amount| words.amount(amount));
+        let text = match money.refunded() == 0 || self.notice.is_disputed() {
+            true => fill(words.texts().paid, &[&paid]),
+            false => fill(words.texts().paid_and_returned, &[&paid, &returned]),
+        };
+        (money.paid > 0 && words.is_for_buyer()).then_some(text)
+    }
+
+    /// Whether the order has other refunds than the latest one.
+    pub fn has_earlier_refunds(&self) -> bool {
+        self.notice.money.refunded() > self.latest.total()
+    }
+
+    /// The sentence for a holder who is not the buyer, if money goes back.
+    pub fn for_holder(&self) -> Option<String> {
+        let is_refunded = self.latest.total() > 0 && !self.notice.is_disputed();
+        is_refunded.then(|| self.words.texts().money_to_payer.to_owned())
+    }
+
+    /// Subject and opening for a cancelled event. While the order is still paid, an email about its refund follows.
+    pub fn cancelled(&self) -> (String, String) {
+        let (words, t) = (self.words, self.words.texts());
+        let money = match words.order.is_paid() {
+            true => self.credit(),
+            false => Some(self.refund()),
+        };
+        let cancelled = format!("{} {}", t.event_cancelled, t.not_valid);
+        let opening = paragraph([Some(cancelled), money]);
+        (self.subject(t.cancelled_subject), opening)
+    }
+
+    /// Subject and sentences about the tickets that were returned last, and their money.
+    pub fn returned(&self, reason: MailReason) -> (String, String) {
+        let (words, t, money) = (self.words, self.words.texts(), self.notice.money);
+        let is_refunded = self.latest.total() > 0 && !self.notice.is_disputed();
+        let (subject, void) = match reason {
+            _ if money.failed > 0 => (t.bounced_subject, t.void),
+            MailReason::Resold => (t.resold_subject, t.resold),
+            _ if self.exchanged_for.is_some() => (t.exchanged_subject, t.void),
+            _ if money.owed > 0 => (t.owed_subject, t.void),
+            _ if is_refunded => (t.refund_subject, t.void),
+            _ => (t.returned_subject, t.void),
+        };
+        let tickets = match self.places.as_slice() {
+            [] if self.latest.replaces_credit => None,
+            [] => is_refunded.then(|| t.amount_refunded.to_owned()),
+            places => Some(fill(void, &[&words.names_of(places)])),
+        };
+        let exchanged = self
+            .exchanged_for
+            .as_ref()
+            .map(|event| paragraph([Some(fill(t.exchanged, &[event])), self.notice.exchanged()]));
+        let opening = paragraph([tickets, exchanged, Some(self.refund())]);
+        (self.subject(subject), opening)
+    }
+
+    /// Adds failed refunds and debts, which every email to the buyer states.
+    pub fn with_open_refunds(
+        &self,
+        reason: MailReason,
+        (subject, opening): (String, String),
+    ) -> (String, String) {
+        if !self.words.is_for_buyer() {
+            return (subject, opening);
+        }
+        let t = self.words.texts();
+        let (stuck, owed) = (self.notice.stuck(), self.notice.owed());
+        let failure = match &stuck {
+            Some(_) => Some(t.stuck_subject),
+            None => self.notice.is_abandoned().then_some(t.owed_subject),
+        };
+        // The earlier email has promised the money.
+        let opening = Some(opening).filter(|_| failure.is_none() || reason != MailReason::Again);
+        (
+            failure.map_or(subject, |failure| self.subject(failure)),
+            paragraph([opening, stuck, owed]),
+        )
+    }
+
+    fn subject(&self, text: Message<1>) -> String {
+        fill(text, &[&self.words.dated_name()])
+    }
+
+    /// The latest refund without its debts, the order's dispute, and its credit.
+    fn refund(&self) -> String {
+        let (words, t, latest) = (self.words, self.words.texts(), &self.latest);
+        if !words.is_for_buyer() {
+            return self.for_holder().unwrap_or_default();
+        }
+        let paid_out = latest.office.saturating_sub(self.notice.money.owed);
+        paragraph([
+            (latest.replaces_credit).then(|| t.credit_paid_out.to_owned()),
+            self.notice.refunded(latest.online),
+            (paid_out > 0).then(|| fill(t.paid_out, &[&words.amount(paid_out)])),
+            self.notice.dispute(),
+            self.credit(),
+        ])
+    }
+
+    fn credit(&self) -> Option<String> {
+        let words = self.words;
+        let granted = words.order.credit()?.granted;
+        let is_stated = granted > 0 && words.is_for_buyer();
+        is_stated.then(|| fill(words.texts().credit, &[&words.amount(granted)]))
+    }
+}

@@ -1,0 +1,52 @@
+//! Resending the email with the tickets of an order.
+
+
+use api_types::orders::OrderStatusAnswer;
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::AuditContext;
+use base::identity::{Caller, Role};
+use catalogue::text;
+use ledger::version;
+use ledger::command::Command;
+use ledger::outcome::OrderPhase;
+
+use crate::orders::status;
+use crate::orders::held_tickets::find_with_tickets;
+use super::outbox::queue_tickets;
+
+/// Queues the email for the buyer, or for the caller who holds transferred tickets of the order. Requests of staff are audited.
+pub async fn resend_tickets(
+    context: &Context,
+    caller: &Caller,
+    audit: &AuditContext,
+    id: &str,
+) -> Result<OrderStatusAnswer, Problem> {
+    let (found, _, holder) = find_with_tickets(context, id, caller).await?;
+    let order = found.id();
+    let answer = OrderStatusAnswer {
+        status: status(found.phase()).into(),
+    };
+    // A copy of old tickets is no reason for a buyer to bring a whole event back into memory.
+    if context.is_archive() && caller.role == Role::Buyer {
+        let detail = "download the tickets instead";
+        return Err(Problem::new(Code::EVENT_ARCHIVED, detail));
+    }
+    if holder != found.buyer() {
+        queue_tickets(context, found.event(), holder, order).await?;
+        return Ok(answer);
+    }
+    context.require_version(order.home(), version::ORDERS_MAILED)?;
+    if caller.role != Role::Buyer && found.phase() == OrderPhase::Paid {
+        let entry = audit.entry(context, "order.mail", text::id(order.0));
+        context.add_audit_entry(entry).await?;
+    }
+    let command = Command::SendTickets { order };
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(answer)
+}

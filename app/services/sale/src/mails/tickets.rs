@@ -1,0 +1,238 @@
+//! The tickets of an order, with everything that is written on them.
+
+
+use api_types::halls::PlaceView;
+use api_types::problem::Problem;
+use base::Context;
+use base::halls::Places;
+use base::halls::seat_ids::seat_id;
+use base::keys::TicketFacts;
+use catalogue::text;
+use charts::{Hall, MarkKind, Point, Section};
+use ledger::{SeatNo, SectionNo};
+use ledger::orders::Order;
+use ledger::outcome::LegSeats;
+use locale::Language;
+use locale::format::{chair_name, fill, has_number};
+use ticket_files::{Drawing, Page};
+
+use crate::orders::{is_complimentary, type_label, type_name};
+use crate::orders::answers::stored::answers_of;
+use crate::orders::contact::{Contact, order_contact};
+use crate::orders::held_tickets::holder_and_revision;
+use crate::texts::OrderMailTexts;
+use crate::tickets::show::ticket_label;
+use crate::tickets::shown_code::{CodedTicket, ShownCode, shown_code_of};
+use crate::tickets::words::Words;
+use super::holder_rules;
+
+/// Ground and text of each price zone, as in the shop's stylesheet.
+const COLOURS: [[[u8; 3]; 2]; 8] = [
+    [[0x21, 0x48, 0xc8], [0xff; 3]],
+    [[0xe0, 0x5a, 0x16], [0x14, 0x17, 0x1c]],
+    [[0x16, 0x8f, 0x94], [0x14, 0x17, 0x1c]],
+    [[0x56, 0x10, 0x5f], [0xff; 3]],
+    [[0x74, 0x46, 0x12], [0xff; 3]],
+    [[0x0a, 0x2e, 0x05], [0xff; 3]],
+    [[0xb8, 0x4a, 0xf5], [0x14, 0x17, 0x1c]],
+    [[0xab, 0x0b, 0x65], [0xff; 3]],
+];
+
+/// In a larger hall only the chairs of the ticket's block are drawn.
+const CHAIRS_MAX: usize = 3_000;
+
+/// One page for each valid ticket, in the order of the seats.
+pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem> {
+    let (places, order, t) = (words.places, words.order, words.texts());
+    let record = places.record();
+    let seller = context.seller(record);
+    let answers = answers_of(context, words.holder, order.id).unwrap_or_default();
+    let (mut pages, mut names) = (Vec::new(), Vec::new());
+    for leg in order.held_legs() {
+        let number = usize::from(leg.leg);
+        let returned = order.returned_seats(number);
+        let tickets = (0u8..).zip(order.leg_tickets(number));
+        for (at, ticket) in tickets.filter(|(at, _)| !returned.contains(*at)) {
+            let seat = match &leg.seats {
+                LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(at)).copied(),
+                LegSeats::Standing(_) => None,
+            };
+            let cost = order.seat_price(number, at);
+            let kind = type_name(record, cost.map_or(0, |cost| cost.ticket_type));
+            let label = ticket_label(places, leg.section, seat, kind.as_deref());
+            let is_free = cost.is_some_and(|cost| is_complimentary(record, cost));
+            let kind = type_label(words.profile.language, kind, is_free);
+            let (holder, revision) = holder_and_revision(context, order, ticket)?;
+            let is_theirs = holder == words.holder;
+            let facts = TicketFacts {
+                ticket,
+                order: order.id,
+                event: order.event,
+                label: &label,
+            };
+            let coded = CodedTicket {
+                facts,
+                place: (leg.section, seat),
+                revision,
+                buyer: order.buyer,
+            };
+            let code = shown_code_of(context, record, &coded, words.for_house)?;
+            let is_paper = matches!(code, ShownCode::Fixed { .. }) && record.details.changing_codes;
+            if !is_theirs && !is_paper {
+                // Its code is for somebody else, who can have asked the box office for paper.
+                continue;
+            }
+            let (code, hint) = words.code(&code);
+            let place = seat.map(|seat| places.seat(leg.section, seat));
+            let section = record.section_name(leg.section);
+            let written = WrittenPlace::new(t, section, place.as_ref());
+            let door = places.entrance(leg.section).map(|door| (t.enter_by, door));
+            let others: Vec<_> = door
+                .into_iter()
+                .chain(kind.map(|kind| (t.kind, kind)))
+                .collect();
+            let line = others
+                .iter()
+                .map(|(name, value)| format!(", {}", fill(t.labelled, &[name, value])));
+            let line = written.name + &line.collect::<String>();
+            names.push(match is_theirs {
+                true => answers.name(record, number, at),
+                false => order_contact(context, holder, order.id).map(Contact::called),
+            });
+            pages.push(Page {
+                event: words.event(),
+                seller: seller.clone(),
+                when: words.when(),
+                place: words.place(),
+                label: written.label,
+                line,
+                colours: COLOURS[usize::from(places.zone(leg.section)) % COLOURS.len()],
+                facts: written
+                    .facts
+                    .into_iter()
+                    .chain(others)
+                    .map(|(name, value)| (name.to_owned(), value))
+                    .collect(),
+                code,
+                hint,
+                notes: match words.is_for_buyer() {
+                    true => vec![(
+                        cost.map_or(String::new(), |cost| words.ticket_price(cost.price)),
+                        t.fees.to_owned(),
+                    )],
+                    false => Vec::new(),
+                },
+                drawing: drawing(places, leg.section, seat, t),
+            });
+        }
+    }
+    let rules = holder_rules::text(context, words)?;
+    let count = pages.len().to_string();
+    for (number, (page, name)) in pages.iter_mut().zip(names).enumerate() {
+        let position = fill(t.position, &[&(number + 1).to_string(), &count]);
+        let order = format!("{position}, {}", fill(t.order, &[&words.order_name()]));
+        let holder = name
+            .or_else(|| words.profile.name.clone())
+            .unwrap_or_else(|| words.profile.email.clone());
+        page.notes.insert(0, (holder, order));
+        page.notes.push((t.cannot_come.to_owned(), rules.clone()));
+    }
+    Ok(pages)
+}
+
+/// How a ticket names its seat or standing area.
+struct WrittenPlace {
+    /// `F 12`.
+    label: String,
+    /// `Stalls F 12`. Its spaces are ordinary ones, so that it is found in mails and calendars.
+    name: String,
+    /// Names and values beside the label.
+    facts: Vec<(&'static str, String)>,
+}
+
+/// The words for the row and the seat of a place.
+pub fn seat_words(language: Language) -> [&'static str; 2] {
+    let t = OrderMailTexts::of(language);
+    [t.row, t.seat]
+}
+
+impl WrittenPlace {
+    fn new(t: &OrderMailTexts, section: &str, place: Option<&PlaceView>) -> Self {
+        let Some(place) = place else {
+            return Self {
+                label: section.to_owned(),
+                name: section.to_owned(),
+                facts: vec![(t.block, section.to_owned())],
+            };
+        };
+        let (row, seat, words) = (&place.row_label, &place.seat_label, [t.row, t.seat]);
+        let mut facts = vec![(t.block, place.block.clone())];
+        // The label has these words itself if the row is a number.
+        if !has_number(row) {
+            facts.extend([(t.row, row.clone()), (t.seat, seat.clone())]);
+        }
+        Self {
+            label: chair_name(row, seat, words),
+            name: place.name(words),
+            facts,
+        }
+    }
+}
+
+/// The hall with the way to the seat; `None` without a hall plan.
+fn drawing(
+    places: &Places<'_>,
+    section: SectionNo,
+    seat: Option<SeatNo>,
+    t: &OrderMailTexts,
+) -> Option<Drawing> {
+    let hall = places.hall()?;
+    let own = places.section(section)?;
+    let chair = seat.and_then(|seat| places.chair(section, seat));
+    let point = |at: Point| [at.x as f32, at.y as f32];
+    let outlines = |outlines: &mut dyn Iterator<Item = &Vec<Point>>| {
+        outlines
+            .map(|outline| outline.iter().copied().map(point).collect())
+            .collect()
+    };
+    let of_kind = |kind: MarkKind| {
+        let marks = hall.marks.iter().filter(move |mark| mark.kind == kind);
+        marks
+            .map(|mark| &mark.outline)
+            .filter(|outline| outline.len() > 2)
+    };
+    let seat = seat.and_then(|seat| seat_id(places.record(), section, seat));
+    let way = seat.and_then(|seat| places.way(&seat));
+    let way = way.as_deref().unwrap_or_default();
+    let door = places.entrance(section).filter(|_| !way.is_empty());
+    Some(Drawing {
+        frame: [0.0, 0.0, hall.size.x as f32, hall.size.y as f32],
+        areas: outlines(&mut hall.blocks.iter().map(|block| &block.outline)),
+        stages: outlines(&mut of_kind(MarkKind::Stage)),
+        chairs: chairs(hall, own).into_iter().map(point).collect(),
+        way: way.iter().copied().map(point).collect(),
+        seat: chair.map(|chair| point(chair.at)),
+        description: match door {
+            Some(door) => fill(t.way, &[&door]),
+            None => t.way_unknown.to_owned(),
+        },
+    })
+}
+
+fn chairs(hall: &Hall, own: &Section) -> Vec<Point> {
+    let all: usize = hall
+        .sections
+        .iter()
+        .map(|section| section.chairs().count())
+        .sum();
+    let is_shown = |section: &&Section| all <= CHAIRS_MAX || section.block == own.block;
+    let shown = hall.sections.iter().filter(is_shown);
+    shown
+        .flat_map(|section| section.chairs().map(|(_, chair)| chair.at))
+        .collect()
+}
+
+/// The names under which the calendar file and the mail know an order.
+pub fn uid(order: &Order) -> String {
+    text::id(order.id.0)
+}

@@ -1,0 +1,463 @@
+//! Names, and answers to the organizer's questions, for an order and each of its tickets.
+//!
+//! They are asked when the seats are held, needed before the payment, and can be changed until the event begins.
+
+pub mod exchanged;
+pub mod names;
+pub mod stored;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::orders::{AnswersRequest, AnswersView, TicketAnswers};
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::auth::Task;
+use base::halls::Places;
+use base::identity::Caller;
+use base::text_fields::is_line;
+use catalogue::{EventRecord, Question, QuestionKind};
+use catalogue::backend::SYSTEM;
+use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::orders::Order;
+use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::seats::Ticket;
+use ledger::step::Step;
+
+use crate::events::questions::{id_text, question_view};
+use stored::{answers_of, is_missing, save_answers};
+use super::corrections::report_correction;
+use super::find::{FoundOrder, self};
+use super::seat_view::type_name;
+
+pub use stored::{GIVEN_NAME, StoredAnswers};
+pub(crate) use stored::Answered;
+
+const ANSWER_CHARS_MAX: usize = 200;
+
+/// 64 tickets with ten answers each.
+pub const REQUEST_BYTES_MAX: usize = 512 << 10;
+
+/// How long answers are kept after the event.
+const KEPT_MS: u64 = 366 * 24 * 3_600_000;
+
+/// What is asked for the tickets of an order, and what was answered.
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<AnswersView, Problem> {
+    let (mut found, record) = find::find_visible(context, id, &caller, Task::People, false).await?;
+    if found.phase() == OrderPhase::Opening {
+        // Until all seats are held, it is not known for how many tickets to ask.
+        found = find::wait_until_held(context, found.id(), found.buyer()).await?;
+    }
+    let order = open_order(&found)?;
+    let is_buyer = caller.person == order.buyer;
+    if has_answers(&record, order) || !is_buyer {
+        // They may have been given through another node a moment ago.
+        catch_up_with_people(context).await?;
+    }
+    let answers = match is_buyer {
+        true => answers_of(context, order.buyer, order.id)?,
+        false => names::of_holders(context, order)?,
+    };
+    Ok(view(&Places::of(context, &record)?, order, &answers))
+}
+
+/// Answers for the tickets of an order, until the event begins.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    request: AnswersRequest,
+) -> Result<AnswersView, Problem> {
+    let buyer = caller.require_buyer()?;
+    let found = find::find_own_held(context, id, buyer).await?;
+    let order = open_order(&found)?;
+    let record = context.event(order.event)?;
+    let now = context.backend.now();
+    let has_begun = record
+        .details
+        .starts_at
+        .is_some_and(|starts_at| starts_at <= now);
+    if has_begun && order.phase() != OrderPhase::Held {
+        return Err(Problem::new(
+            Code::TRANSITION_ILLEGAL,
+            "the event has begun",
+        ));
+    }
+    catch_up_with_people(context).await?;
+    let mut answers = answers_of(context, buyer, order.id)?;
+    apply_answers(request, &record, order, &mut answers)?;
+    // Before the payment, an unfinished form can be saved.
+    if order.phase() != OrderPhase::Held
+        && let Some(field) = missing(&record, order, &answers)
+    {
+        return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
+    }
+    save_answers(context, &record, buyer, order.id, &answers)
+        .await?;
+    // Answers at the checkout are followed by the facts of the payment.
+    if order.phase() != OrderPhase::Held || order.is_by_office() {
+        report_correction(context, order.id).await?;
+    }
+    Ok(view(&Places::of(context, &record)?, order, &answers))
+}
+
+/// # Errors
+/// `ANSWERS_MISSING` if a held order lacks answers without which nobody can pay.
+pub(crate) async fn require_complete(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
+    let FoundOrder::Open(order) = found else {
+        return Ok(());
+    };
+    let record = context.event(order.event)?;
+    let questions = &record.details.questions;
+    if order.phase() != OrderPhase::Held || questions.iter().all(|question| question.is_optional) {
+        return Ok(());
+    }
+    let is_complete = || {
+        let answers = answers_of(context, order.buyer, order.id)?;
+        Ok::<_, Problem>(missing(&record, order, &answers).is_none())
+    };
+    if is_complete()? {
+        return Ok(());
+    }
+    catch_up_with_people(context).await?;
+    match is_complete()? {
+        true => Ok(()),
+        false => {
+            let detail = "answer the organizer's questions first: /api/v1/orders/{id}/answers";
+            Err(Problem::new(Code::ANSWERS_MISSING, detail))
+        }
+    }
+}
+
+/// Whether the buyer of an order may wait for answers. The box office gives names also at events that ask for nothing.
+fn has_answers(record: &EventRecord, order: &Order) -> bool {
+    !record.details.questions.is_empty() || order.is_by_office()
+}
+
+/// Whether one of the seats at `places` of a reservation has a name or an answer.
+pub async fn are_answered(
+    context: &Context,
+    order: &Order,
+    places: u64,
+) -> Result<bool, Problem> {
+    catch_up_with_people(context).await?;
+    let known = answers_of(context, order.buyer, order.id)?;
+    let mut chosen = seats(order).filter(|(leg, at)| places >> order.place(*leg, *at) & 1 == 1);
+    Ok(chosen.any(|(leg, at)| known.of_seat(leg, at).is_some()))
+}
+
+/// After a reservation was split: names and answers stay with their seats. `places` of `before` are those of `part` now.
+pub async fn split_answers(
+    context: &Context,
+    record: &EventRecord,
+    before: &Order,
+    places: u64,
+    [rest, part]: [&Order; 2],
+) -> Result<(), Problem> {
+    catch_up_with_people(context).await?;
+    let known = answers_of(context, before.buyer, before.id)?;
+    if known.is_empty() {
+        return Ok(());
+    }
+    for (order, places) in [(part, places), (rest, !places)] {
+        let earlier = seats(before).filter(|(leg, at)| places >> before.place(*leg, *at) & 1 == 1);
+        let mut answers = StoredAnswers::default();
+        if order.buyer == before.buyer {
+            answers.set_of_order(known.of_order());
+        }
+        for ((leg, at), seat) in earlier.zip(seats(order)) {
+            answers.set(seat, known.of_seat(leg, at).cloned().unwrap_or_default());
+        }
+        save_answers(context, record, order.buyer, order.id, &answers)
+            .await?;
+    }
+    Ok(())
+}
+
+/// Gives the answers of a held order to the order that another buyer gets in its place.
+pub(crate) async fn copy_answers(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    (buyer, new): (BuyerId, OrderId),
+) -> Result<(), Problem> {
+    catch_up_with_people(context).await?;
+    let known = answers_of(context, order.buyer, order.id)?;
+    match known.is_empty() {
+        true => Ok(()),
+        false => save_answers(context, record, buyer, new, &known).await,
+    }
+}
+
+/// Reads what the next holder of a ticket has answered.
+///
+/// # Errors
+/// An answer is not valid, or one that the organizer needs is missing. `field` names the answers in the request.
+pub fn holder_answers(
+    record: &EventRecord,
+    given: &BTreeMap<String, String>,
+    field: &str,
+) -> Result<Answered, Problem> {
+    let mut answered = Answered::new();
+    for (id, answer) in given {
+        answer_question(record.details.ticket_questions(), &mut answered, id, answer)
+            .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
+    }
+    let mut questions = record.details.ticket_questions();
+    if let Some(question) = questions.find(|question| is_missing(question, Some(&answered))) {
+        let field = format!("{field}.{}", id_text(question.id));
+        return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
+    }
+    Ok(answered)
+}
+
+/// Stores the answers of a ticket's next holder, which count in place of those of the earlier one.
+pub async fn save_holder_answers(
+    context: &Context,
+    holder: BuyerId,
+    ticket: &Ticket,
+    answered: &Answered,
+) -> Result<(), Problem> {
+    if answered.is_empty() {
+        return Ok(());
+    }
+    let record = context.event(ticket.section.event)?;
+    catch_up_with_people(context).await?;
+    let mut answers = answers_of(context, holder, ticket.order)?;
+    answers.set((ticket.leg.into(), ticket.ordinal), answered.clone());
+    save_answers(context, &record, holder, ticket.order, &answers)
+        .await
+}
+
+/// After tickets got other seats: names and answers stay with the tickets.
+pub async fn move_answers(
+    context: &Context,
+    record: &EventRecord,
+    order: OrderId,
+) -> Result<(), Problem> {
+    let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
+    let Some(order) = found else {
+        return Ok(());
+    };
+    catch_up_with_people(context).await?;
+    let moved = order.moves().last();
+    let pairs: Vec<_> = moved.map_or(Vec::new(), |moved| moved.pairs().collect());
+    let mut holders = BTreeSet::new();
+    for shard in order
+        .tickets()
+        .map(|id| id.shard())
+        .collect::<BTreeSet<_>>()
+    {
+        context
+            .backend
+            .catch_up(shard, context.config.limits.deadline)
+            .await?;
+        context.read(shard, |ledger, _| {
+            // A shard that has not carried out the move yet has the holders in its prepared step.
+            for prepared in ledger.prepared_steps() {
+                if let Step::Sell { hold, moved, .. } = &prepared.step
+                    && hold.leg.order == order.id
+                {
+                    holders.extend(moved.iter().filter_map(|ticket| ticket.holder));
+                }
+            }
+            let tickets = order.tickets().filter_map(|id| ledger.tickets().get(id));
+            holders.extend(tickets.map(|ticket| ticket.buyer));
+        })?;
+    }
+    for holder in holders.into_iter().chain([order.buyer]) {
+        let mut answers = answers_of(context, holder, order.id)?;
+        let before = answers.clone();
+        for (from, to) in &pairs {
+            let seats = order.seat_at(*from).zip(order.seat_at(*to));
+            let Some(((leg, ordinal), new)) = seats else {
+                continue;
+            };
+            if let Some(answered) = answers.of_seat(leg, ordinal).cloned() {
+                answers.set((leg, ordinal), Answered::new());
+                answers.set(new, answered);
+            }
+        }
+        if answers != before {
+            save_answers(context, record, holder, order.id, &answers)
+                .await?;
+        }
+    }
+    Ok(())
+}
+
+pub fn open_order(found: &FoundOrder) -> Result<&Order, Problem> {
+    match found {
+        FoundOrder::Open(order) => Ok(order),
+        FoundOrder::Closed(_) => Err(Problem::new(Code::ORDER_OVER, "the order is over")),
+    }
+}
+
+/// Leg and place in the leg of each seat that the order still has.
+pub fn seats(order: &Order) -> impl Iterator<Item = (usize, u8)> + '_ {
+    order.held_legs().into_iter().flat_map(move |leg| {
+        let number = usize::from(leg.leg);
+        let returned = order.returned_seats(number);
+        let seats = 0..leg.seats.count() as u8;
+        seats
+            .filter(move |seat| !returned.contains(*seat))
+            .map(move |seat| (number, seat))
+    })
+}
+
+/// The request's field for the first required answer that is missing.
+fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<String> {
+    let seats = seats(order).enumerate();
+    let mut missing = seats.flat_map(|(at, (leg, seat))| {
+        let answered = answers.of_seat(leg, seat);
+        let questions = record.details.ticket_questions();
+        questions
+            .filter(move |question| is_missing(question, answered))
+            .map(move |question| format!("tickets[{at}].{}", id_text(question.id)))
+    });
+    missing.next().or_else(|| {
+        let answered = answers.of_order();
+        let mut questions = record.details.order_questions();
+        let question = questions.find(|question| is_missing(question, Some(&answered)))?;
+        Some(format!("order.{}", id_text(question.id)))
+    })
+}
+
+/// When the answers for an event are deleted, and what else is known about the people who have its tickets.
+pub fn kept_until(record: &EventRecord, now: Timestamp) -> Timestamp {
+    let details = &record.details;
+    let end = details.ends_at.or(details.starts_at);
+    end.unwrap_or(record.plan.rules.opens_at)
+        .max(now)
+        .plus_ms(KEPT_MS)
+}
+
+pub fn apply_answers(
+    request: AnswersRequest,
+    record: &EventRecord,
+    order: &Order,
+    answers: &mut StoredAnswers,
+) -> Result<(), Problem> {
+    let seats: Vec<(usize, u8)> = seats(order).collect();
+    if request.tickets.len() != seats.len() {
+        let detail = format!("{} entries, one for each ticket", seats.len());
+        return Err(Problem::field("tickets", detail));
+    }
+    for (at, (seat, given)) in seats.into_iter().zip(request.tickets).enumerate() {
+        let mut answered = answers.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
+        for (id, answer) in given {
+            let refused = |detail: String| Problem::field(format!("tickets[{at}].{id}"), detail);
+            answer_question(
+                record.details.ticket_questions(),
+                &mut answered,
+                &id,
+                &answer,
+            )
+            .map_err(refused)?;
+        }
+        answers.set(seat, answered);
+    }
+    let mut answered = answers.of_order();
+    for (id, answer) in request.order {
+        answer_question(
+            record.details.order_questions(),
+            &mut answered,
+            &id,
+            &answer,
+        )
+        .map_err(|detail| Problem::field(format!("order.{id}"), detail))?;
+    }
+    answers.set_of_order(answered);
+    Ok(())
+}
+
+/// Whether a question for a name or a text accepts this answer.
+pub fn is_text_answer(answer: &str) -> bool {
+    is_line(answer, ANSWER_CHARS_MAX)
+}
+
+/// # Errors
+/// What the answer has to be.
+pub fn answer_question<'a>(
+    mut questions: impl Iterator<Item = &'a Question>,
+    answered: &mut Answered,
+    id: &str,
+    answer: &str,
+) -> Result<(), String> {
+    let question = questions.find(|question| id_text(question.id) == id);
+    let question = question.ok_or("the event has no such question")?;
+    let answer = answer.trim();
+    if answer.is_empty() {
+        answered.remove(id);
+        return Ok(());
+    }
+    match question.kind {
+        QuestionKind::Name | QuestionKind::Text if !is_text_answer(answer) => {
+            return Err(format!("at most {ANSWER_CHARS_MAX} characters in one line"));
+        }
+        QuestionKind::Choice if !question.options.iter().any(|option| option == answer) => {
+            return Err(format!("one of: {}", question.options.join(", ")));
+        }
+        QuestionKind::Consent if answer != "yes" => return Err("yes, or nothing".to_owned()),
+        _ => {}
+    }
+    answered.insert(id.to_owned(), answer.to_owned());
+    Ok(())
+}
+
+pub fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> AnswersView {
+    let record = places.record();
+    let legs = order.held_legs();
+    let ticket = |(number, ordinal): (usize, u8)| {
+        let leg = legs.iter().find(|leg| usize::from(leg.leg) == number);
+        let leg = leg.expect("a seat belongs to a leg");
+        let place = match &leg.seats {
+            LegSeats::Numbered(seats) => {
+                let seat = seats.as_slice()[usize::from(ordinal)];
+                Some(places.seat(leg.section, seat))
+            }
+            LegSeats::Standing(_) => None,
+        };
+        let seat = place
+            .as_ref()
+            .map(|place| format!("{} {}", place.row_label, place.seat_label));
+        let price = order.seat_price(number, ordinal);
+        let ticket = order.leg_tickets(number).get(usize::from(ordinal)).copied();
+        TicketAnswers {
+            ticket_id: ticket.map(|id| catalogue::text::id(id.0)),
+            transferred: false,
+            seat,
+            section: match place {
+                Some(place) => place.block,
+                None => record.section_name(leg.section).to_owned(),
+            },
+            ticket_type: type_name(record, price.map_or(0, |price| price.ticket_type)),
+            complimentary: price.is_some_and(|price| super::seat_view::is_complimentary(record, price)),
+            name: answers.name(record, number, ordinal),
+            answers: answers
+                .of_seat(number, ordinal)
+                .cloned()
+                .unwrap_or_default(),
+        }
+    };
+    AnswersView {
+        questions: record
+            .details
+            .ticket_questions()
+            .map(question_view)
+            .collect(),
+        tickets: seats(order).map(ticket).collect(),
+        order_questions: record
+            .details
+            .order_questions()
+            .map(question_view)
+            .collect(),
+        order: answers.of_order(),
+        complete: missing(record, order, answers).is_none(),
+    }
+}
+
+/// Waits until the local replica of the people's store has everything that was acknowledged before.
+pub async fn catch_up_with_people(context: &Context) -> Result<(), Problem> {
+    let deadline = context.config.limits.deadline;
+    Ok(context.backend.catch_up(SYSTEM, deadline).await?)
+}

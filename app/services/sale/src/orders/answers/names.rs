@@ -1,0 +1,123 @@
+//! The box office writes names on tickets, also at events that ask for none. A name is stored with the ticket's present holder.
+
+
+use std::collections::BTreeMap;
+
+use api_types::orders::NamesRequest;
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::auth::{AuditContext, Task};
+use base::identity::Caller;
+use base::text_fields::is_line;
+use catalogue::{EventRecord, text};
+use ledger::BuyerId;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+
+use crate::orders::corrections::report_correction;
+use crate::orders::find::find_visible;
+use crate::orders::held_tickets::holder_and_revision;
+use super::{ANSWER_CHARS_MAX, catch_up_with_people, open_order, seats};
+use super::stored::{StoredAnswers, answers_of, save_answers};
+
+/// 64 names of 200 letters, in any script.
+pub const REQUEST_BYTES_MAX: usize = 128 << 10;
+
+/// Leg, and place in the leg.
+pub type Seat = (usize, u8);
+
+/// Changes the names on the tickets of a reserved or paid order.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    request: NamesRequest,
+) -> Result<(), Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::People, true).await?;
+    context.require(&caller, Task::People, &record)?;
+    let order = open_order(&found)?;
+    if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
+        return Err(Problem::new(Code::ORDER_OVER, "the order is refunded"));
+    }
+    let seats: Vec<Seat> = seats(order).collect();
+    if request.names.len() != seats.len() {
+        let detail = format!("{} entries, one for each ticket", seats.len());
+        return Err(Problem::field("names", detail));
+    }
+    let mut named = Vec::new();
+    for (at, (seat, name)) in seats.into_iter().zip(&request.names).enumerate() {
+        let Some(name) = name.as_deref().map(str::trim) else {
+            continue;
+        };
+        if !name.is_empty() && !is_line(name, ANSWER_CHARS_MAX) {
+            let detail = format!("at most {ANSWER_CHARS_MAX} characters in one line");
+            return Err(Problem::field(format!("names[{at}]"), detail));
+        }
+        named.push((seat, name));
+    }
+    let entry = audit.entry(context, "order.names", text::id(order.id.0));
+    context.add_audit_entry(entry).await?;
+    write(context, &record, order, named).await?;
+    report_correction(context, order.id).await
+}
+
+/// Writes names on the tickets of an order, in the order of its seats.
+pub async fn set_names(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    names: &[String],
+) -> Result<(), Problem> {
+    let named = seats(order).zip(names.iter().map(String::as_str));
+    write(context, record, order, named.collect()).await
+}
+
+/// Writes names on some tickets of an order.
+pub async fn write(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    named: Vec<(Seat, &str)>,
+) -> Result<(), Problem> {
+    catch_up_with_people(context).await?;
+    let mut by_holder: BTreeMap<BuyerId, Vec<(Seat, &str)>> = BTreeMap::new();
+    for (seat, name) in named {
+        let holder = holder_of(context, order, seat)?;
+        by_holder.entry(holder).or_default().push((seat, name));
+    }
+    for (holder, named) in by_holder {
+        let mut answers = answers_of(context, holder, order.id)?;
+        for (seat, name) in named {
+            answers.set_name(record, seat, name);
+        }
+        save_answers(context, record, holder, order.id, &answers)
+            .await?;
+    }
+    Ok(())
+}
+
+/// What the present holder of each ticket has answered.
+pub fn of_holders(context: &Context, order: &Order) -> Result<StoredAnswers, Problem> {
+    let mut all = answers_of(context, order.buyer, order.id)?;
+    for (leg, ordinal) in seats(order) {
+        let holder = holder_of(context, order, (leg, ordinal))?;
+        if holder != order.buyer {
+            let own = answers_of(context, holder, order.id)?;
+            let own = own.of_seat(leg, ordinal).cloned();
+            all.set((leg, ordinal), own.unwrap_or_default());
+        }
+    }
+    Ok(all)
+}
+
+pub fn holder_of(
+    context: &Context,
+    order: &Order,
+    (leg, ordinal): Seat,
+) -> Result<BuyerId, Problem> {
+    let Some(ticket) = order.leg_tickets(leg).get(usize::from(ordinal)).copied() else {
+        return Ok(order.buyer);
+    };
+    Ok(holder_and_revision(context, order, ticket)?.0)
+}

@@ -1,0 +1,174 @@
+//! Answers as they are stored: encrypted, by order, in the people's store.
+
+
+use std::collections::BTreeMap;
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use bytes::Bytes;
+use catalogue::{EventRecord, Question, QuestionKind};
+use catalogue::backend::read_people;
+use ledger::{BuyerId, OrderId};
+use people::PeopleCommand;
+use people::secrets::Purpose;
+use serde::{Deserialize, Serialize};
+
+use crate::events::questions::id_text;
+use super::kept_until;
+
+/// Stands in place of a question's id for a name that the box office has given. Ids have eight digits.
+pub const GIVEN_NAME: &str = "name";
+
+/// Key of the answers for the whole order, beside those of seats.
+const ORDER_KEY: &str = "order";
+
+/// The answers for one ticket or for the order, by the id of their question.
+pub type Answered = BTreeMap<String, String>;
+
+/// What the holders of an order's tickets have answered, by leg and seat (`0.3`). Without `Debug`, so that it does not get into
+/// logs.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct StoredAnswers(BTreeMap<String, Answered>);
+
+impl StoredAnswers {
+    /// `leg` is the number of the leg in its order, and `ordinal` that of the seat in the leg.
+    pub fn of_seat(&self, leg: usize, ordinal: u8) -> Option<&Answered> {
+        self.0.get(&key(leg, ordinal))
+    }
+
+    pub fn set(&mut self, (leg, ordinal): (usize, u8), answered: Answered) {
+        self.replace(key(leg, ordinal), answered);
+    }
+
+    /// The answers to questions that are asked once for the order.
+    pub fn of_order(&self) -> Answered {
+        self.0.get(ORDER_KEY).cloned().unwrap_or_default()
+    }
+
+    pub fn set_of_order(&mut self, answered: Answered) {
+        self.replace(ORDER_KEY.to_owned(), answered);
+    }
+
+    fn replace(&mut self, key: String, answered: Answered) {
+        match answered.is_empty() {
+            true => self.0.remove(&key),
+            false => self.0.insert(key, answered),
+        };
+    }
+
+    /// The answers for each ticket that has some.
+    pub fn tickets(mut self) -> Vec<Answered> {
+        self.0.remove(ORDER_KEY);
+        self.0.into_values().collect()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The name of the person who will use the ticket.
+    pub fn name(&self, event: &EventRecord, leg: usize, ordinal: u8) -> Option<String> {
+        let answered = self.of_seat(leg, ordinal)?;
+        let answer = name_question(event).and_then(|question| answered.get(&question));
+        answer.or_else(|| answered.get(GIVEN_NAME)).cloned()
+    }
+
+    /// The name of one of the people who will use the tickets.
+    pub fn any_name(&self, event: &EventRecord) -> Option<String> {
+        self.any_answer_to(event.name_questions().next())
+    }
+
+    /// As [`Self::any_name`], with the id of the event's question for the name.
+    pub fn any_answer_to(&self, name_question: Option<u32>) -> Option<String> {
+        let question = name_question.map(id_text).unwrap_or_default();
+        let names = self.0.values();
+        let mut names =
+            names.filter_map(|answered| answered.get(&question).or(answered.get(GIVEN_NAME)));
+        names.next().cloned()
+    }
+
+    /// Writes a name on a ticket, also if the event asks for none. An empty one deletes it.
+    pub fn set_name(&mut self, event: &EventRecord, seat: (usize, u8), name: &str) {
+        let mut answered = self.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
+        let key = name_question(event).unwrap_or_else(|| GIVEN_NAME.to_owned());
+        answered.remove(GIVEN_NAME);
+        match name {
+            "" => answered.remove(&key),
+            name => answered.insert(key, name.to_owned()),
+        };
+        self.set(seat, answered);
+    }
+}
+
+/// Id of the question for the name.
+fn name_question(event: &EventRecord) -> Option<String> {
+    let mut questions = event.details.questions.iter();
+    let question = questions.find(|question| question.kind == QuestionKind::Name)?;
+    Some(id_text(question.id))
+}
+
+fn key(leg: usize, ordinal: u8) -> String {
+    format!("{leg}.{ordinal}")
+}
+
+/// Whether the answer that is needed for the payment is missing.
+pub(crate) fn is_missing(question: &Question, answered: Option<&Answered>) -> bool {
+    let answer = answered.and_then(|answered| answered.get(&id_text(question.id)));
+    !question.is_optional && answer.is_none()
+}
+
+/// Replaces what a person has answered for the tickets of an order.
+pub async fn save_answers(
+    context: &Context,
+    record: &EventRecord,
+    person: BuyerId,
+    order: OrderId,
+    answers: &StoredAnswers,
+) -> Result<(), Problem> {
+    let command = PeopleCommand::SetAnswers {
+        person,
+        order,
+        answers: seal_answers(context, answers),
+        until: kept_until(record, context.backend.now()),
+    };
+    context.store_for(record.plan.event, None, command)
+        .await
+        .map(drop)
+}
+
+/// Encrypts answers for a command; empty without any.
+fn seal_answers(context: &Context, answers: &StoredAnswers) -> Bytes {
+    if answers.is_empty() {
+        return Bytes::new();
+    }
+    let plain = serde_json::to_vec(answers).expect("answers can be written as JSON");
+    let secrets = &context.config.people;
+    secrets.seal(Purpose::Answers, context.random_bytes(), &plain)
+}
+
+/// # Errors
+/// The answers were damaged, or encrypted with the secret of another cluster.
+pub fn open_answers(context: &Context, sealed: &[u8]) -> Result<StoredAnswers, Problem> {
+    let plain = context.config.people.open(Purpose::Answers, sealed);
+    let answers = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
+    answers.ok_or_else(|| {
+        tracing::error!("answers cannot be decrypted; do all nodes have the same `secret`?");
+        Problem::new(Code::INTERNAL, "the answers cannot be read")
+    })
+}
+
+/// The answers of an order in the local replica; empty if there are none.
+///
+/// # Errors
+/// As [`open_answers`].
+pub fn answers_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<StoredAnswers, Problem> {
+    let sealed = read_people(&*context.backend, |people, _| {
+        people
+            .answers(buyer, order)
+            .map(|answers| answers.content.clone())
+    });
+    sealed.map_or(Ok(StoredAnswers::default()), |sealed| {
+        open_answers(context, &sealed)
+    })
+}

@@ -1,0 +1,134 @@
+//! The rule for companion tickets: at most one for each wheelchair space, in an order with an accompanied person.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::EventRecord;
+use ledger::{OrderId, SeatNo, SectionNo, TicketId};
+use ledger::event::Layout;
+use ledger::orders::Order;
+use ledger::outcome::LegSeats;
+
+/// A section, the seat unless it is a standing one, and a ticket type.
+pub type TypedSeat = ((SectionNo, Option<SeatNo>), u8);
+
+/// The seats of an order, counted for the rule.
+#[derive(Default)]
+pub struct Party {
+    wheelchairs: usize,
+    companions: usize,
+    others: usize,
+}
+
+impl Party {
+    /// `seat` is `None` in a standing section.
+    pub fn add(
+        &mut self,
+        record: &EventRecord,
+        (section, seat): (SectionNo, Option<SeatNo>),
+        ticket_type: u8,
+    ) {
+        let layout = record.plan.section(section).map(|section| &section.layout);
+        if let (Some(Layout::Seated(grid)), Some(seat)) = (layout, seat) {
+            self.wheelchairs += usize::from(grid.accessible.binary_search(&seat).is_ok());
+        }
+        let known = record.details.ticket_types.get(usize::from(ticket_type));
+        match known.is_some_and(|known| known.is_companion) {
+            true => self.companions += 1,
+            false => self.others += 1,
+        }
+    }
+
+    /// The number of companions without somebody to accompany.
+    pub fn unaccompanied(&self) -> usize {
+        self.companions
+            .saturating_sub(self.wheelchairs.min(self.others))
+    }
+}
+
+/// Refuses to return or resell tickets of an order if a companion's ticket would stay behind alone.
+pub fn check_leaving(
+    context: &Context,
+    record: &EventRecord,
+    order: OrderId,
+    leaving: &[TicketId],
+) -> Result<(), Problem> {
+    if !record
+        .details
+        .ticket_types
+        .iter()
+        .any(|known| known.is_companion)
+    {
+        return Ok(());
+    }
+    let Some(order) = context.read(order.home(), |ledger, _| ledger.order(order).cloned())? else {
+        return Ok(());
+    };
+    let (mut before, mut after) = (Party::default(), Party::default());
+    for id in order.tickets() {
+        let kept = context.read(id.shard(), |ledger, _| {
+            let is_on_sale = ledger.tickets().ownership(id).resale.is_some();
+            ledger.tickets().get(id).filter(|_| !is_on_sale)
+        })?;
+        let Some((ticket, price)) = kept.zip(order.ticket_price(id)) else {
+            continue;
+        };
+        let seat = (ticket.section.section, ticket.seat);
+        before.add(record, seat, price.ticket_type);
+        if !leaving.contains(&id) {
+            after.add(record, seat, price.ticket_type);
+        }
+    }
+    match after.unaccompanied() > before.unaccompanied() {
+        true => Err(Problem::field(
+            "ticket_ids",
+            "the companion's ticket together with the wheelchair place",
+        )),
+        false => Ok(()),
+    }
+}
+
+/// Refuses a change after which more companions of an order are alone than before. `order` is `None` for a new one.
+pub fn check_change(
+    record: &EventRecord,
+    order: Option<&Order>,
+    leaving: &[TicketId],
+    added: &[TypedSeat],
+) -> Result<(), Problem> {
+    let (mut before, mut after) = (Party::default(), Party::default());
+    let valid: Vec<TicketId> = order.into_iter().flat_map(Order::tickets).collect();
+    // The ledger refuses such a change, unless it is a repetition.
+    if !leaving.iter().all(|id| valid.contains(id)) {
+        return Ok(());
+    }
+    for (id, (seat, kind)) in valid
+        .iter()
+        .filter_map(|id| Some((id, typed_seat(order?, *id)?)))
+    {
+        before.add(record, seat, kind);
+        if !leaving.contains(id) {
+            after.add(record, seat, kind);
+        }
+    }
+    for (seat, kind) in added {
+        after.add(record, *seat, *kind);
+    }
+    let detail = "a companion's ticket needs a wheelchair place in the same order";
+    match after.unaccompanied() > before.unaccompanied() {
+        true => Err(Problem::field("tickets", detail)),
+        false => Ok(()),
+    }
+}
+
+fn typed_seat(order: &Order, ticket: TicketId) -> Option<TypedSeat> {
+    let (leg, ordinal) = order.place_of(ticket)?;
+    let held = order.legs.get(leg)?.held(leg as u8)?;
+    let seat = match held.seats {
+        LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(ordinal)).copied(),
+        LegSeats::Standing(_) => None,
+    };
+    Some((
+        (held.section, seat),
+        order.seat_price(leg, ordinal)?.ticket_type,
+    ))
+}

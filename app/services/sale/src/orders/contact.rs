@@ -1,0 +1,39 @@
+//! The name and the email address that a house may see of a person.
+
+
+use base::Context;
+use base::people::profile::Profile;
+use catalogue::backend::read_people;
+use ledger::{BuyerId, OrderId};
+
+/// How to reach somebody.
+#[derive(Default)]
+pub struct Contact {
+    pub name: Option<String>,
+    /// Empty if it is not known.
+    pub email: String,
+}
+
+impl Contact {
+    /// The name, or else the address.
+    pub fn called(self) -> String {
+        self.name.unwrap_or(self.email)
+    }
+}
+
+/// A person's own name and address: of staff, and of people who act themselves. Orders show [`order_contact`].
+///
+/// `None` also if the profile cannot be decrypted, which was logged.
+pub fn contact(context: &Context, buyer: BuyerId) -> Option<Contact> {
+    let person = read_people(&*context.backend, |people, _| people.person(buyer).cloned())?;
+    context.open_profile(&person.profile).ok().map(contact_of)
+}
+
+/// A buyer or ticket holder as an order shows them: see [`Context::order_profile`].
+pub fn order_contact(context: &Context, person: BuyerId, order: OrderId) -> Option<Contact> {
+    context.order_profile(person, order).ok()?.map(contact_of)
+}
+
+fn contact_of(Profile { name, email, .. }: Profile) -> Contact {
+    Contact { name, email }
+}

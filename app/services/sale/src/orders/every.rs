@@ -1,0 +1,37 @@
+//! Scans of the orders of a shard or of an event that do not block the sale.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::{EventId, ShardId};
+use ledger::orders::Order;
+
+/// Shows the orders that are not closed, in no particular order. Commands are applied in between, so an order that is opened or ends
+/// meanwhile may be missing.
+pub fn every_order(
+    context: &Context,
+    shard: ShardId,
+    mut visit: impl FnMut(&Order),
+) -> Result<(), Problem> {
+    let mut part = 0;
+    while context.read(shard, |ledger, _| ledger.visit_orders(part, &mut visit))? {
+        part += 1;
+    }
+    Ok(())
+}
+
+/// As [`Context::every_order`], for the orders of one event. It does not walk those of others.
+pub fn orders_of_event(
+    context: &Context,
+    shard: ShardId,
+    event: EventId,
+    mut visit: impl FnMut(&Order),
+) -> Result<(), Problem> {
+    let mut next = Some(0);
+    while let Some(cursor) = next {
+        next = context.read(shard, |ledger, _| {
+            ledger.visit_orders_of(event, cursor, &mut visit)
+        })?;
+    }
+    Ok(())
+}

@@ -1,0 +1,271 @@
+//! Finding an order by its id, which contains the order's home shard: one read of one local replica. A
+//! replica that does not have the order yet, because it was created through another node, catches up first
+//! (ReadIndex).
+
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use base::{Context, rejections};
+use base::auth::Task;
+use base::identity::{Caller, Role};
+use catalogue::{EventRecord, text};
+use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
+use ledger::command::CloseReason;
+use ledger::limits::PAYMENT_ATTEMPTS_MAX;
+use ledger::orders::{ClosedOrder, Order};
+use ledger::outcome::OrderPhase;
+use tokio::time::Instant;
+
+use super::reservation;
+
+/// How long to wait for an order whose seats are not all recorded as held yet. A reservation is answered before that.
+pub(crate) const HELD_WITHIN: Duration = Duration::from_secs(2);
+
+pub enum FoundOrder {
+    Open(Box<Order>),
+    /// Of a closed order the ledger keeps only a summary.
+    Closed(ClosedOrder),
+}
+
+impl FoundOrder {
+    pub fn id(&self) -> OrderId {
+        match self {
+            Self::Open(order) => order.id,
+            Self::Closed(order) => order.id,
+        }
+    }
+
+    pub fn event(&self) -> EventId {
+        match self {
+            Self::Open(order) => order.event,
+            Self::Closed(order) => order.event,
+        }
+    }
+
+    pub fn buyer(&self) -> BuyerId {
+        match self {
+            Self::Open(order) => order.buyer,
+            Self::Closed(order) => order.buyer,
+        }
+    }
+
+    pub fn phase(&self) -> OrderPhase {
+        match self {
+            Self::Open(order) => order.phase(),
+            Self::Closed(order) => OrderPhase::Closed(order.why),
+        }
+    }
+
+    /// Empty until the order is paid.
+    pub fn ticket_ids(&self) -> Vec<String> {
+        match self {
+            Self::Open(order) if order.phase() == OrderPhase::Paid => {
+                order.tickets().map(|ticket| text::id(ticket.0)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether nothing has to be paid for the order.
+    pub fn is_free(&self) -> bool {
+        match self {
+            Self::Open(order) => order.phase() != OrderPhase::Opening && order.amount() == 0,
+            Self::Closed(_) => true,
+        }
+    }
+
+    /// How often the buyer may still try to pay.
+    pub fn attempts_left(&self) -> u8 {
+        match self {
+            Self::Open(order) => PAYMENT_ATTEMPTS_MAX.saturating_sub(order.attempts),
+            Self::Closed(_) => 0,
+        }
+    }
+}
+
+/// The refusal for orders that do not exist and for those that the caller may not see.
+pub fn unknown() -> Problem {
+    Problem::new(Code::ORDER_UNKNOWN, "no such order")
+}
+
+/// Reads an order from the local replica, with the log index that the replica has applied.
+pub fn read_local(
+    context: &Context,
+    order: OrderId,
+) -> Result<(Option<FoundOrder>, u64), Problem> {
+    context.read(order.home(), |ledger, freshness| {
+        let open = ledger
+            .order(order)
+            .map(|order| FoundOrder::Open(Box::new(order.clone())));
+        let found = open.or_else(|| {
+            let closed = ledger.closed_order(order).copied();
+            closed.map(FoundOrder::Closed)
+        });
+        (found, freshness.index)
+    })
+}
+
+/// The id of an order in a path.
+pub(super) fn parse(id: &str) -> Result<OrderId, Problem> {
+    text::parse_order(id).ok_or_else(unknown)
+}
+
+/// The home shard of an order; `ORDER_UNKNOWN` if the cluster has no such shard.
+pub(super) async fn home(context: &Context, order: OrderId) -> Result<ShardId, Problem> {
+    let exists = context.has_shard(order.home()).await?;
+    exists.then(|| order.home()).ok_or_else(unknown)
+}
+
+/// Finds an order. With `linearizable` the result includes everything that any node acknowledged before this call.
+async fn find(
+    context: &Context,
+    order: OrderId,
+    linearizable: bool,
+) -> Result<FoundOrder, Problem> {
+    let home = home(context, order).await?;
+    if !linearizable {
+        // Otherwise a paid order could be shown as unpaid after a restart.
+        context.ensure_current(home).await?;
+        if let (Some(found), _) = read_local(context, order)? {
+            return Ok(found);
+        }
+    }
+    probes::reached(probes::Mark::OrderCaughtUp);
+    context
+        .backend
+        .catch_up(home, context.config.limits.deadline)
+        .await?;
+    match read_local(context, order)? {
+        (Some(found), _) => Ok(found),
+        // An expired reservation outlasts the record of its closed order.
+        (None, _) => {
+            let expired = reservation::expired(context, order)?.ok_or_else(unknown)?;
+            Ok(FoundOrder::Closed(ClosedOrder::new(
+                &expired,
+                CloseReason::Expired,
+                expired.until,
+            )))
+        }
+    }
+}
+
+/// Finds an order of `buyer` as [`wait_until_held`] does.
+pub(crate) async fn find_own_held(
+    context: &Context,
+    id: &str,
+    buyer: BuyerId,
+) -> Result<FoundOrder, Problem> {
+    wait_until_held(context, parse(id)?, buyer).await
+}
+
+/// Finds an order of `buyer`. If its seats are not all recorded as held yet, this waits for that.
+///
+/// # Errors
+/// `ORDER_NOT_HELD_YET` after [`HELD_WITHIN`].
+pub async fn wait_until_held(
+    context: &Context,
+    order: OrderId,
+    buyer: BuyerId,
+) -> Result<FoundOrder, Problem> {
+    let held_by = Instant::now() + HELD_WITHIN;
+    let mut pause = Duration::from_millis(10);
+    loop {
+        let order = find_of(context, order, buyer).await?;
+        if order.phase() != OrderPhase::Opening {
+            return Ok(order);
+        }
+        if Instant::now() >= held_by {
+            return Err(rejections::problem(Rejection::OrderNotHeldYet));
+        }
+        tokio::time::sleep(pause).await;
+        pause = (pause * 2).min(Duration::from_millis(250));
+    }
+}
+
+/// Finds an order of `buyer`.
+pub(crate) async fn find_own(
+    context: &Context,
+    id: &str,
+    buyer: BuyerId,
+) -> Result<FoundOrder, Problem> {
+    find_of(context, parse(id)?, buyer).await
+}
+
+async fn find_of(context: &Context, order: OrderId, buyer: BuyerId) -> Result<FoundOrder, Problem> {
+    let order = find(context, order, false).await?;
+    if order.buyer() == buyer {
+        Ok(order)
+    } else {
+        Err(unknown())
+    }
+}
+
+/// Finds an order with its event. See `find` for `linearizable`.
+pub(crate) async fn with_event(
+    context: &Context,
+    id: &str,
+    linearizable: bool,
+) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
+    let order = find(context, parse(id)?, linearizable).await?;
+    // An order that was closed lately stays in its shard when its event is archived.
+    let record = match (&order, context.backend.archived_event(order.event())) {
+        (FoundOrder::Closed(_), Some(archived)) => {
+            context.in_archive(&archived).await?.event(order.event())
+        }
+        _ => context.event(order.event()),
+    };
+    Ok((order, record.map_err(|_| unknown())?))
+}
+
+/// Finds an order with its event, whoever asks for it.
+pub(crate) async fn find_with_event(
+    context: &Context,
+    id: &str,
+) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
+    with_event(context, id, false).await
+}
+
+/// Finds an order, with its event, that the caller has bought, or for which the caller may do `task` at the event's house. See
+/// `find` for `linearizable`.
+pub async fn find_visible(
+    context: &Context,
+    id: &str,
+    caller: &Caller,
+    task: Task,
+    linearizable: bool,
+) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
+    let (order, record) = with_event(context, id, linearizable).await?;
+    let own = caller.role == Role::Buyer && order.buyer() == caller.person;
+    if own || context.rights(caller).may(task, &record) {
+        Ok((order, record))
+    } else {
+        Err(unknown())
+    }
+}
+
+/// Finds an order whose prices the caller may change: a buyer's own, or for staff one of the box office.
+pub(crate) async fn find_to_price(
+    context: &Context,
+    id: &str,
+    caller: &Caller,
+) -> Result<Box<Order>, Problem> {
+    let is_buyer = caller.role == Role::Buyer;
+    let found = match is_buyer {
+        true => find_own_held(context, id, caller.require_buyer()?).await?,
+        false => {
+            find_visible(context, id, caller, Task::Orders, true)
+                .await?
+                .0
+        }
+    };
+    match found {
+        FoundOrder::Open(order) if is_buyer || order.is_by_office() => Ok(order),
+        FoundOrder::Open(_) => {
+            let detail = "only the buyer changes an order that they have made";
+            Err(Problem::new(Code::FORBIDDEN, detail))
+        }
+        FoundOrder::Closed(_) => Err(Problem::new(Code::ORDER_OVER, "the order is over")),
+    }
+}

@@ -1,0 +1,106 @@
+//! Current holders of an order's tickets, some of which the buyer may have transferred.
+
+
+use std::sync::Arc;
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::auth::Task;
+use base::identity::{Caller, Role};
+use catalogue::EventRecord;
+use ledger::{BuyerId, TicketId, Timestamp};
+use ledger::orders::Order;
+use ledger::seats::Ticket;
+
+use super::find::{FoundOrder, find_with_event, unknown as unknown_order};
+use super::own_sale::may_hand_out;
+
+/// The holder of an order's ticket, and the revision of its code. They are read together, so that a new code never meets the earlier
+/// holder.
+///
+/// # Errors
+/// `NOT_READY` while the ticket's shard has not carried out the move that issues it.
+pub(crate) fn holder_and_revision(
+    context: &Context,
+    order: &Order,
+    ticket: TicketId,
+) -> Result<(BuyerId, u16), Problem> {
+    let known = context.read(ticket.shard(), |ledger, _| {
+        let tickets = ledger.tickets();
+        Some((tickets.get(ticket)?.buyer, tickets.revision(ticket)))
+    })?;
+    let is_moved = |(leg, at)| order.opened_places() >> order.place(leg, at) & 1 == 0;
+    match known {
+        Some(known) => Ok(known),
+        None if order.place_of(ticket).is_some_and(is_moved) => {
+            Err(Problem::new(Code::NOT_READY, "a ticket is being moved").retry_after_s(1))
+        }
+        // It was sold a moment ago.
+        None => Ok((order.buyer, 0)),
+    }
+}
+
+/// The valid tickets of an order that are a person's, as far as this node knows.
+pub fn held_tickets(context: &Context, order: &Order, person: BuyerId) -> Result<Vec<TicketId>, Problem> {
+    let mut held = Vec::new();
+    for ticket in order.tickets() {
+        if holder_and_revision(context, order, ticket)?.0 == person {
+            held.push(ticket);
+        }
+    }
+    Ok(held)
+}
+
+/// Finds an order whose tickets a member of the house may print or send.
+pub async fn find_to_hand_out(
+    context: &Context,
+    id: &str,
+    caller: &Caller,
+) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
+    let (found, record) = find_with_event(context, id).await?;
+    match may_hand_out(context, caller, Task::People, &record, found.id())
+        .await?
+    {
+        true => Ok((found, record)),
+        false => Err(unknown_order()),
+    }
+}
+
+/// Finds an order for its tickets. It is also found by people who got some of them from others. The last value says whose tickets the
+/// caller may have: their own, and the buyer's for the people who run the event.
+pub async fn find_with_tickets(
+    context: &Context,
+    id: &str,
+    caller: &Caller,
+) -> Result<(FoundOrder, Arc<EventRecord>, BuyerId), Problem> {
+    if caller.role != Role::Buyer {
+        let (found, record) = find_to_hand_out(context, id, caller).await?;
+        let buyer = found.buyer();
+        return Ok((found, record, buyer));
+    }
+    let (found, record) = find_with_event(context, id).await?;
+    let person = caller.person;
+    let is_own = match &found {
+        found if found.buyer() == person => true,
+        FoundOrder::Open(order) => !held_tickets(context, order, person)?.is_empty(),
+        FoundOrder::Closed(_) => false,
+    };
+    match is_own {
+        true => Ok((found, record, person)),
+        false => Err(unknown_order()),
+    }
+}
+
+/// Until when somebody else has the seat of a ticket that is for sale. `None` if it is free, and in a standing section.
+pub fn reserved_until(context: &Context, ticket: &Ticket) -> Result<Option<Timestamp>, Problem> {
+    let leg = context.read(ticket.id.shard(), |ledger, _| {
+        ledger.seats().leg_of_seat(ticket.section, ticket.seat?)
+    })?;
+    let Some(order) = leg
+        .map(|leg| leg.key.order)
+        .filter(|it| *it != ticket.order)
+    else {
+        return Ok(None);
+    };
+    context.read(order.home(), |ledger, _| Some(ledger.order(order)?.until))
+}

@@ -1,0 +1,29 @@
+//! Orders: finding, showing and cancelling them. An order that the caller may not see is answered like one that does not exist.
+
+pub mod answers;
+pub mod cancel;
+pub mod companions;
+pub mod contact;
+pub mod corrections;
+pub mod every;
+pub mod find;
+pub mod held_tickets;
+pub mod origin;
+pub mod own_sale;
+pub mod recipient;
+pub mod refund_notice;
+pub mod reservation;
+pub(crate) mod seat_view;
+pub mod show;
+pub mod ticket_types;
+pub mod view;
+
+pub use answers::{holder_answers, kept_until as answers_kept_until, move_answers, save_holder_answers, split_answers};
+pub use answers::names::{set_names, write as write_names};
+pub use answers::stored::Answered;
+pub use find::{FoundOrder, find_visible, unknown as unknown_order, wait_until_held};
+pub use seat_view::{type_label, type_name};
+pub use view::status;
+pub(crate) use answers::copy_answers;
+pub(crate) use find::find_own_held;
+pub(crate) use seat_view::{is_complimentary, is_waived};

@@ -1,0 +1,139 @@
+//! The email address to which an order's mails go: the buyer's, or one that the box office has entered.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::people::profile::Profile;
+use base::people::superseded::{PRESENT, Superseded};
+use catalogue::backend::{SYSTEM, read_people};
+use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::command::CloseReason;
+use ledger::orders::Order;
+use locale::Language;
+use people::OrderFile;
+use people::secrets::Purpose;
+use serde::{Deserialize, Serialize};
+
+use super::contact::order_contact;
+use super::find::FoundOrder;
+
+/// As it is stored. Without `Debug`, so that it does not get into logs.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct MailTo {
+    /// Empty, from cluster version 6 on: the buyer's own address.
+    pub email: String,
+    #[serde(flatten, with = "locale::stored")]
+    pub language: Language,
+    /// What the order's issued documents state.
+    #[serde(default, skip_serializing_if = "Superseded::is_empty")]
+    pub earlier: Superseded<MailTo>,
+    /// The owner's latest erasure before the address was entered, in ms; 0 if there was none. Earlier releases stored nothing.
+    #[serde(default)]
+    pub after_erasure_ms: Option<u64>,
+}
+
+/// What the box office keeps about an order, also if it was changed through another node a moment ago.
+pub async fn order_file_of(
+    context: &Context,
+    buyer: BuyerId,
+    order: OrderId,
+) -> Result<OrderFile, Problem> {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let file = read_people(&*context.backend, |people, _| {
+        people.order_file(buyer, order).cloned()
+    });
+    Ok(file.unwrap_or_default())
+}
+
+/// `None`: mails go to the buyer's own address.
+///
+/// # Errors
+/// As [`open_note`].
+pub fn open_mail_to(context: &Context, sealed: &[u8]) -> Result<Option<MailTo>, Problem> {
+    mail_to_at(context, sealed, PRESENT)
+}
+
+fn mail_to_at(context: &Context, sealed: &[u8], at: Timestamp) -> Result<Option<MailTo>, Problem> {
+    let stored = stored_mail_to(context, sealed)?;
+    let applied = stored.earlier.at(at).cloned().unwrap_or(stored);
+    Ok(Some(applied).filter(|to| !to.email.is_empty()))
+}
+
+pub fn stored_mail_to(context: &Context, sealed: &[u8]) -> Result<MailTo, Problem> {
+    if sealed.is_empty() {
+        return Ok(MailTo::default());
+    }
+    let plain = context.config.people.open(Purpose::MailTo, sealed);
+    let address = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
+    address.ok_or_else(unreadable)
+}
+
+/// The address in [`OrderFile::mail_to`].
+pub fn corrected_address(context: &Context, sealed: &[u8]) -> Result<Option<String>, Problem> {
+    Ok(open_mail_to(context, sealed)?.map(|to| to.email))
+}
+
+/// The buyer's address as the house sees it. A cancelled or replaced reservation has lost its customer, and must not reveal
+/// instead whether the entered address has an account.
+pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
+    let (buyer, order) = (found.buyer(), found.id());
+    if let FoundOrder::Closed(closed) = found
+        && matches!(closed.why, CloseReason::Cancelled | CloseReason::Refused)
+    {
+        read_people(&*context.backend, |it, _| it.customer(buyer, order).map(drop))?;
+    }
+    order_contact(context, buyer, order).map(|own| own.email)
+}
+
+/// The buyer of an order with the address for its mails, from the local replica; `None` if there is no address.
+///
+/// # Errors
+/// It was damaged, or encrypted with the secret of another cluster.
+pub fn recipient_of(
+    context: &Context,
+    buyer: BuyerId,
+    order: OrderId,
+) -> Result<Option<Profile>, Problem> {
+    recipient_at(context, buyer, order, PRESENT)
+}
+
+/// [`recipient`] as it was at a time.
+pub(crate) fn recipient_at(
+    context: &Context,
+    buyer: BuyerId,
+    order: OrderId,
+    at: Timestamp,
+) -> Result<Option<Profile>, Problem> {
+    let file = read_people(&*context.backend, |people, _| {
+        let file = people.order_file(buyer, order);
+        file.map(|file| file.mail_to.clone()).unwrap_or_default()
+    });
+    let corrected = mail_to_at(context, &file, at)?;
+    let profile = context.order_profile_at(buyer, order, at)?;
+    Ok(match (profile, corrected) {
+        (Some(profile), Some(to)) => Some(Profile {
+            email: to.email,
+            ..profile
+        }),
+        (None, Some(to)) => Some(Profile::new(to.email, to.language)),
+        (profile, None) => profile,
+    })
+}
+
+/// Whether mails about an order have no recipient. Nothing is decrypted in that case.
+pub fn lacks_address(context: &Context, buyer: BuyerId, order: OrderId) -> bool {
+    matches!(recipient_of(context, buyer, order), Ok(None))
+}
+
+/// Whether the box office has served a customer without an email address, who expects no mail.
+pub fn is_walk_in(context: &Context, order: &Order) -> bool {
+    order.is_by_office() && lacks_address(context, order.buyer, order.id)
+}
+
+pub fn unreadable() -> Problem {
+    tracing::error!(
+        "a note or an address cannot be decrypted; do all nodes have the same `secret`?"
+    );
+    Problem::new(Code::INTERNAL, "a note or an address cannot be read")
+}

@@ -1,0 +1,77 @@
+//! Distinction of box office reservations from other orders.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use catalogue::backend::read_people;
+use ledger::OrderId;
+use ledger::command::VoucherCode;
+use ledger::limits::SEATS_PER_LEG_MAX;
+use ledger::orders::Order;
+use ledger::outcome::HeldLeg;
+
+/// Whether a clerk has opened the order. The ledger also counts offers of the waiting list as box office orders.
+pub fn is_by_clerk(context: &Context, order: &Order) -> bool {
+    order.is_by_office()
+        && read_people(&*context.backend, |people, _| {
+            let list = people.standby_list(order.event);
+            let offer = list.and_then(|list| list.entry(order.buyer)?.offer);
+            offer.is_none_or(|offer| offer.order != order.id)
+        })
+}
+
+/// A reservation that has expired and can be renewed, from the local replica (ADR 0124).
+///
+/// The ledger also keeps unanswered offers of the waiting list, and abandoned sales at the counter. A clerk has entered no customer
+/// for those.
+pub fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem> {
+    let order = context.read(id.home(), |ledger, _| {
+        ledger.expired_reservation(id).cloned()
+    })?;
+    Ok(order.filter(|order| {
+        read_people(&*context.backend, |people, _| {
+            let is_walk_in = people.person(order.buyer).is_none();
+            let has_names = people.answers(order.buyer, id).is_some();
+            people.customer(order.buyer, id).is_some()
+                || is_walk_in && (has_names || is_long(order))
+        })
+    }))
+}
+
+/// A shorter hold without a customer is a sale in progress at the counter.
+pub fn is_long(order: &Order) -> bool {
+    const RESERVED_MS_MIN: u64 = 15 * 60_000;
+    order.until.since_ms(order.opened_at()) >= RESERVED_MS_MIN
+}
+
+/// # Errors
+/// `ORDER_NOT_REPLACEABLE` if the held order has terms that `replaces` would discard and cannot restore (ADR 0113).
+pub(crate) fn require_replaceable(context: &Context, order: &Order) -> Result<(), Problem> {
+    if order.is_by_office() && has_group_terms(context, order) {
+        let detail = "the box office changes this order through its `reservation` route";
+        return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail).at("replaces"));
+    }
+    Ok(())
+}
+
+fn has_group_terms(context: &Context, order: &Order) -> bool {
+    let legs = order.held_legs();
+    let seats_in_section = |leg: &HeldLeg| -> usize {
+        let same = legs.iter().filter(|it| it.section == leg.section);
+        same.map(|it| usize::from(it.seats.count())).sum()
+    };
+    let is_invoiced = read_people(&*context.backend, |people, _| {
+        let file = people.order_file(order.buyer, order.id);
+        file.is_some_and(|file| !file.pro_formas.is_empty())
+    });
+    is_invoiced
+        || has_complimentary(order)
+        || legs
+            .iter()
+            .any(|leg| seats_in_section(leg) > SEATS_PER_LEG_MAX)
+}
+
+/// Whether the box office has waived the price of some or all tickets.
+pub(crate) fn has_complimentary(order: &Order) -> bool {
+    order.voucher().map(|used| used.code) == Some(VoucherCode::COMPLIMENTARY)
+}

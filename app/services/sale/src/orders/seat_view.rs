@@ -1,0 +1,127 @@
+//! The seats of an order in JSON.
+
+
+use api_types::orders::{NumberedSeat, SeatView, StandingPlaces};
+use base::halls::Places;
+use base::halls::seat_ids::seats_per_row;
+use catalogue::{EventRecord, seat_ids};
+use ledger::orders::{Order, SeatPrice};
+use ledger::outcome::{HeldLeg, LegSeats};
+use locale::Language;
+
+use crate::texts::InvoiceTexts;
+
+/// Name of a ticket type; `None` if all tickets of the event are alike.
+pub fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
+    let known = record.details.ticket_types.get(usize::from(ticket_type));
+    known.map(|known| known.name.clone())
+}
+
+/// Whether a discount covers the whole price.
+pub(crate) fn is_waived(seat: SeatPrice) -> bool {
+    seat.discount > 0 && seat.price + seat.credit == 0
+}
+
+/// Whether the name of the ordinary type, such as "Full price", would misdescribe a ticket. Other types keep their names, which the door
+/// may have to check.
+pub(crate) fn is_complimentary(record: &EventRecord, seat: SeatPrice) -> bool {
+    is_waived(seat) && seat.ticket_type == 0 && !record.details.ticket_types.is_empty()
+}
+
+/// The ticket type as it is printed.
+pub fn type_label(
+    language: Language,
+    name: Option<String>,
+    is_complimentary: bool,
+) -> Option<String> {
+    match is_complimentary {
+        true => Some(InvoiceTexts::of(language).complimentary.to_owned()),
+        false => name,
+    }
+}
+
+/// The seats that an order still has.
+pub(crate) fn order_seat_views(places: &Places<'_>, order: &Order) -> Vec<SeatView> {
+    let mut views = Vec::with_capacity(order.seat_count().into());
+    for leg in &order.held_legs() {
+        let number = usize::from(leg.leg);
+        let returned = order.returned_seats(number);
+        let left = (0..leg.seats.count() as u8).filter(|seat| !returned.contains(*seat));
+        let priced = left.filter_map(|seat| Some((seat, order.seat_price(number, seat)?)));
+        add_seat_views(&mut views, places, leg, priced);
+    }
+    views
+}
+
+/// The seats of legs that were just held, all with the ordinary ticket type.
+pub(crate) fn held_seat_views(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView> {
+    let count = legs.iter().map(|leg| usize::from(leg.seats.count())).sum();
+    let mut views = Vec::with_capacity(count);
+    for leg in legs {
+        let price = SeatPrice {
+            ticket_type: 0,
+            price: leg.price_each,
+            discount: 0,
+            credit: 0,
+        };
+        let priced = (0..leg.seats.count() as u8).map(|seat| (seat, price));
+        add_seat_views(&mut views, places, leg, priced);
+    }
+    views
+}
+
+/// `seats`: places in the leg, with their prices.
+fn add_seat_views(
+    views: &mut Vec<SeatView>,
+    places: &Places<'_>,
+    leg: &HeldLeg,
+    seats: impl Iterator<Item = (u8, SeatPrice)>,
+) {
+    let record = places.record();
+    let section = record.section_name(leg.section);
+    match &leg.seats {
+        LegSeats::Numbered(list) => {
+            let seats_per_row = seats_per_row(record, leg.section).unwrap_or(1);
+            let view = |(at, price): (u8, SeatPrice)| {
+                let seat = list.as_slice()[usize::from(at)];
+                let (row, number) = seat_ids::row_and_number(seats_per_row, seat);
+                SeatView::Numbered(NumberedSeat {
+                    seat_id: seat_ids::seat_id(section, seats_per_row, seat),
+                    section: section.to_owned(),
+                    row,
+                    number,
+                    place: places.seat(leg.section, seat),
+                    ticket_type: type_name(record, price.ticket_type),
+                    complimentary: is_complimentary(record, price),
+                    price: price.price,
+                    discount: price.discount,
+                    credit: price.credit,
+                })
+            };
+            views.extend(seats.map(view));
+        }
+        LegSeats::Standing(_) => {
+            // Places with the same ticket type are counted together.
+            let mut groups: Vec<(SeatPrice, u8)> = Vec::new();
+            for (_, price) in seats {
+                match groups.iter_mut().find(|(known, _)| *known == price) {
+                    Some((_, count)) => *count += 1,
+                    None => groups.push((price, 1)),
+                }
+            }
+            let view = |(price, count): (SeatPrice, u8)| {
+                SeatView::Standing(StandingPlaces {
+                    section: section.to_owned(),
+                    count,
+                    entrance: places.entrance(leg.section),
+                    ticket_type: type_name(record, price.ticket_type),
+                    complimentary: is_complimentary(record, price),
+                    price: price.price,
+                    discount: price.discount,
+                    credit: price.credit,
+                })
+            };
+            views.extend(groups.into_iter().map(view));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! An order with its payments and refunds, for its buyer and for staff.
+
+
+use std::collections::BTreeSet;
+
+use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery};
+use api_types::problem::Problem;
+use base::Context;
+use base::auth::Task;
+use base::context::replicas::linearizable;
+use base::halls::Places;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use ledger::journal::OrderMoney;
+use ledger::payments::{Dispute, DisputeStatus};
+
+use super::find::{FoundOrder, self};
+use super::reservation::is_by_clerk;
+use super::view::order_view;
+
+/// An order, for its buyer and for the people who run its event.
+pub async fn show(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    query: ShowQuery,
+) -> Result<OrderView, Problem> {
+    let linearizable = linearizable(query.consistency.as_deref())?;
+    let (order, record) =
+        find::find_visible(context, id, &caller, Task::Orders, linearizable).await?;
+    let for_buyer = order.buyer() == caller.person;
+    let mut resold = 0;
+    if let FoundOrder::Open(order) = &order {
+        for shard in order
+            .legs
+            .iter()
+            .map(|leg| leg.shard)
+            .collect::<BTreeSet<_>>()
+        {
+            resold += context.read(shard, |ledger, _| ledger.resold_seats(order))?;
+        }
+    }
+    let (paused_until, money, disputes) = context.read(order.id().home(), |ledger, _| {
+        let money = match &order {
+            FoundOrder::Open(order) => ledger.money_of(order),
+            FoundOrder::Closed(_) => OrderMoney::default(),
+        };
+        let disputes = ledger.disputes_of(order.id()).iter();
+        (
+            ledger.paused_until(order.event(), order.buyer()),
+            money,
+            disputes.map(|it| dispute_view(&record, it)).collect(),
+        )
+    })?;
+    let places = Places::of(context, &record)?;
+    Ok(OrderView {
+        paused_until: paused_until.filter(|_| for_buyer).map(text::time),
+        resold_seats: Some(resold).filter(|seats| *seats > 0),
+        reserved_by_office: match &order {
+            FoundOrder::Open(order) => !order.is_sold() && is_by_clerk(context, order),
+            FoundOrder::Closed(_) => false,
+        },
+        money: money_view(&record, money),
+        disputes,
+        ..order_view(&places, &order, for_buyer)
+    })
+}
+
+fn money_view(record: &EventRecord, money: OrderMoney) -> Option<MoneyView> {
+    let unless_zero = |amount: u64| (amount > 0).then(|| Price::of(record, amount));
+    (money.paid > 0 || money.failed > 0).then(|| MoneyView {
+        paid: Price::of(record, money.paid),
+        returned: Price::of(record, money.returned),
+        stuck: unless_zero(money.stuck),
+        pending: unless_zero(money.pending),
+        owed: unless_zero(money.owed),
+        paid_out: unless_zero(money.paid_out),
+        exchanged: unless_zero(money.exchanged),
+        charged_back: unless_zero(money.charged_back),
+        failed: unless_zero(money.failed),
+        fees: unless_zero(money.fees),
+    })
+}
+
+fn dispute_view(record: &EventRecord, dispute: &Dispute) -> DisputeView {
+    let status = match dispute.status {
+        DisputeStatus::ChargedBack => "charged_back",
+        DisputeStatus::Won => "won",
+        DisputeStatus::Bounced => "bounced",
+    };
+    DisputeView {
+        status: status.into(),
+        amount: Price::of(record, dispute.amount),
+        reason: dispute.reason.as_str().to_owned(),
+        at: text::time(dispute.at),
+    }
+}

@@ -1,0 +1,101 @@
+//! Delivery of a recorded loss to the orders for which tickets were exchanged (ADR 0121).
+//!
+//! It is a part of handling the provider's report, which is repeated until every one of these orders has the loss.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use futures::future::BoxFuture;
+use ledger::{Command, EventId, OrderId, Rejection};
+use ledger::command::CarryLoss;
+use ledger::exchanges::ExchangeLink;
+
+use crate::checkout::credit::gather_granted;
+use crate::orders::origin::{Loss, carried_money, later_exchanges, read_order};
+use super::{propose, send_again};
+use super::location::Location;
+use super::refunds::report_unpaid_credit;
+
+/// Commands for one order, if other reports change its loss meanwhile.
+const TRIES_MAX: usize = 4;
+
+/// Makes all later orders of an order record their part of its losses. `context` shows the order.
+///
+/// # Errors
+/// The call has to be repeated.
+pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let event = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?;
+        order.later_exchanges().next().map(|_| order.event)
+    })?;
+    match event {
+        Some(event) => carry_from(&context.live(), event, id).await,
+        None => Ok(()),
+    }
+}
+
+fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
+    Box::pin(async move {
+        let links = read_order(live, event, id, later_exchanges).await?;
+        for link in links.unwrap_or_default() {
+            carry_along(live, (event, id), link).await?;
+            carry_from(live, link.event, link.order).await?;
+        }
+        Ok(())
+    })
+}
+
+async fn carry_along(
+    live: &Context,
+    (event, from): (EventId, OrderId),
+    link: ExchangeLink,
+) -> Result<(), Problem> {
+    let order = link.order;
+    for _ in 0..TRIES_MAX {
+        let known = read_order(live, link.event, order, |_, it| it.exchanged_from()).await?;
+        let stated = read_order(live, event, from, |ledger, old| {
+            let loss = old.later_exchanges().find(|it| it.order == order)?.loss;
+            let reason = ledger
+                .disputes_of(from)
+                .last()
+                .map(|it| it.reason.as_str().to_owned());
+            Some((loss, reason.unwrap_or_default()))
+        });
+        let (Some(known), Some((loss, reason))) = (known.flatten(), stated.await?.flatten()) else {
+            return Ok(());
+        };
+        let earlier = known.loss;
+        if earlier.followed_by(loss) == earlier {
+            return Ok(());
+        }
+        let location = Location::find(live, order).await?;
+        let context = &location.context;
+        gather_granted(context, order).await?;
+        let kind = match loss.refunded > earlier.refunded {
+            true => Loss::Refund,
+            false => Loss::Dispute,
+        };
+        let carried = carried_money(context, order, kind).await?;
+        let report = CarryLoss {
+            order,
+            earlier,
+            loss,
+            reason,
+            carried,
+        };
+        match propose(context, order, Command::CarryLoss(Box::new(report))).await? {
+            Ok(_) => report_unpaid_credit(context, order).await?,
+            // Another report was faster.
+            Err(Rejection::PaymentStale) => {}
+            // The shard learns of a raised version a moment after the others.
+            Err(Rejection::VersionOld) => break,
+            Err(rejection) => {
+                live.metrics.payments.count_alarm();
+                tracing::error!(%order, %from, ?rejection, "a loss cannot be recorded in the order of an exchange");
+                return Ok(());
+            }
+        }
+        location.confirm()?;
+    }
+    Err(send_again())
+}

@@ -1,0 +1,88 @@
+//! Refunds that people have made in the provider's dashboard, and that fail or are cancelled later. Their money is owed to the buyer.
+//!
+//! The ledger has only the amounts of such refunds. It lacks the failure as far as they exceed the provider's present sum.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::{Command, version};
+use payments::FailedDashboardRefund;
+
+use super::{PaymentRef, not_looked_up, propose, send_again};
+use super::carried_losses::carry_losses;
+use super::location::Location;
+use super::refunds::follow_sum;
+
+pub(super) async fn fail(context: &Context, failed: FailedDashboardRefund) -> Result<(), Problem> {
+    if let Some(named) = PaymentRef::look_up(context, &failed.reference, None).await? {
+        let location = Location::find(context, named.order).await?;
+        record(&location.context, &named, &failed).await?;
+        location.confirm()?;
+    }
+    context.metrics.payments.count_alarm();
+    let FailedDashboardRefund {
+        reference,
+        amount,
+        reason,
+    } = failed;
+    tracing::error!(
+        payment = reference,
+        amount,
+        reason,
+        "a refund that was made in the provider's dashboard has failed"
+    );
+    Ok(())
+}
+
+async fn record(
+    context: &Context,
+    named: &PaymentRef,
+    failed: &FailedDashboardRefund,
+) -> Result<(), Problem> {
+    let (order, home) = (named.order, named.order.home());
+    context
+        .backend
+        .catch_up(home, context.config.limits.deadline)
+        .await?;
+    // Before the provider is asked: a later refund must not count as one that it lacks.
+    let known = context.read(home, |ledger, _| {
+        let order = ledger
+            .order(order)
+            .filter(|it| it.attempts == named.attempt)?;
+        (ledger.version() >= version::JOURNAL).then(|| ledger.dashboard_refunds(order))
+    })?;
+    let Some(known) = known else {
+        return Ok(());
+    };
+    let (recorded, mut refunds) = known.ok_or_else(send_again)?;
+    let total = context.gateway.refunded_total(&failed.reference).await;
+    let total = total.map_err(|why| not_looked_up(context, &failed.reference, &why))?;
+    let mut left = total
+        .map_or(0, |total| recorded.saturating_sub(total))
+        .min(failed.amount);
+    // One refund can have settled several debts.
+    refunds.sort_by_key(|refund| (refund.amount != left, refund.amount > left));
+    for refund in refunds {
+        if left == 0 || refund.amount == 0 {
+            continue;
+        }
+        left = left.saturating_sub(refund.amount);
+        let command = Command::AbandonRefund {
+            order,
+            attempt: refund.number,
+            opened_s: refund.opened_s.seconds(),
+            failures: refund.rare.refund().map_or(0, |it| it.failures),
+            reason: failed.reason.clone(),
+        };
+        // After a rejection, a concurrent report of the same failure records the rest.
+        if propose(context, order, command).await?.is_err() {
+            break;
+        }
+    }
+    carry_losses(context, order).await?;
+    // The ledger has one amount for refunds that were reported together. Those that have not failed are recorded again.
+    if follow_sum(context, named, &failed.reference, total, false).await? {
+        carry_losses(context, order).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,134 @@
+//! Reports of chargebacks, of disputes that were won, and of debits that bounce after the sale.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::{OrderId, Rejection, version};
+use ledger::payments::{Dispute as RecordedDispute, DisputeStatus};
+use payments::{Dispute, DisputeNotice, ProviderPayment};
+
+use crate::checkout::credit::gather_granted;
+use crate::orders::origin::{Loss, carried_money};
+use super::{PaymentRef, not_looked_up, propose, send_again};
+use super::carried_losses::carry_losses;
+use super::location::Location;
+
+/// Records a dispute. One that the ledger cannot record still raises the alarm.
+pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(), Problem> {
+    let DisputeNotice {
+        reference,
+        origin,
+        dispute,
+    } = &notice;
+    let mut is_recorded = false;
+    if let Some(named) = PaymentRef::look_up(context, reference, origin.clone()).await? {
+        let location = Location::find(context, named.order).await?;
+        is_recorded = record_current(&location.context, &named, &notice).await?;
+        carry_losses(&location.context, named.order).await?;
+        location.confirm()?;
+    }
+    if !is_recorded {
+        context.metrics.payments.count_alarm();
+        tracing::error!(
+            payment = reference,
+            status = ?dispute.status,
+            amount = dispute.amount,
+            reason = dispute.reason,
+            "a payment is disputed, and the journal does not contain that"
+        );
+    }
+    Ok(())
+}
+
+/// Records that a payment has bounced. `false` if it has not, or if the ledger has to treat it as returned money: below cluster
+/// version 5, and for a payment without a sale.
+pub(super) async fn follow_bounce(
+    context: &Context,
+    named: &PaymentRef,
+    payment: &ProviderPayment,
+) -> Result<bool, Problem> {
+    match &payment.bounce {
+        Some(reason) if has_journal(context, named).await? => {
+            let bounce = Dispute::bounce(&payment.reference, reason);
+            record(context, named, &bounce, None).await
+        }
+        _ => Ok(false),
+    }
+}
+
+async fn has_journal(context: &Context, named: &PaymentRef) -> Result<bool, Problem> {
+    let (home, deadline) = (named.order.home(), context.config.limits.deadline);
+    context.backend.catch_up(home, deadline).await?;
+    context.read(home, |ledger, _| ledger.version() >= version::JOURNAL)
+}
+
+/// Records the state that the provider has now, and returns whether the ledger has the dispute.
+async fn record_current(
+    context: &Context,
+    named: &PaymentRef,
+    notice: &DisputeNotice,
+) -> Result<bool, Problem> {
+    if !has_journal(context, named).await? {
+        return Ok(false);
+    }
+    let known = recorded_dispute(context, named.order, &notice.dispute.id).await?;
+    let dispute = context.gateway.current_dispute(notice).await;
+    let dispute = dispute.map_err(|why| not_looked_up(context, &notice.reference, &why))?;
+    record(context, named, &dispute, known).await
+}
+
+/// The dispute as the ledger has it after all commands that are committed now.
+pub async fn recorded_dispute(
+    context: &Context,
+    order: OrderId,
+    id: &str,
+) -> Result<Option<RecordedDispute>, Problem> {
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
+    context.backend.catch_up(home, deadline).await?;
+    context.read(home, |ledger, _| ledger.dispute(order, id).cloned())
+}
+
+/// Returns whether the ledger has the dispute, from this report or another one. `known` was read before the provider was asked.
+async fn record(
+    context: &Context,
+    named: &PaymentRef,
+    dispute: &Dispute,
+    known: Option<RecordedDispute>,
+) -> Result<bool, Problem> {
+    let order = named.order;
+    if dispute.status == DisputeStatus::Bounced {
+        gather_granted(context, order).await?;
+    }
+    let reports = known.as_ref().map_or(0, |known| known.reports);
+    let version = context.read(order.home(), |ledger, _| ledger.version())?;
+    let is_new = known.is_none_or(|known| !dispute.is_recorded_as(&known, version));
+    // A confirmation only makes the ledger refuse delayed reports, which it does for an archived order anyway.
+    if !is_new && context.is_archive() {
+        return Ok(true);
+    }
+    let carried = carried_money(context, order, Loss::Dispute).await?;
+    let command = dispute.command(order, named.attempt, named.opened_s, reports, carried);
+    match propose(context, order, command).await? {
+        Ok(_) => {
+            if is_new && dispute.status != DisputeStatus::Won {
+                context.metrics.payments.count_alarm();
+                tracing::error!(
+                    %order,
+                    status = ?dispute.status,
+                    amount = dispute.amount,
+                    reason = dispute.reason,
+                    "the buyer's bank has taken money back"
+                );
+            }
+            Ok(true)
+        }
+        Err(Rejection::OrderInPayment) => Err(send_again()),
+        Err(_) => match recorded_dispute(context, order, &dispute.id).await? {
+            // A concurrent report was recorded first. Only the provider knows which of the two is newer.
+            Some(other) if other.reports != reports && !dispute.is_recorded_as(&other, version) => {
+                Err(send_again())
+            }
+            other => Ok(other.is_some()),
+        },
+    }
+}

@@ -1,0 +1,70 @@
+//! The location of a reported order, in its shard or in the archive, and the check that it has not moved meanwhile.
+//!
+//! A report about an unknown order is acknowledged. So a report that has missed its order, because the event left the shard while the
+//! report was handled, has to be sent again.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::{EventId, OrderId};
+use ledger::archive::ArchiveMark;
+
+use super::send_again;
+
+pub(super) struct Location {
+    /// Shows the order, if it exists.
+    pub(super) context: Context,
+    order: OrderId,
+    /// The order's event, with its mark in the home shard. `None` for closed and unknown orders.
+    event: Option<(EventId, Option<ArchiveMark>)>,
+    /// [`ledger::Ledger::drops`] before the archive was searched.
+    drops: u64,
+}
+
+impl Location {
+    /// # Errors
+    /// This node cannot tell now whether the order is archived.
+    pub(super) async fn find(live: &Context, order: OrderId) -> Result<Self, Problem> {
+        let home = order.home();
+        let drops = live.read(home, |ledger, _| ledger.drops())?;
+        let context = live.for_order(order).await?.unwrap_or_else(|| live.clone());
+        let event = context.read(home, |ledger, _| {
+            let event = ledger.order(order)?.event;
+            Some((event, ledger.archive_mark(event)))
+        })?;
+        let event = match event {
+            // A slice has no marks.
+            Some((event, _)) if context.is_archive() => {
+                Some((event, live.read(home, |it, _| it.archive_mark(event))?))
+            }
+            event => event,
+        };
+        Ok(Self {
+            context,
+            order,
+            event,
+            drops,
+        })
+    }
+
+    /// The `drops` of [`ledger::Command::RecordLatePayment`]; `None` where `RecordPayment` is enough.
+    pub(super) fn searched_drops(&self) -> Option<u64> {
+        (self.event.is_none() && self.drops > 0).then_some(self.drops)
+    }
+
+    /// # Errors
+    /// The local replica has applied a step of the archive that may have hidden the order from the report.
+    pub(super) fn confirm(&self) -> Result<(), Problem> {
+        let seal = |mark: Option<ArchiveMark>| mark.map(|mark| mark.seal);
+        let live = self.context.live();
+        let has_stayed = live.read(self.order.home(), |ledger, _| match self.event {
+            // The context follows the event through a restore, but not into the next file.
+            Some((event, mark)) if self.context.is_archive() => {
+                seal(ledger.archive_mark(event)) == seal(mark)
+            }
+            Some((event, mark)) => ledger.archive_mark(event) == mark,
+            None => ledger.drops() == self.drops,
+        })?;
+        has_stayed.then_some(()).ok_or_else(send_again)
+    }
+}

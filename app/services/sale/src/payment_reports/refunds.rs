@@ -1,0 +1,209 @@
+//! Reports about returned money.
+//!
+//! A provider states how much of a payment was returned so far, and reports refunds of Usher and those that people make in its
+//! dashboard alike. The ledger has every refund of Usher before the provider makes it, so a current replica can tell them apart.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use ledger::{Command, OrderId, Rejection, version};
+use ledger::exchanges::CarriedMoney;
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{AttemptState, ReturnedSum};
+use payments::{AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key};
+
+use crate::checkout::credit::gather_granted;
+use crate::orders::origin::{Loss, carried_money};
+use super::{PaymentRef, propose, send_again};
+use super::location::Location;
+
+/// Follows what people have returned at the provider. `false` if the notice is not about that.
+pub(super) async fn follow(
+    context: &Context,
+    named: &PaymentRef,
+    notice: &PaymentNotice,
+) -> Result<bool, Problem> {
+    let is_whole = notice.payment.state == ProviderState::Refunded;
+    let reference = &notice.payment.reference;
+    follow_sum(context, named, reference, notice.refunded, is_whole).await
+}
+
+/// As [`follow`], for the sum that the provider has returned of the payment `reference`.
+pub(super) async fn follow_sum(
+    context: &Context,
+    named: &PaymentRef,
+    reference: &str,
+    refunded: Option<u64>,
+    is_whole: bool,
+) -> Result<bool, Problem> {
+    if !is_whole && refunded.unwrap_or_default() == 0 {
+        return Ok(false);
+    }
+    let (order, key) = (named.order, named.key());
+    let home = order.home();
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(home, deadline).await?;
+    let judge = |refunded: Option<u64>, carried: &[CarriedMoney]| {
+        context.read(home, |ledger, _| {
+            // The ledger takes any number of a partial refund for the order's payment. Only Usher's key proves that it was one.
+            if named.opened_s.is_none() && ledger.attempt(order, key.attempt).is_none() {
+                return None;
+            }
+            let price = ledger.original_price(key).map(|(price, _)| price);
+            let total = refunded.or(price.filter(|_| is_whole))?;
+            let paid = ledger.order(order)?.attempts;
+            let is_kept = ledger
+                .attempt(order, paid)
+                .is_some_and(|paid| paid.state == AttemptState::Captured);
+            let sum = ledger.judge_returned(key, total, carried)?;
+            Some((sum, total, paid, is_kept, ledger.version()))
+        })
+    };
+    let mut found = judge(refunded, &[])?;
+    let (mut failures, mut carried) = (0, Vec::new());
+    if let Some((ReturnedSum::Rest | ReturnedSum::Part(_), reported, ..)) = found {
+        gather_granted(context, order).await?;
+        let current = current_sum(context, order, reference, reported).await?;
+        failures = current.failures;
+        carried = carried_money(context, order, Loss::Refund).await?;
+        found = judge(Some(current.total), &carried)?;
+    }
+    let Some((sum, total, attempt, is_kept, version)) = found else {
+        return Ok(false);
+    };
+    let opened_s = named.opened_s;
+    let is_counted = version >= version::FOREIGN_REFUNDS_COUNTED;
+    let command = match sum {
+        ReturnedSum::Early => return Err(send_again()),
+        // The other tickets of the order stay valid. Providers also count refunds that they have only accepted, so the payment worker
+        // asks what has become of them. The log of an earlier cluster version does not know such refunds.
+        ReturnedSum::Own => return Ok(is_kept || is_counted),
+        ReturnedSum::Rest | ReturnedSum::Part(_) if is_counted => Command::RecordReturned {
+            order,
+            attempt,
+            opened_s,
+            total,
+            failures,
+            carried,
+        },
+        ReturnedSum::Rest => Command::RecordPayment {
+            order,
+            step: PaymentStep::Refund,
+            attempt,
+            opened_s,
+            result: PaymentResult::Done {
+                reference: reference.to_owned(),
+            },
+        },
+        ReturnedSum::Part(amount) => {
+            raise_alarm(context, named, amount);
+            return Ok(true);
+        }
+    };
+    let is_new = match propose(context, order, command).await? {
+        // A refund has failed since the provider was asked.
+        Err(Rejection::OrderInPayment) => return Err(send_again()),
+        // A second report of the same refund is rejected.
+        outcome => outcome.is_ok(),
+    };
+    if let ReturnedSum::Part(amount) = sum
+        && is_new
+    {
+        raise_alarm(context, named, amount);
+    }
+    if is_new {
+        report_unpaid_credit(context, order).await?;
+    }
+    Ok(true)
+}
+
+/// Raises the alarm if the provider has returned money whose credit could not be withdrawn.
+pub async fn report_unpaid_credit(context: &Context, order: OrderId) -> Result<(), Problem> {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(order.home(), deadline).await?;
+    let amount = context.read(order.home(), |ledger, _| {
+        ledger.order(order).map_or(0, |it| ledger.unpaid_credit(it))
+    })?;
+    if amount > 0 {
+        context.metrics.payments.count_alarm();
+        tracing::error!(%order, amount, "the buyer has used credit whose money was returned at the provider");
+    }
+    Ok(())
+}
+
+/// The fields of the same names in [`Command::RecordReturned`].
+pub struct RefundSum {
+    pub total: u64,
+    pub failures: u32,
+}
+
+/// The sum of a payment's refunds as the ledger needs it. The sum in a late webhook or in a list, `reported`, can contain a refund
+/// that has failed.
+pub async fn current_sum(
+    context: &Context,
+    order: OrderId,
+    payment: &str,
+    reported: u64,
+) -> Result<RefundSum, Problem> {
+    let failures = context.read(order.home(), |ledger, _| {
+        (ledger.version() >= version::JOURNAL).then(|| ledger.refund_failures(order))
+    })?;
+    let current = match failures {
+        Some(_) => context.gateway.refunded_total(payment).await,
+        None => Ok(None),
+    };
+    let current = current.map_err(|why| {
+        tracing::error!(payment, why, "the refunds of a payment cannot be looked up");
+        send_again()
+    })?;
+    Ok(RefundSum {
+        total: current.unwrap_or(reported),
+        failures: failures.unwrap_or(0),
+    })
+}
+
+fn raise_alarm(context: &Context, named: &PaymentRef, amount: u64) {
+    context.metrics.payments.count_alarm();
+    tracing::error!(
+        order = %named.order,
+        amount,
+        "a part of the payment was returned at the provider; all tickets stay valid until they are refunded here"
+    );
+}
+
+/// Records that a refund of Usher has failed.
+pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), Problem> {
+    let FailedRefund { order, key, reason } = failed;
+    let named = PaymentRef::find(context, &order, &key, None).await?;
+    let location = Location::find(context, named.order).await?;
+    let (context, home) = (&location.context, named.order.home());
+    // A node that was just added knows no refund yet.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(home, deadline).await?;
+    // The ledger has forgotten refunds that no order accounts for.
+    let (is_known, version) = context.read(home, |ledger, _| {
+        let is_known = ledger.attempt(named.order, named.attempt).is_some();
+        (is_known, ledger.version())
+    })?;
+    let is_new = match named.opened_s {
+        Some(opened_s) if is_known && version >= version::REFUNDS_PAUSE => {
+            let number = named.attempt;
+            let failure = RefundFailure {
+                order: named.order,
+                attempt: AttemptName { number, opened_s },
+                failures: failures_of_key(&key),
+                reason: reason.clone(),
+                is_disputed: context.read(home, |ledger, _| ledger.is_disputed(named.order))?,
+            };
+            let command = failure.command(version, context.backend.now().0 / 1_000);
+            propose(context, named.order, command).await?.is_ok()
+        }
+        _ => true,
+    };
+    location.confirm()?;
+    if is_new {
+        context.metrics.payments.count_alarm();
+        tracing::error!(order = %named.order, reason, "a refund has failed");
+    }
+    Ok(())
+}

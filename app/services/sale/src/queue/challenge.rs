@@ -1,0 +1,382 @@
+//! Proof of work for joining a waiting room while many join at once, and for requesting more codes to sign in than usual
+//! (ALTCHA's protocol v2, <https://altcha.org>).
+//!
+//! It makes using thousands of accounts or addresses expensive at the moment at which this node has the least to spare. It is
+//! no proof of a human being. Each solution is valid for one [`Subject`]. A person joins an event once, so a solution that is
+//! sent again gains nothing, and no node has to remember solutions.
+//!
+//! Whoever cannot compute, because the browser runs no scripts, can wait instead: the same challenge is accepted without a
+//! solution some time after it was issued.
+
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
+use altcha::{Challenge, ChallengeParameters, HmacAlgorithm, Payload, Solution, SolveChallengeOptions, VerifySolutionOptions, sign_challenge, solve_challenge, verify_solution};
+use api_types::problem::{Code, Problem};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use base::config::ChallengeMode;
+use catalogue::text;
+use ledger::{BuyerId, EventId, Timestamp};
+use serde_json::{Value, json};
+
+/// The header in which a client sends its solution: a JSON document `{"challenge": ..., "solution": ...}` in Base64.
+pub const HEADER: &str = "altcha";
+
+const ALGORITHM: &str = "PBKDF2/SHA-256";
+
+/// Iterations of one attempt: about 15 µs in a program, and 40 µs in a browser.
+const ITERATIONS: u32 = 100;
+
+const KEY_BYTES: usize = 32;
+
+const VALID_MS: u64 = 10 * 60_000;
+
+/// When a challenge is accepted without a solution.
+const WAIT_MS: u64 = 60_000;
+
+/// Joins per second at one node below which there is no challenge.
+const FREE_PER_S: u32 = 200;
+
+/// Attempts that a solution takes at most, when the limit of free joins is exceeded a little. It grows with the joins.
+const ATTEMPTS: u32 = 2_048;
+
+const ATTEMPTS_MAX: u32 = 16_384;
+
+/// A client's response to an earlier challenge. Both fields are `None` in its first request.
+#[derive(Clone, Copy)]
+pub struct ChallengeResponse<'a> {
+    /// The proof of work: the value of [`HEADER`].
+    pub solution: Option<&'a str>,
+    /// The answer of a CAPTCHA widget: the value of [`super::human_check::HEADER`].
+    pub captcha: Option<&'a str>,
+}
+
+/// What a solution is valid for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Subject(Vec<u8>);
+
+impl Subject {
+    /// Joining an event's waiting room.
+    pub fn joining(event: EventId, buyer: BuyerId) -> Self {
+        Self([event.0.to_be_bytes(), buyer.0.to_be_bytes()].concat())
+    }
+
+    /// The next code for an address to which `sent` codes were sent lately.
+    pub fn code(person: BuyerId, sent: usize) -> Self {
+        let mut bytes = b"code".to_vec();
+        bytes.extend(person.0.to_be_bytes());
+        bytes.extend((sent as u64).to_be_bytes());
+        Self(bytes)
+    }
+
+    pub fn bytes(&self) -> &[u8] {
+        &self.0
+    }
+}
+
+/// What a person has to do first.
+pub struct Challenges {
+    mode: ChallengeMode,
+    /// False if only a service that recognizes people, or waiting, lets somebody join.
+    accepts_work: bool,
+    /// Signs the challenges. Each node accepts those of the others.
+    secret: String,
+    joins: Mutex<JoinRate>,
+}
+
+/// Joins in the present second and in the one before.
+#[derive(Clone, Copy, Debug, Default)]
+struct JoinRate {
+    second: u64,
+    now: u32,
+    before: u32,
+}
+
+impl JoinRate {
+    /// Counts a join, and returns the number in the last full second or in the present one, whichever is higher.
+    fn count(&mut self, now: Timestamp) -> u32 {
+        let second = now.0 / 1_000;
+        if second != self.second {
+            let is_next = second == self.second + 1;
+            self.before = if is_next { self.now } else { 0 };
+            (self.second, self.now) = (second, 0);
+        }
+        self.now = self.now.saturating_add(1);
+        self.now.max(self.before)
+    }
+}
+
+impl Challenges {
+    pub fn new(mode: ChallengeMode, accepts_work: bool, key: &[u8; 32]) -> Self {
+        Self {
+            mode,
+            accepts_work,
+            secret: text::hex(key),
+            joins: Mutex::default(),
+        }
+    }
+
+    /// Checks that a person may join now. `solution` is the value of [`HEADER`].
+    ///
+    /// # Errors
+    /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge in the member `challenge`.
+    pub fn check(
+        &self,
+        (event, buyer): (EventId, BuyerId),
+        solution: Option<&str>,
+        entropy: &[u8; 36],
+        now: Timestamp,
+    ) -> Result<(), Problem> {
+        let joins = self
+            .joins
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .count(now);
+        let excess = match self.mode {
+            ChallengeMode::Always | ChallengeMode::Trivial => 1,
+            ChallengeMode::Off | ChallengeMode::Auto => {
+                joins / FREE_PER_S * u32::from(joins > FREE_PER_S)
+            }
+        };
+        let detail = "many people are joining; solve the challenge, or wait a minute";
+        let subjects = [Subject::joining(event, buyer)];
+        self.demand(excess, detail, &subjects, solution, entropy, now)
+    }
+
+    /// Demands a solution for one of the subjects, whose effort grows with `excess`; 0 demands nothing. A new challenge is for
+    /// the first subject.
+    ///
+    /// # Errors
+    /// As [`Self::check`]; `detail` says why there is a challenge.
+    pub fn demand(
+        &self,
+        excess: u32,
+        detail: &'static str,
+        subjects: &[Subject],
+        solution: Option<&str>,
+        entropy: &[u8; 36],
+        now: Timestamp,
+    ) -> Result<(), Problem> {
+        let attempts = match self.mode {
+            _ if excess == 0 => return Ok(()),
+            ChallengeMode::Off => return Ok(()),
+            ChallengeMode::Trivial => 1,
+            ChallengeMode::Always | ChallengeMode::Auto => {
+                ATTEMPTS.saturating_mul(excess).min(ATTEMPTS_MAX)
+            }
+        };
+        let problem = match solution.map(|solution| self.verify(subjects, solution, now)) {
+            Some(Ok(())) => return Ok(()),
+            Some(Err(why)) => Problem::new(Code::CHALLENGE_INVALID, why),
+            None => Problem::new(Code::CHALLENGE_REQUIRED, detail),
+        };
+        let challenge = self.issue(&subjects[0], attempts, entropy, now);
+        Err(problem
+            .with("challenge", challenge)
+            .with("wait_until", text::time(now.plus_ms(WAIT_MS))))
+    }
+
+    fn issue(&self, subject: &Subject, attempts: u32, entropy: &[u8; 36], now: Timestamp) -> Value {
+        let (number, rest) = entropy.split_first_chunk().expect("it has 36 bytes");
+        let (nonce, salt) = rest.split_at(16);
+        let mut parameters = ChallengeParameters {
+            algorithm: ALGORITHM.to_owned(),
+            cost: ITERATIONS,
+            data: Some(BTreeMap::from([
+                ("for".to_owned(), json!(text::hex(&subject.0))),
+                ("issued_ms".to_owned(), json!(now.0)),
+            ])),
+            // The crate would compare it with the system's clock, which the simulator replaces.
+            expires_at: None,
+            key_length: KEY_BYTES,
+            key_prefix: String::new(),
+            key_signature: None,
+            memory_cost: None,
+            nonce: text::hex(nonce),
+            parallelism: None,
+            salt: text::hex(salt),
+        };
+        // The first attempt of a challenge without a prefix succeeds. Its key is the one that the client has to find.
+        let counter = u32::from_be_bytes(*number) % attempts;
+        let unsigned = Challenge {
+            parameters: parameters.clone(),
+            signature: None,
+        };
+        let solved = solve_challenge(SolveChallengeOptions {
+            counter_start: counter,
+            timeout_ms: 0,
+            ..SolveChallengeOptions::new(&unsigned)
+        });
+        let key = solved.ok().flatten().map(|solution| solution.derived_key);
+        let key = key.expect("every key begins with an empty prefix");
+        parameters.key_prefix = key[..KEY_BYTES].to_owned();
+        let key = text::parse_hex(&key).expect("the crate writes hexadecimal digits");
+        let signed = sign_challenge(
+            &HmacAlgorithm::Sha256,
+            &mut parameters,
+            Some(&key),
+            &self.secret,
+            Some(&self.secret),
+        );
+        json!(signed.expect("HMAC takes keys of any length"))
+    }
+
+    /// The reason why a solution does not count.
+    fn verify(
+        &self,
+        subjects: &[Subject],
+        solution: &str,
+        now: Timestamp,
+    ) -> Result<(), &'static str> {
+        let unreadable = "the solution is not a JSON document in Base64";
+        let bytes = STANDARD.decode(solution).map_err(|_| unreadable)?;
+        let payload: Payload = match serde_json::from_slice(&bytes) {
+            Ok(payload) => payload,
+            Err(_) => Payload {
+                challenge: serde_json::from_slice::<Waited>(&bytes)
+                    .map_err(|_| unreadable)?
+                    .challenge,
+                solution: Solution {
+                    counter: 0,
+                    derived_key: String::new(),
+                    time: None,
+                },
+            },
+        };
+        let Payload {
+            challenge,
+            solution,
+        } = payload;
+        let mut options = VerifySolutionOptions::new(&challenge, &solution, &self.secret);
+        options.hmac_key_signature_secret = Some(self.secret.clone());
+        let result = verify_solution(options).map_err(|_| "the challenge is malformed")?;
+        if result.invalid_signature != Some(false) {
+            return Err("the challenge was not issued here");
+        }
+        let data = challenge.parameters.data.unwrap_or_default();
+        let issued_for = data.get("for").and_then(Value::as_str).unwrap_or_default();
+        let is_for = |subject: &Subject| text::hex(&subject.0) == issued_for;
+        if !subjects.iter().any(is_for) {
+            return Err("the challenge was issued for another person or event");
+        }
+        let issued = data.get("issued_ms").and_then(Value::as_u64);
+        let age_ms = now.since_ms(Timestamp(issued.unwrap_or_default()));
+        let has_waited = solution.derived_key.is_empty();
+        match (has_waited, result.verified) {
+            _ if age_ms > VALID_MS => Err("the challenge has expired"),
+            (true, _) if age_ms >= WAIT_MS => Ok(()),
+            (true, _) => Err("the minute is not over"),
+            _ if !self.accepts_work => Err("a service has to recognize a person instead"),
+            (false, true) => Ok(()),
+            (false, false) => Err("the solution is wrong"),
+        }
+    }
+}
+
+/// What a client sends who waits instead of computing.
+#[derive(serde::Deserialize)]
+struct Waited {
+    challenge: Challenge,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ANN: (EventId, BuyerId) = (EventId(1), BuyerId(2));
+    const NOW: Timestamp = Timestamp(1_800_000_000_000);
+    const ENTROPY: [u8; 36] = [7; 36];
+
+    fn always() -> Challenges {
+        Challenges::new(ChallengeMode::Always, true, &[1; 32])
+    }
+
+    fn issued(challenges: &Challenges) -> Challenge {
+        let challenge = challenges.issue(&Subject::joining(ANN.0, ANN.1), 500, &ENTROPY, NOW);
+        serde_json::from_value(challenge).expect("a challenge of the protocol")
+    }
+
+    fn solved(challenge: &Challenge) -> String {
+        let solution = solve_challenge(SolveChallengeOptions::new(challenge));
+        let solution = solution.expect("well-formed").expect("in time");
+        let payload = Payload {
+            challenge: challenge.clone(),
+            solution,
+        };
+        STANDARD.encode(serde_json::to_vec(&payload).expect("plain data"))
+    }
+
+    #[test]
+    fn a_solution_is_valid_for_one_person_and_event_and_for_ten_minutes() {
+        let challenges = always();
+        let solution = solved(&issued(&challenges));
+        let check = |(event, buyer), solution: &str, at| {
+            challenges.verify(&[Subject::joining(event, buyer)], solution, at)
+        };
+        assert_eq!(check(ANN, &solution, NOW), Ok(()));
+        assert_eq!(check(ANN, &solution, NOW.plus_ms(VALID_MS)), Ok(()));
+        let refused = |who, solution: &str, at, why: &'static str| {
+            assert_eq!(check(who, solution, at), Err(why));
+        };
+        let late = NOW.plus_ms(VALID_MS + 1);
+        refused(ANN, &solution, late, "the challenge has expired");
+        let foreign = "the challenge was issued for another person or event";
+        refused((EventId(1), BuyerId(3)), &solution, NOW, foreign);
+        refused((EventId(9), BuyerId(2)), &solution, NOW, foreign);
+
+        let other = Challenges::new(ChallengeMode::Always, true, &[2; 32]);
+        let forged = solved(&issued(&other));
+        refused(ANN, &forged, NOW, "the challenge was not issued here");
+        let easier = {
+            let mut challenge = issued(&challenges);
+            challenge.parameters.key_prefix = String::new();
+            solved(&challenge)
+        };
+        refused(ANN, &easier, NOW, "the challenge was not issued here");
+        refused(
+            ANN,
+            "x",
+            NOW,
+            "the solution is not a JSON document in Base64",
+        );
+    }
+
+    #[test]
+    fn work_does_not_count_where_a_service_recognizes_people_and_waiting_does() {
+        let challenges = Challenges::new(ChallengeMode::Always, false, &[1; 32]);
+        let challenge = issued(&challenges);
+        let waited = STANDARD.encode(json!({ "challenge": challenge }).to_string());
+        let subject = [Subject::joining(ANN.0, ANN.1)];
+        let later = NOW.plus_ms(WAIT_MS);
+        let worked = challenges.verify(&subject, &solved(&challenge), later);
+        assert_eq!(worked, Err("a service has to recognize a person instead"));
+        assert_eq!(challenges.verify(&subject, &waited, later), Ok(()));
+    }
+
+    #[test]
+    fn whoever_cannot_compute_waits_a_minute() {
+        let challenges = always();
+        let waited = json!({ "challenge": issued(&challenges) }).to_string();
+        let waited = STANDARD.encode(waited);
+        let check = |at| challenges.check(ANN, Some(&waited), &ENTROPY, at).is_ok();
+        assert!(!check(NOW.plus_ms(WAIT_MS - 1)));
+        assert!(check(NOW.plus_ms(WAIT_MS)));
+        assert!(!check(NOW.plus_ms(VALID_MS + 1)));
+    }
+
+    #[test]
+    fn a_challenge_is_required_only_while_many_join() {
+        let challenges = Challenges::new(ChallengeMode::Auto, true, &[1; 32]);
+        let join = |at: u64| {
+            challenges
+                .check(ANN, None, &ENTROPY, NOW.plus_ms(at))
+                .is_ok()
+        };
+        assert!((0..u64::from(FREE_PER_S)).all(|_| join(0)));
+        assert!(!join(0));
+        assert!(!join(1_000), "the last second was busy");
+        assert!(join(2_000) && join(5_000));
+    }
+}

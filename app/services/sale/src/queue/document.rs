@@ -1,0 +1,56 @@
+//! The public state of a waiting room. It is the same for all clients and cacheable for a second, so that a CDN can answer most
+//! polls and pages can compute the buyer's position themselves.
+
+
+use api_types::problem::{Code, Problem};
+use api_types::queue::QueueDocument;
+use base::Context;
+use catalogue::{EventRecord, text};
+use ledger::queue::WaitingRoomState;
+
+use super::published::draw_document;
+
+/// The state for somebody in the waiting room. If whatever becomes free is for the people on the standby list, the event is sold out
+/// for them, also while seats are offered to others.
+pub(super) fn shown_state(record: &EventRecord, state: WaitingRoomState) -> WaitingRoomState {
+    let kept = record.plan.rules.standby_sections.len();
+    match state {
+        WaitingRoomState::Open if kept == record.plan.sections.len() => WaitingRoomState::SoldOut,
+        other => other,
+    }
+}
+
+pub fn state_name(state: WaitingRoomState) -> &'static str {
+    match state {
+        WaitingRoomState::Lobby => "lobby",
+        WaitingRoomState::Drawing => "drawing",
+        WaitingRoomState::Open => "open",
+        WaitingRoomState::Paused => "paused",
+        WaitingRoomState::SoldOut => "sold_out",
+        WaitingRoomState::Closed => "closed",
+    }
+}
+
+pub fn document(context: &Context, record: &EventRecord) -> Result<QueueDocument, Problem> {
+    let rules = &record.plan.rules;
+    let none = || Problem::new(Code::QUEUE_NONE, "this event has no waiting room");
+    rules.queue.as_ref().ok_or_else(none)?;
+    let found = context.read_current_room(record, |room| {
+        (room.status(rules), draw_document(room, rules))
+    })?;
+    let (status, draw) =
+        found.ok_or_else(|| Problem::new(Code::NOT_READY, "the event is being installed"))?;
+    Ok(QueueDocument {
+        event_id: text::id(record.plan.event.0),
+        state: state_name(shown_state(record, status.state)).into(),
+        joined: status.joined,
+        admitted: status.cursor,
+        admit_per_minute: status.admit_per_minute,
+        available: status.available,
+        beacon: rules
+            .public_draw()
+            .map(|(beacon, _)| beacon.name())
+            .map(Into::into),
+        draw,
+    })
+}

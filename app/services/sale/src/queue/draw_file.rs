@@ -1,0 +1,108 @@
+//! The draw file: the whole roster as text, from the moment it is closed.
+//!
+//! The first line is a JSON object ([`DrawFileHead`]). Each further line is the pseudonym of one person, in the order of
+//! the roster. A file for two million people has 66 MB, so it is sent in parts that are read when the client is ready.
+
+
+use api_types::problem::{Code, Problem};
+use api_types::queue::DrawView;
+use base::{Context, events};
+use bytes::{BufMut, Bytes, BytesMut};
+use catalogue::text;
+use catalogue::backend::{Backend, read};
+use ledger::{BuyerId, EventId, ShardId};
+use ledger::queue::pseudonym;
+
+use super::published::{DRAW_FILE_FORMAT, DrawFileHead};
+
+/// People in one part of the file.
+const PART_PEOPLE: u64 = 4_096;
+
+/// A pseudonym and the end of its line.
+const LINE_BYTES: usize = 33;
+
+/// A draw file that is being read.
+pub struct DrawFile {
+    pub head: DrawFileHead,
+    event: EventId,
+    shard: ShardId,
+    pseudonym_key: [u8; 32],
+    /// Index in the roster at which the next part begins.
+    next: u64,
+}
+
+impl DrawFile {
+    /// # Errors
+    /// `NOT_DRAWN_YET` until the roster is closed.
+    pub fn open(context: &Context, event_id: &str) -> Result<Self, Problem> {
+        let event = events::parse_event_id(event_id)?;
+        let record = context.event(event)?;
+        let rules = &record.plan.rules;
+        if rules.queue.is_none() {
+            let detail = "this event has no waiting room";
+            return Err(Problem::new(Code::QUEUE_NONE, detail));
+        }
+        let Some((_, &key)) = rules.public_draw() else {
+            let detail =
+                "events that were created before the cluster was upgraded have no draw file";
+            return Err(Problem::new(Code::NOT_FOUND, detail));
+        };
+        let shard = rules.waiting_room_shard;
+        let draw = context.read_current(shard, |ledger, _| {
+            DrawView::of(ledger.waiting_room(event)?.view(), rules)
+        })?;
+        let draw = draw.ok_or_else(|| {
+            let detail = "the roster is closed when the sale opens";
+            Problem::new(Code::NOT_DRAWN_YET, detail).retry_after_s(5)
+        })?;
+        let head = DrawFileHead {
+            format: DRAW_FILE_FORMAT.to_owned(),
+            event_id: text::id(event.0),
+            draw,
+        };
+        Ok(Self {
+            head,
+            event,
+            shard,
+            pseudonym_key: key,
+            next: 0,
+        })
+    }
+
+    /// Whether the draw has taken place. The file never changes afterwards.
+    pub fn is_final(&self) -> bool {
+        self.head.draw.signature.is_some()
+    }
+
+    pub fn first_line(&self) -> Bytes {
+        let mut line = serde_json::to_vec(&self.head).expect("plain data becomes JSON");
+        line.push(b'\n');
+        line.into()
+    }
+
+    /// The lines of the next people of the roster; `None` after the last one.
+    ///
+    /// # Errors
+    /// The event was removed, or its shard cannot be read. The connection has to be aborted, so that an incomplete file is not taken for the whole one.
+    pub fn next_part(&mut self, backend: &dyn Backend) -> Result<Option<Bytes>, std::io::Error> {
+        let (from, people) = (self.next, self.head.draw.n);
+        if from >= people {
+            return Ok(None);
+        }
+        self.next = (from + PART_PEOPLE).min(people);
+        let range = from as usize..self.next as usize;
+        let buyers = read(backend, self.shard, |ledger, _| {
+            let room = ledger.waiting_room(self.event)?;
+            room.roster().get(range).map(<[BuyerId]>::to_vec)
+        })
+        .map_err(std::io::Error::other)?;
+        let buyers = buyers.ok_or_else(|| std::io::Error::other("the event was removed"))?;
+        let mut lines = BytesMut::with_capacity(buyers.len() * LINE_BYTES);
+        for buyer in buyers {
+            let pseudonym = pseudonym(&self.pseudonym_key, buyer);
+            lines.put_slice(text::hex(&pseudonym.to_be_bytes()).as_bytes());
+            lines.put_u8(b'\n');
+        }
+        Ok(Some(lines.freeze()))
+    }
+}

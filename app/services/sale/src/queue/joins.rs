@@ -1,0 +1,155 @@
+//! The joins that wait for the next batch.
+
+
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use ledger::{BuyerId, EventId};
+use ledger::limits::JOINS_PER_COMMAND_MAX;
+use tokio::sync::oneshot;
+use tokio::time::timeout;
+
+/// The buyer's index in the roster.
+pub type JoinResult = Result<u64, Problem>;
+
+/// How long a batch waits at most for further joins.
+const WAIT_MAX: Duration = Duration::from_millis(10);
+
+/// Smaller batches do not wait.
+const WAITING_BATCH_MIN: usize = 16;
+
+/// The joins that wait for the next batch, by event.
+pub struct Joins {
+    waiting_max: usize,
+    /// An event has an entry, possibly empty, exactly while a task proposes its batches.
+    by_event: Mutex<HashMap<EventId, NextBatch>>,
+}
+
+#[derive(Default)]
+struct NextBatch {
+    joins: Vec<PendingJoin>,
+    /// Told when the batch has this number of joins.
+    complete: Option<(usize, oneshot::Sender<()>)>,
+}
+
+pub(super) struct PendingJoin {
+    pub(super) buyer: BuyerId,
+    pub(super) result: oneshot::Sender<JoinResult>,
+}
+
+impl Joins {
+    /// `waiting_max` bounds the joins that wait, per event.
+    pub fn new(waiting_max: usize) -> Self {
+        Self {
+            waiting_max,
+            by_event: Mutex::default(),
+        }
+    }
+
+    /// Adds a buyer to the next batch. `true` when the caller has to start the task that proposes it.
+    pub(super) fn enqueue(
+        &self,
+        event: EventId,
+        buyer: BuyerId,
+    ) -> Result<(oneshot::Receiver<JoinResult>, bool), Problem> {
+        let (result, receiver) = oneshot::channel();
+        let mut by_event = self.by_event();
+        let is_first = !by_event.contains_key(&event);
+        let next = by_event.entry(event).or_default();
+        if next.joins.len() >= self.waiting_max {
+            return Err(Problem::new(
+                Code::OVERLOADED,
+                "too many people are joining at the moment",
+            ));
+        }
+        next.joins.push(PendingJoin { buyer, result });
+        let count = next.joins.len();
+        if let Some((_, complete)) = next.complete.take_if(|(wanted, _)| count >= *wanted) {
+            // Fails when the batch no longer waits.
+            let _ = complete.send(());
+        }
+        Ok((receiver, is_first))
+    }
+
+    /// Takes the next batch, after one of `previous` joins. When it is empty, the event's entry is removed and the calling
+    /// task must end.
+    ///
+    /// Each batch is a log entry, which costs the cluster as much as dozens of joins. So while many people join, a batch
+    /// waits a moment for most of those who are expected at the present rate.
+    pub(super) async fn next_batch(&self, event: EventId, previous: usize) -> Vec<PendingJoin> {
+        if let Some(complete) = self.expect_joins(event, previous) {
+            let _ = timeout(WAIT_MAX, complete).await;
+        }
+        let mut by_event = self.by_event();
+        let Some(next) = by_event.get_mut(&event) else {
+            return Vec::new();
+        };
+        if next.joins.is_empty() {
+            by_event.remove(&event);
+            return Vec::new();
+        }
+        let count = next.joins.len().min(JOINS_PER_COMMAND_MAX);
+        next.joins.drain(..count).collect()
+    }
+
+    /// Resolves when the next batch is complete. `None` if it should not wait.
+    fn expect_joins(&self, event: EventId, previous: usize) -> Option<oneshot::Receiver<()>> {
+        let mut by_event = self.by_event();
+        let next = by_event.get_mut(&event)?;
+        let count = next.joins.len();
+        let wanted = (previous + count) * 3 / 4;
+        if wanted < WAITING_BATCH_MIN || count >= wanted {
+            return None;
+        }
+        let (complete, completed) = oneshot::channel();
+        next.complete = Some((wanted, complete));
+        Some(completed)
+    }
+
+    fn by_event(&self) -> MutexGuard<'_, HashMap<EventId, NextBatch>> {
+        self.by_event.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt;
+
+    use super::*;
+
+    const EVENT: EventId = EventId(1);
+
+    /// Adds joins, which wait until they are taken.
+    fn enqueue(joins: &Joins, count: usize) {
+        for _ in 0..count {
+            assert!(joins.enqueue(EVENT, BuyerId(1)).is_ok());
+        }
+    }
+
+    #[tokio::test]
+    async fn a_batch_waits_a_moment_for_those_who_are_expected() {
+        let joins = Joins::new(1_000);
+        enqueue(&joins, 1);
+        let first = joins.next_batch(EVENT, 0).now_or_never();
+        assert_eq!(first.map(|batch| batch.len()), Some(1), "a single join");
+
+        enqueue(&joins, 10);
+        let mut next = Box::pin(joins.next_batch(EVENT, 40));
+        assert!(next.as_mut().now_or_never().is_none());
+        enqueue(&joins, 26);
+        assert!(next.as_mut().now_or_never().is_none());
+        enqueue(&joins, 1);
+        let complete = next.now_or_never().map(|batch| batch.len());
+        assert_eq!(complete, Some(37), "three quarters of the last 50");
+
+        enqueue(&joins, 2);
+        assert_eq!(
+            joins.next_batch(EVENT, 40).await.len(),
+            2,
+            "no further joins"
+        );
+        assert!(joins.next_batch(EVENT, 2).await.is_empty());
+    }
+}

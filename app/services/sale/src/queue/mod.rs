@@ -1,0 +1,23 @@
+//! The waiting room: joining, polling one's position, the public state, the draw and its proofs, and the check of
+//! a pass when a buyer reserves.
+//!
+//! A poll is answered from the memory of the local replica, without consensus. The admission cursor only
+//! grows, so a replica that lags refuses a buyer for a moment longer and never admits one too early.
+
+mod challenge;
+pub mod document;
+pub mod draw_file;
+mod gate;
+pub mod human_check;
+pub mod join;
+mod joins;
+mod position;
+pub mod proof;
+pub mod published;
+pub mod status;
+pub mod submit_value;
+
+pub use challenge::{ChallengeResponse, Challenges, HEADER as CHALLENGE_HEADER, Subject};
+pub use document::state_name;
+pub use joins::Joins;
+pub(crate) use gate::check_pass;

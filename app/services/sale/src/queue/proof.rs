@@ -1,0 +1,72 @@
+//! The proof of a buyer's position in the draw.
+
+
+use api_types::problem::{Code, Problem};
+use api_types::queue::{BeaconProof, DrawView, ProofAnswer, ProofDocument, SecretProof};
+use base::Context;
+use catalogue::text;
+use ledger::queue::pseudonym;
+
+/// The proof for the holder of a queue token.
+///
+/// # Errors
+/// `NOT_DRAWN_YET` before the draw, and for a buyer who joined after the roster was closed.
+pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
+    let ticket = context.queue_tokens.authenticate(token)?;
+    let record = context.event(ticket.event)?;
+    let rules = &record.plan.rules;
+    let found = context.read(rules.waiting_room_shard, |ledger, _| {
+        let room = ledger.waiting_room(ticket.event)?;
+        let drawn = room.draw()?;
+        let head = (drawn.people, drawn.root, drawn.seed);
+        Some((
+            head,
+            DrawView::of(room.view(), rules),
+            room.proof(ticket.index),
+        ))
+    })?;
+    let ((people, root, seed), draw, proof) = found.ok_or_else(|| {
+        Problem::new(
+            Code::NOT_DRAWN_YET,
+            "the draw takes place when the sale opens",
+        )
+        .retry_after_s(5)
+    })?;
+    let proof = proof.ok_or_else(|| {
+        Problem::new(
+            Code::NOT_DRAWN_YET,
+            "this person joined after the roster was closed: the position is the index",
+        )
+    })?;
+    let event_id = text::id(ticket.event.0);
+    let path = proof.path.iter().map(|hash| text::hex(hash)).collect();
+    let seed = text::hex(&seed);
+    let (index, position) = (proof.index, proof.position);
+    Ok(match (rules.public_draw(), draw) {
+        (Some((_, key)), Some(draw)) => {
+            let pseudonym = text::hex(&pseudonym(key, ticket.buyer).to_be_bytes());
+            ProofDocument::Beacon(BeaconProof {
+                buyer: pseudonym.clone(),
+                seed,
+                proof: ProofAnswer {
+                    event_id,
+                    draw,
+                    pseudonym,
+                    index,
+                    path,
+                    position,
+                },
+            })
+        }
+        _ => ProofDocument::Secret(SecretProof {
+            event_id,
+            buyer: text::hex(&ticket.buyer.0.to_be_bytes()),
+            index,
+            n: people,
+            root: text::hex(&root),
+            path,
+            seed,
+            position,
+        }),
+    })
+}

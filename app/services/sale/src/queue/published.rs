@@ -1,0 +1,50 @@
+//! The published data of a draw, with which anyone can repeat it. `usher verify-draw` reads it, so its fields are a format
+//! (docs/internals/draw-algorithm.md).
+
+
+use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
+use catalogue::text;
+use ledger::event::{DrawRules, EventRules};
+use ledger::queue::RoomView;
+use ledger::queue::draw::commitment;
+use serde::{Deserialize, Serialize};
+
+/// `None` until the roster is closed, if a beacon decides.
+pub(crate) fn draw_document(room: RoomView<'_>, rules: &EventRules) -> Option<DrawDocument> {
+    let draw = room.draw();
+    let seed = draw.map(|draw| text::hex(&draw.seed));
+    let DrawRules::Secret {
+        secret,
+        public_value,
+    } = &rules.queue.as_ref()?.draw
+    else {
+        return Some(DrawDocument::Beacon(BeaconDraw {
+            draw: DrawView::of(room, rules)?,
+            seed,
+            commitment: None,
+            secret: None,
+        }));
+    };
+    let value = String::from_utf8_lossy(public_value).into_owned();
+    Some(DrawDocument::Secret(SecretDraw {
+        commitment: text::hex(&commitment(secret)),
+        n: draw.map(|draw| draw.people),
+        root: draw.map(|draw| text::hex(&draw.root)),
+        seed,
+        // It is the draw's result in advance until then.
+        secret: draw.map(|_| text::hex(secret)),
+        beacon: (!value.is_empty()).then_some(value),
+    }))
+}
+
+/// The first line of the draw file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DrawFileHead {
+    pub format: String,
+    pub event_id: String,
+    #[serde(flatten)]
+    pub draw: DrawView,
+}
+
+/// The `format` of draw files that this release writes and reads.
+pub const DRAW_FILE_FORMAT: &str = "usher draw 2";

@@ -1,0 +1,494 @@
+//! The billing address of an invoice.
+//!
+//! The address is personal data and belongs to the people's store. As long as no invoice was made with it, it ends like other answers
+//! of the buyer. Afterwards the law of keeping books requires it.
+//!
+//! An address that is given before the payment is on the first document. From cluster version 5 on, every later address cancels and
+//! replaces what was issued. Below that version, the address can be set until a document is downloaded with it.
+//!
+//! A change takes two steps: the people's store gets the recipient by compare-and-set, and then the ledger issues the documents. A
+//! stored recipient of a replacement is never overwritten, because its second step may still be in flight. The next request completes
+//! that step before its own change. So each number has one recipient.
+
+
+use api_types::problem::{Code, Problem};
+use api_types::receipts::Address;
+use base::{Context, rejections};
+use base::auth::{AuditContext, Task};
+use base::identity::{Caller, Role};
+use bytes::Bytes;
+use catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::version::DOCUMENTS_FIXED;
+use ledger::{BuyerId, EventId, OrderId, Timestamp, version};
+use ledger::command::Command;
+use ledger::limits::INVOICE_RECIPIENTS_MAX;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use people::{InvoiceAddress, PeopleCommand};
+use people::limits::INVOICE_ADDRESS_BYTES_MAX;
+
+use crate::orders::{FoundOrder, find_own_held, find_visible};
+use crate::orders::corrections::report_correction;
+use super::{addressee, facts, vat_id};
+use super::address_fields::{LINE_CHARS_MAX, country, line, postcode};
+use super::recipients::{Contact, Recipient, Recipients, open_recipients, seal_recipients, self};
+
+const DAY_MS: u64 = 24 * 3_600_000;
+
+/// How long after the event, or after the payment if that is later, an address can be added and corrected.
+const CHANGED_DAYS: u64 = 60;
+
+/// How long an address without an invoice is kept after that time.
+const KEPT_DAYS: u64 = 366;
+
+/// How long the address of an order is kept that nobody tries to pay.
+const UNPAID_DAYS: u64 = 7;
+
+const REFERENCE_CHARS_MAX: usize = 100;
+
+/// Attempts to change an address that is changed concurrently.
+const ATTEMPTS_MAX: usize = 8;
+
+pub fn read_address(address: Address) -> Result<Address, Problem> {
+    let id = vat_id::read("vat_id", address.vat_id.as_deref())?;
+    let country = country("country", &address.country)?;
+    Ok(Address {
+        company: line("company", &address.company, LINE_CHARS_MAX)?,
+        address: line("address", &address.address, LINE_CHARS_MAX)?,
+        postcode: postcode("postcode", &address.postcode, &country)?,
+        town: line("town", &address.town, LINE_CHARS_MAX)?,
+        country,
+        vat_id: Some(id).filter(|id| !id.is_empty()),
+        reference: match address.reference.as_deref().map_or("", str::trim) {
+            "" => None,
+            reference => Some(line("reference", reference, REFERENCE_CHARS_MAX)?),
+        },
+    })
+}
+
+/// Until when the buyer can add or correct the address; `None` if the organizer has not stated who sells the tickets, because then
+/// there is no invoice for a company.
+pub(super) fn changed_until(
+    record: &EventRecord,
+    order: &Order,
+    now: Timestamp,
+) -> Option<Timestamp> {
+    let invoice = order.invoice();
+    let facts = match &invoice {
+        Some(invoice) => facts::of_invoice(record, invoice.facts)?.tax,
+        None => record.details.tax.clone(),
+    };
+    facts?;
+    let paid_at = match invoice {
+        Some(invoice) => invoice.issued.at(),
+        // An order that was paid before there were invoices, or that costs nothing.
+        None if order.phase() != OrderPhase::Held => return None,
+        None => now,
+    };
+    let details = &record.details;
+    let event = details.ends_at.or(details.starts_at);
+    let last = event.map_or(paid_at, |event| event.max(paid_at));
+    Some(last.plus_ms(CHANGED_DAYS * DAY_MS))
+}
+
+/// Whether the ledger can cancel and replace the invoices of a recipient, given cluster version 5.
+fn can_reissue(order: &Order, recipient: u8) -> bool {
+    order.invoice().is_some_and(|invoice| {
+        let left = invoice.remainders(order, usize::MAX);
+        recipient < INVOICE_RECIPIENTS_MAX && left.iter().any(|left| *left > 0)
+    })
+}
+
+/// Whether another address needs documents of its own.
+fn is_issued(context: &Context, order: &Order, stored: &Stored) -> bool {
+    stored.saved.is_invoiced
+        || (context.backend.version() >= version::JOURNAL && order.invoice().is_some())
+}
+
+/// Whether an order's documents allow another address.
+pub(super) fn can_change(context: &Context, order: &Order, stored: &Stored) -> bool {
+    !is_issued(context, order, stored)
+        || (context.backend.version() >= version::JOURNAL
+            && can_reissue(order, recipients::current(order)))
+}
+
+/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. A receipt or an invoice that was
+/// issued without this address is cancelled and replaced.
+///
+/// # Errors
+/// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. `NOT_READY` if it would have to be replaced below
+/// cluster version 5. After an unknown outcome, the same request completes the change.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    address: Address,
+) -> Result<Address, Problem> {
+    let is_own = caller.role == Role::Buyer;
+    let found = match is_own {
+        true => find_own_held(context, id, caller.person).await?,
+        false => {
+            find_visible(context, id, &caller, Task::People, false)
+                .await?
+                .0
+        }
+    };
+    let FoundOrder::Open(order) = found else {
+        return Err(closed());
+    };
+    let address = save(context, &order, address).await?;
+    if !is_own {
+        let entry = audit.entry(
+            context,
+            "order.invoice_address",
+            catalogue::text::id(order.id.0),
+        );
+        context.add_audit_entry(entry).await?;
+    }
+    // A paid order reports its new documents instead.
+    if order.is_by_office() && order.phase() == OrderPhase::Held {
+        report_correction(context, order.id).await?;
+    }
+    Ok(address)
+}
+
+/// As [`change`], for a caller whose rights are checked.
+pub async fn save(
+    context: &Context,
+    order: &Order,
+    address: Address,
+) -> Result<Address, Problem> {
+    let record = context.event(order.event)?;
+    let now = context.backend.now();
+    let until = changed_until(&record, order, now).filter(|until| now < *until);
+    let until = until.ok_or_else(closed)?;
+    let address = read_address(address)?;
+    retry_on_conflict(|| async {
+        let stored = current_addresses(context, order).await?;
+        // The order may have been paid, or its invoice replaced, through another node a moment ago.
+        let (id, deadline) = (order.id, context.config.limits.deadline);
+        context.backend.catch_up(id.home(), deadline).await?;
+        let found = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+        let order = found.ok_or_else(closed)?;
+        if is_issued(context, &order, &stored) {
+            return reissue(context, &record, &order, stored, &address).await;
+        }
+        let until = match order.invoice() {
+            // A reservation of the box office can be paid weeks later.
+            None if !order.is_by_office() => now.plus_ms(UNPAID_DAYS * DAY_MS),
+            _ => until.plus_ms(KEPT_DAYS * DAY_MS),
+        };
+        let changed = InvoiceAddress {
+            content: seal_with(context, stored.recipients, 0, &address),
+            until,
+            is_invoiced: false,
+        };
+        set_address(context, order.event, (order.buyer, order.id), stored.saved, changed)
+            .await
+    })
+    .await?;
+    Ok(address)
+}
+
+fn closed() -> Problem {
+    let detail = "its time is over, or there is no invoice";
+    Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
+}
+
+/// Repeats an attempt that has lost a compare-and-set. Each attempt has to read the address again.
+async fn retry_on_conflict<T, F>(attempt: impl Fn() -> F) -> Result<T, Problem>
+where
+    F: Future<Output = Result<T, Problem>>,
+{
+    for _ in 1..ATTEMPTS_MAX {
+        match attempt().await {
+            Err(problem) if problem.code() == Code::VERSION_CONFLICT => {}
+            result => return result,
+        }
+    }
+    attempt().await
+}
+
+/// Cancels and replaces an order's invoices, unless they have this address. The address is stored first, so that no replacement lacks
+/// its recipient.
+async fn reissue(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    stored: Stored,
+    address: &Address,
+) -> Result<(), Problem> {
+    let mut number = recipients::current(order);
+    while can_reissue(order, number) && stored.recipients.get(number + 1).is_some() {
+        number += 1;
+        reissue_invoices(context, order.id, number).await?;
+    }
+    let present = stored.recipients.get(number);
+    if present.is_some_and(|present| present.address == *address) {
+        return Ok(());
+    }
+    context.require_version(order.id.home(), version::JOURNAL)?;
+    if !can_reissue(order, number) {
+        let detail = format!(
+            "the invoice is refunded in full, or was replaced {INVOICE_RECIPIENTS_MAX} times"
+        );
+        return Err(Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail));
+    }
+    let until = books_until(&seller_country(record, order), context.backend.now());
+    let changed = InvoiceAddress {
+        content: seal_with(context, stored.recipients, number + 1, address),
+        until: until.max(stored.saved.until),
+        is_invoiced: true,
+    };
+    set_address(context, order.event, (order.buyer, order.id), stored.saved, changed)
+        .await?;
+    reissue_invoices(context, order.id, number + 1).await
+}
+
+/// Gives the address of a held order to the order that another buyer gets in its place.
+pub async fn copy(
+    context: &Context,
+    held: &Order,
+    (person, order): (BuyerId, OrderId),
+) -> Result<(), Problem> {
+    let Some(address) = invoice_address(context, held.buyer, held.id) else {
+        return Ok(());
+    };
+    let none = InvoiceAddress::default();
+    match set_address(context, held.event, (person, order), none, address)
+        .await
+    {
+        // The request is a repetition, and the new order has got another address since.
+        Err(problem) if problem.code() == Code::VERSION_CONFLICT => Ok(()),
+        result => result,
+    }
+}
+
+/// Addresses the first invoice of an exchange's new order to the present recipient of the old one.
+pub async fn copy_recipient(
+    context: &Context,
+    old: &Order,
+    target: &EventRecord,
+    new: OrderId,
+) -> Result<(), Problem> {
+    let (stored, details) = (current_addresses(context, old).await?, &target.details);
+    let present = stored.recipients.get(recipients::current(old));
+    let Some(present) = present.filter(|_| details.tax.is_some()) else {
+        return Ok(());
+    };
+    let end = details.ends_at.or(details.starts_at).unwrap_or_default();
+    let address = InvoiceAddress {
+        content: seal_with(context, Recipients::default(), 0, &present.address),
+        until: end
+            .max(context.backend.now())
+            .plus_ms((CHANGED_DAYS + KEPT_DAYS) * DAY_MS),
+        is_invoiced: false,
+    };
+    match set_address(context, 
+            target.plan.event,
+            (old.buyer, new),
+            InvoiceAddress::default(),
+            address,
+        )
+        .await
+    {
+        // The request is a repetition.
+        Err(problem) if problem.code() == Code::VERSION_CONFLICT => Ok(()),
+        result => result,
+    }
+}
+
+/// Keeps the address of an order that is about to be paid.
+pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
+    let FoundOrder::Open(order) = found else {
+        return Ok(());
+    };
+    if invoice_address(context, order.buyer, order.id).is_none() {
+        return Ok(());
+    }
+    let record = context.event(order.event)?;
+    let Some(until) = changed_until(&record, order, context.backend.now()) else {
+        return Ok(());
+    };
+    let until = until.plus_ms(KEPT_DAYS * DAY_MS);
+    retry_on_conflict(|| async {
+        let known = current_address(context, order).await?;
+        let Some(known) = known.filter(|known| until > known.until && !known.is_invoiced) else {
+            return Ok(());
+        };
+        let kept = InvoiceAddress {
+            until,
+            ..known.clone()
+        };
+        set_address(context, order.event, (order.buyer, order.id), known, kept)
+            .await
+    })
+    .await
+}
+
+/// Notes that a document is being downloaded with the stored address. From now on the address, and what the document states of the
+/// buyer, are kept as long as the law of the seller's country requires. Returns the addresses that the document has to state.
+pub(super) async fn keep_for_invoice(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    stored: Stored,
+) -> Result<Stored, Problem> {
+    if as_invoiced(context, record, order, &stored)?.is_none() {
+        return Ok(stored);
+    }
+    retry_on_conflict(|| async {
+        let stored = current_addresses(context, order).await?;
+        let Some(kept) = as_invoiced(context, record, order, &stored)? else {
+            return Ok(stored);
+        };
+        set_address(context, 
+                order.event,
+                (order.buyer, order.id),
+                stored.saved,
+                kept.saved.clone(),
+            )
+            .await?;
+        Ok(kept)
+    })
+    .await
+}
+
+/// What has to be stored before a document is downloaded; `None` if that is `stored`.
+fn as_invoiced(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    stored: &Stored,
+) -> Result<Option<Stored>, Problem> {
+    let current = recipients::current(order);
+    let (Some(invoice), Some(_)) = (order.invoice(), stored.recipients.get(current)) else {
+        return Ok(None);
+    };
+    let mut kept = stored.clone();
+    if !kept.saved.is_invoiced {
+        kept.saved.until = books_until(&seller_country(record, order), invoice.issued.at());
+        kept.saved.is_invoiced = true;
+    }
+    let (mut completed, mut has_new_contact) = (stored.recipients.clone(), false);
+    for (number, recipient) in completed.without_contact(current) {
+        let buyer = addressee::of(context, order, &invoice, &stored.recipients, number)?;
+        let (email, language) = (buyer.email, buyer.language);
+        recipient.contact = Some(Contact { email, language });
+        has_new_contact = true;
+    }
+    if has_new_contact && context.backend.version() >= DOCUMENTS_FIXED {
+        let content = seal_recipients(context, &completed);
+        // Very long addresses can leave no room, and their documents still have to be available.
+        if content.len() <= INVOICE_ADDRESS_BYTES_MAX {
+            (kept.recipients, kept.saved.content) = (completed, content);
+        }
+    }
+    Ok((kept.saved != stored.saved).then_some(kept))
+}
+
+/// Empty without an invoice that states tax.
+fn seller_country(record: &EventRecord, order: &Order) -> String {
+    let invoice = order.invoice();
+    let tax = invoice.and_then(|invoice| facts::of_invoice(record, invoice.facts)?.tax);
+    tax.map_or(String::new(), |tax| tax.seller.country)
+}
+
+/// The end of the year until which invoices are kept.
+fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
+    let years = match country {
+        "AT" => 7,
+        "DE" => 8,
+        _ => 10,
+    };
+    let issued_at_s = u32::try_from(issued_at.0 / 1_000).unwrap_or(u32::MAX);
+    let issued = jiff::Timestamp::from_second(issued_at_s.into()).unwrap_or(jiff::Timestamp::MAX);
+    let year = issued.to_zoned(jiff::tz::TimeZone::UTC).year();
+    let end = jiff::civil::date(year + years + 1, 1, 1).to_zoned(jiff::tz::TimeZone::UTC);
+    let ms = end.map_or(0, |end| end.timestamp().as_millisecond());
+    Timestamp(u64::try_from(ms).unwrap_or(0))
+}
+
+/// An order's [`InvoiceAddress`]. Empty if it has none.
+#[derive(Clone, Default)]
+pub(super) struct Stored {
+    /// The decrypted content of `saved`.
+    pub recipients: Recipients,
+    saved: InvoiceAddress,
+}
+
+/// Encrypts the addresses, with `address` as the last recipient.
+fn seal_with(context: &Context, mut recipients: Recipients, number: u8, address: &Address) -> Bytes {
+    let recipient = Recipient {
+        address: address.clone(),
+        has_net_prices: context.backend.version() >= version::JOURNAL,
+        contact: None,
+    };
+    recipients.set_last(number, recipient);
+    seal_recipients(context, &recipients)
+}
+
+/// # Errors
+/// `VERSION_CONFLICT` if `expected` is no longer stored. Below cluster version 5 that is not detected.
+async fn set_address(
+    context: &Context,
+    event: EventId,
+    (person, order): (BuyerId, OrderId),
+    expected: InvoiceAddress,
+    address: InvoiceAddress,
+) -> Result<(), Problem> {
+    let command = PeopleCommand::SetInvoiceAddress {
+        person,
+        order,
+        address,
+        expected: (context.backend.version() >= version::JOURNAL).then_some(expected),
+    };
+    context.store_for(event, None, command).await.map(drop)
+}
+
+async fn reissue_invoices(context: &Context, order: OrderId, recipient: u8) -> Result<(), Problem> {
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
+    let command = Command::ReissueInvoices { order, recipient };
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(context.backend.catch_up(home, deadline).await?)
+}
+
+fn invoice_address(context: &Context, buyer: BuyerId, order: OrderId) -> Option<InvoiceAddress> {
+    read_people(&*context.backend, |people, _| {
+        people.invoice_address(buyer, order).cloned()
+    })
+}
+
+/// What is stored for an order, also if it was given through another node a moment ago.
+async fn current_address(context: &Context, order: &Order) -> Result<Option<InvoiceAddress>, Problem> {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    Ok(invoice_address(context, order.buyer, order.id))
+}
+
+/// As `current_address`, decrypted.
+pub(super) async fn current_addresses(context: &Context, order: &Order) -> Result<Stored, Problem> {
+    let Some(saved) = current_address(context, order).await? else {
+        return Ok(Stored::default());
+    };
+    let recipients = open_recipients(context, &saved.content)?;
+    Ok(Stored { recipients, saved })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn books_end_with_a_year() {
+        let paid_at = Timestamp(1_796_000_000_000);
+        let end = |country| catalogue::text::time(books_until(country, paid_at));
+        // It was paid in November 2026.
+        assert_eq!(end("DE"), "2035-01-01T00:00:00.000Z");
+        assert_eq!(end("AT"), "2034-01-01T00:00:00.000Z");
+        assert_eq!(end("FR"), "2037-01-01T00:00:00.000Z");
+    }
+}

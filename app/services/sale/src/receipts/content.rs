@@ -1,0 +1,228 @@
+//! Content of a receipt, an invoice or a correction.
+
+
+use api_types::orders::currency;
+use api_types::receipts::Address;
+use base::halls::Places;
+use catalogue::{InvoiceFacts, TaxRate};
+use ledger::{SectionNo, Timestamp};
+use ledger::invoices::{Invoice, Issued};
+use ledger::orders::Order;
+use locale::Language;
+
+use crate::orders::is_waived;
+use crate::orders::reservation::has_complimentary;
+use crate::texts::InvoiceTexts;
+use crate::tickets::words::order_name;
+use super::{facts, number};
+use super::amounts::{Amounts, Sold};
+use super::recipients::Recipients;
+use super::remainder::{Remainder, Ticket};
+use super::sequence::{Step, steps};
+
+/// A document about an order.
+#[derive(Clone)]
+pub struct Content {
+    pub number: String,
+    pub issued_at: Timestamp,
+    /// Of a correction or a cancellation: number and time of the invoice.
+    pub corrects: Option<(String, Timestamp)>,
+    /// Whether it cancels an invoice for which the next document is the replacement. No money is refunded.
+    pub is_cancellation: bool,
+    /// Of a replacement: number and time of the cancelled invoice.
+    pub replaces: Option<(String, Timestamp)>,
+    pub facts: InvoiceFacts,
+    /// The company to which it is addressed.
+    pub address: Option<Address>,
+    /// As [`Reissue::recipient`](ledger::invoices::Reissue::recipient).
+    pub recipient: u8,
+    /// Whether the PDF states unit prices without tax.
+    pub has_net_prices: bool,
+    pub amounts: Amounts,
+    /// ISO 4217.
+    pub currency: String,
+    /// The order's short name.
+    pub order: String,
+    /// Whether it was paid at the counter or by transfer, and not online.
+    pub is_by_office: bool,
+}
+
+impl Content {
+    /// Whether it has everything that EN 16931 requires.
+    pub fn is_structured(&self) -> bool {
+        self.facts.tax.is_some() && self.address.is_some() && !self.amounts.lines.is_empty()
+    }
+
+    fn reference(&self) -> Option<(String, Timestamp)> {
+        Some((self.number.clone(), self.issued_at))
+    }
+}
+
+pub(super) fn block(places: &Places<'_>, section: SectionNo) -> String {
+    let in_hall = places.in_hall(section).and_then(|known| known.block);
+    in_hall.unwrap_or_else(|| places.record().section_name(section).to_owned())
+}
+
+/// The tickets at the places in the mask `seats`, returned ones included.
+fn tickets(
+    places: &Places<'_>,
+    order: &Order,
+    seats: u64,
+    facts: &InvoiceFacts,
+    t: &InvoiceTexts,
+) -> Vec<Ticket> {
+    // Not for promo codes, whose receipts were issued with the type's name.
+    let names_free_tickets = has_complimentary(order) || order.exchanged_from().is_some();
+    let first_moved = order.moves().first().map_or(u32::MAX, |it| it.to.into());
+    let mut tickets = Vec::new();
+    let mut numbers = 0u32..;
+    for leg in order.held_legs() {
+        let block = block(places, leg.section);
+        for (seat, place) in (0..leg.seats.count() as u8).zip(&mut numbers) {
+            let price = order.seat_price(usize::from(leg.leg), seat);
+            let (kind, paid) = price.map_or((0, 0), |seat| (seat.ticket_type, seat.price));
+            // A free seat that came with a move is on no invoice.
+            if seats >> place & 1 == 0 || (paid == 0 && place >= first_moved) {
+                continue;
+            }
+            let known = places.record().details.ticket_types.get(usize::from(kind));
+            let name = match known.filter(|it| !it.is_named_later) {
+                _ if names_free_tickets && price.is_some_and(is_waived) => t.complimentary,
+                Some(known) => known.name.as_str(),
+                None => t.ticket,
+            };
+            let sold = split(facts, kind, paid, format!("{name}, {block}"), t);
+            tickets.push(Ticket { place, sold });
+        }
+    }
+    tickets
+}
+
+/// A ticket and the fee that its price contains.
+fn split(facts: &InvoiceFacts, kind: u8, paid: u64, name: String, t: &InvoiceTexts) -> Vec<Sold> {
+    let tax = facts.tax.as_ref();
+    let rates = tax.map_or(&[][..], |tax| &tax.rates);
+    let rate = rates.get(usize::from(kind)).or(rates.first()).cloned();
+    let fee = tax.and_then(|tax| tax.fee.as_ref());
+    let fee_paid = fee.map_or(0, |fee| fee.amount.min(paid));
+    let mut sold = vec![Sold {
+        name,
+        paid: paid - fee_paid,
+        rate,
+    }];
+    if let Some(fee) = fee.filter(|_| fee_paid > 0) {
+        sold.push(Sold {
+            name: t.fee.to_owned(),
+            paid: fee_paid,
+            rate: Some(fee.rate.clone()),
+        });
+    }
+    sold
+}
+
+/// An invoice of an order, as later documents find it.
+struct Open {
+    /// The invoice, or its latest replacement.
+    latest: Content,
+    /// The facts that determine its tax, and that its corrections state.
+    facts: InvoiceFacts,
+    remainder: Remainder,
+}
+
+/// All documents of an order, in the order in which they were issued. `facts` are those of the first invoice, from
+/// [`facts::of_order`]. Without `recipients`, the documents have no addresses.
+pub fn all(
+    places: &Places<'_>,
+    order: &Order,
+    invoice: &Invoice,
+    facts: &InvoiceFacts,
+    recipients: Option<&Recipients>,
+    language: Language,
+) -> Vec<Content> {
+    let (t, seats) = (InvoiceTexts::of(language), invoice.seats());
+    let new_invoice = |issued: Issued, recipient: u8, facts: &InvoiceFacts, amounts| {
+        let company = recipients.and_then(|all| all.get(recipient));
+        Content {
+            number: number::of_invoice(places, order, issued),
+            issued_at: issued.at(),
+            corrects: None,
+            is_cancellation: false,
+            replaces: None,
+            facts: facts.clone(),
+            address: company.map(|company| company.address.clone()),
+            recipient,
+            has_net_prices: company.is_some_and(|company| company.has_net_prices),
+            amounts,
+            currency: currency(places.record()),
+            order: order_name(order.id),
+            is_by_office: order.is_by_office(),
+        }
+    };
+    let new_correction = |issued: Issued, of: &Open, amounts| Content {
+        number: number::of_correction(places, order, issued),
+        issued_at: issued.at(),
+        corrects: of.latest.reference(),
+        replaces: None,
+        facts: of.facts.clone(),
+        amounts,
+        ..of.latest.clone()
+    };
+    let open = |index: usize, issued, recipient, stated: &InvoiceFacts, taxed: &InvoiceFacts| {
+        let remainder = Remainder::new(tickets(places, order, seats[index], taxed, t), t);
+        Open {
+            latest: new_invoice(issued, recipient, stated, remainder.amounts()),
+            facts: taxed.clone(),
+            remainder,
+        }
+    };
+    let mut invoices = vec![open(0, invoice.issued, 0, facts, facts)];
+    for (index, further) in (1..).zip(&invoice.further) {
+        let own = facts::of_invoice(places.record(), further.facts);
+        let own = own.as_ref().unwrap_or(facts);
+        // Below cluster version 5, further invoices were issued with the tax of the first one.
+        let taxed = match further.next_correction {
+            0 => facts,
+            _ => own,
+        };
+        let mut reissues = invoice.reissues.iter();
+        let before = reissues.rfind(|it| it.replacement.number < further.issued.number);
+        let recipient = before.map_or(0, |it| it.recipient);
+        invoices.push(open(index, further.issued, recipient, own, taxed));
+    }
+    let mut documents = vec![invoices[0].latest.clone()];
+    for step in steps(invoice) {
+        match step {
+            Step::Further(index) => documents.push(invoices[index].latest.clone()),
+            Step::Correction(correction) => {
+                let taken = invoice.corrected(order, &correction);
+                let of = &mut invoices[usize::from(taken.invoice)];
+                let amounts = of.remainder.take_back(&correction, taken.amount);
+                documents.push(new_correction(correction.issued, of, amounts));
+            }
+            Step::Reissue(reissue) => {
+                let of = &mut invoices[usize::from(reissue.invoice)];
+                let amounts = of.remainder.amounts();
+                documents.push(Content {
+                    is_cancellation: true,
+                    ..new_correction(reissue.cancellation, of, amounts.clone())
+                });
+                of.latest = Content {
+                    replaces: of.latest.reference(),
+                    ..new_invoice(
+                        reissue.replacement,
+                        reissue.recipient,
+                        &of.latest.facts,
+                        amounts,
+                    )
+                };
+                documents.push(of.latest.clone());
+            }
+        }
+    }
+    documents
+}
+
+/// `19%` in the reader's language.
+pub fn percent(language: Language, rate: &TaxRate) -> String {
+    locale::format::percent(language, rate.basis_points.into())
+}

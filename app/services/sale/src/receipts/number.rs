@@ -1,0 +1,96 @@
+//! Format of invoice numbers: `7K4MQ2XA-1-123`, with the event, the home shard of the order, and the number in this
+//! series. Numbers of corrections have a series of their own: `7K4MQ2XA-1-C12`.
+//!
+//! A restored cluster counts on from its backup, and the old cluster may have issued these numbers already. So its documents have
+//! the mark of the restore in their series: `7K4MQ2XA-1-9F3K-123`.
+
+
+use base::halls::Places;
+use catalogue::Restore;
+use ledger::{EventId, ShardId, Timestamp};
+use ledger::invoices::Issued;
+use ledger::orders::Order;
+
+/// Without letters that are mistaken for digits.
+const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+/// The lowest bits of a value, five for each letter.
+fn letters(value: u128, count: u32) -> String {
+    let letter = |at: u32| char::from(LETTERS[(value >> (5 * at) & 31) as usize]);
+    (0..count).rev().map(letter).collect()
+}
+
+fn series(restores: &[Restore], event: EventId, home: ShardId, at_s: u32) -> String {
+    // Ids are random in their lower half.
+    let series = format!("{}-{}", letters(event.0, 8), home.0);
+    match restores.iter().rfind(|it| it.precedes(home, at_s)) {
+        Some(restore) => format!("{series}-{}", letters(restore.mark.into(), 4)),
+        None => series,
+    }
+}
+
+/// The numbering of the documents of one event at one shard.
+pub struct Series<'a> {
+    restores: &'a [Restore],
+    event: EventId,
+    home: ShardId,
+}
+
+impl<'a> Series<'a> {
+    pub fn new(restores: &'a [Restore], event: EventId, home: ShardId) -> Self {
+        Self {
+            restores,
+            event,
+            home,
+        }
+    }
+
+    pub fn invoice(&self, issued: Issued) -> String {
+        let series = series(self.restores, self.event, self.home, issued.at_s);
+        format!("{series}-{}", issued.number)
+    }
+
+    pub fn correction(&self, issued: Issued) -> String {
+        let series = series(self.restores, self.event, self.home, issued.at_s);
+        format!("{series}-C{}", issued.number)
+    }
+}
+
+pub fn of_invoice(places: &Places<'_>, order: &Order, issued: Issued) -> String {
+    Series::new(places.restores(), order.event, order.id.home()).invoice(issued)
+}
+
+pub fn of_correction(places: &Places<'_>, order: &Order, issued: Issued) -> String {
+    Series::new(places.restores(), order.event, order.id.home()).correction(issued)
+}
+
+/// The documents of an order: number, time, and whether it is a correction. The invoices come first, also those for better seats.
+pub fn of_order(places: &Places<'_>, order: &Order) -> Vec<(String, Timestamp, bool)> {
+    let Some(invoice) = order.invoice() else {
+        return Vec::new();
+    };
+    let invoices = invoice.invoice_numbers();
+    let invoices = invoices.map(|it| (of_invoice(places, order, it), it.at(), false));
+    let corrections = invoice.correction_numbers();
+    let corrections = corrections.map(|it| (of_correction(places, order, it), it.at(), true));
+    invoices.chain(corrections).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_series_names_the_event_the_shard_and_the_last_restore_before_the_document() {
+        let restore = |mark, cut_s| Restore {
+            mark,
+            cuts_s: vec![0, cut_s],
+        };
+        let restores = [restore(33, 100), restore(u32::MAX, 200)];
+        let series = |at_s| series(&restores, EventId(0x1_0000_0083), ShardId(2), at_s);
+        assert_eq!(series(100), "04000043-2");
+        assert_eq!(series(101), "04000043-2-0011");
+        assert_eq!(series(200), "04000043-2-0011");
+        assert_eq!(series(201), "04000043-2-ZZZZ");
+    }
+}

@@ -1,0 +1,122 @@
+//! The companies to which an order's invoices were addressed, and their encrypted form in the people's store.
+//!
+//! Earlier releases store and read a single address. That form is written until a recipient has net prices or a contact,
+//! or there is a second one. All of that needs at least cluster version 5.
+
+
+use api_types::problem::{Code, Problem};
+use api_types::receipts::Address;
+use base::Context;
+use bytes::Bytes;
+use ledger::orders::Order;
+use locale::Language;
+use people::secrets::Purpose;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Recipient {
+    pub address: Address,
+    /// Whether the PDFs state unit prices without tax. Those that were issued below cluster version 5 stay as they are.
+    pub has_net_prices: bool,
+    /// Set when a document of the order is first downloaded at cluster version 6 or later.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<Contact>,
+}
+
+/// What a company's documents state of the buyer's profile. It outlasts an erasure, as the address does.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Contact {
+    /// Empty if there was none.
+    pub email: String,
+    #[serde(flatten, with = "locale::stored")]
+    pub language: Language,
+}
+
+/// Indexed by [`Reissue::recipient`](ledger::invoices::Reissue::recipient). `None`: the address is no longer stored.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Recipients(Vec<Option<Recipient>>);
+
+/// Number of the recipient of an order's new documents.
+pub fn current(order: &Order) -> u8 {
+    order.invoice().map_or(0, |invoice| invoice.recipient())
+}
+
+impl Recipients {
+    pub fn get(&self, number: u8) -> Option<&Recipient> {
+        self.0.get(usize::from(number))?.as_ref()
+    }
+
+    /// The recipients through number `last` that have no contact yet, with their numbers.
+    pub fn without_contact(&mut self, last: u8) -> impl Iterator<Item = (u8, &mut Recipient)> {
+        let all = (0..=last).zip(&mut self.0);
+        let stored = all.filter_map(|(number, it)| Some((number, it.as_mut()?)));
+        stored.filter(|(_, it)| it.contact.is_none())
+    }
+
+    /// Sets a recipient, and drops later ones, for which no document was issued.
+    pub fn set_last(&mut self, number: u8, recipient: Recipient) {
+        self.0.resize(usize::from(number), None);
+        self.0.push(Some(recipient));
+    }
+
+    pub fn into_addresses(self) -> impl Iterator<Item = Address> {
+        self.0.into_iter().flatten().map(|known| known.address)
+    }
+
+    fn parse(plain: &[u8]) -> Option<Self> {
+        let single = |address| {
+            Self(vec![Some(Recipient {
+                address,
+                has_net_prices: false,
+                contact: None,
+            })])
+        };
+        let list = serde_json::from_slice(plain);
+        list.or_else(|_| serde_json::from_slice(plain).map(single))
+            .ok()
+    }
+
+    fn to_json(&self) -> Vec<u8> {
+        let plain = match &self.0[..] {
+            [Some(only)] if !only.has_net_prices && only.contact.is_none() => {
+                serde_json::to_vec(&only.address)
+            }
+            _ => serde_json::to_vec(self),
+        };
+        plain.expect("addresses can be written as JSON")
+    }
+}
+
+pub(super) fn seal_recipients(context: &Context, recipients: &Recipients) -> Bytes {
+    let (secrets, plain) = (&context.config.people, recipients.to_json());
+    secrets.seal(Purpose::InvoiceAddress, context.random_bytes(), &plain)
+}
+
+/// # Errors
+/// The addresses were damaged, or encrypted with the secret of another cluster.
+pub fn open_recipients(context: &Context, sealed: &[u8]) -> Result<Recipients, Problem> {
+    let plain = context.config.people.open(Purpose::InvoiceAddress, sealed);
+    let recipients = plain.and_then(|plain| Recipients::parse(&plain));
+    recipients.ok_or_else(|| {
+        tracing::error!("an address cannot be decrypted; do all nodes have the same `secret`?");
+        Problem::new(Code::INTERNAL, "the address cannot be read")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_address_of_an_earlier_release_keeps_its_form_until_there_is_a_second_one() {
+        let stored = br#"{"company":"Ost","address":"Market 1","postcode":"1010","town":"Vienna","country":"AT"}"#;
+        let mut recipients = Recipients::parse(stored).expect("a single address");
+        assert_eq!(recipients.to_json(), stored);
+        let mut second = recipients.get(0).expect("the first recipient").clone();
+        second.address.company = "West".to_owned();
+        recipients.set_last(1, second);
+        let read = Recipients::parse(&recipients.to_json()).expect("a list");
+        let companies: Vec<String> = read.into_addresses().map(|it| it.company).collect();
+        assert_eq!(companies, ["Ost", "West"]);
+    }
+}

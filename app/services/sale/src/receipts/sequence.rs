@@ -1,0 +1,75 @@
+//! The order in which the documents after an order's first invoice were issued. A new document always comes last, so the position of a
+//! document never changes.
+
+
+use ledger::invoices::{Correction, FurtherInvoice, Invoice, Reissue};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Correction(Correction),
+    /// A further invoice, by its index in [`Invoice::seats`].
+    Further(usize),
+    /// Two documents: a cancellation and a replacement.
+    Reissue(Reissue),
+}
+
+pub fn steps(invoice: &Invoice) -> Vec<Step> {
+    // A correction without a number takes back nothing, and is no document.
+    let corrections = invoice.corrections.iter().filter(|it| it.issued.exists());
+    let corrections = corrections.map(|it| (it.issued.number, Step::Correction(*it)));
+    let reissues = invoice.reissues.iter();
+    let reissues = reissues.map(|it| (it.cancellation.number, Step::Reissue(*it)));
+    let mut numbered: Vec<(u32, Step)> = corrections.chain(reissues).collect();
+    numbered.sort_by_key(|(number, _)| *number);
+    let mut others = numbered.into_iter().map(|(_, step)| step).peekable();
+    let mut steps = Vec::new();
+    for (index, further) in (1..).zip(&invoice.further) {
+        while let Some(step) = others.next_if(|step| precedes(step, further)) {
+            steps.push(step);
+        }
+        steps.push(Step::Further(index));
+    }
+    steps.extend(others);
+    steps
+}
+
+fn precedes(step: &Step, further: &FurtherInvoice) -> bool {
+    match (step, further.next_correction) {
+        // Below cluster version 5 only the second is known, and its corrections are listed first.
+        (Step::Correction(correction), 0) => correction.issued.at_s <= further.issued.at_s,
+        (Step::Correction(correction), next) => correction.issued.number < next,
+        (Step::Reissue(reissue), _) => reissue.replacement.number < further.issued.number,
+        (Step::Further(_), _) => true,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::invoices::Issued;
+
+    use super::*;
+
+    #[test]
+    fn documents_of_one_second_keep_their_positions_in_every_release() {
+        let issued = |number| Issued { number, at_s: 9 };
+        let [first, second] = [1, 2].map(|number| Correction {
+            issued: issued(number),
+            ..Correction::default()
+        });
+        for (next_correction, position) in [(0, 2), (2, 1)] {
+            let further = FurtherInvoice {
+                issued: issued(2),
+                next_correction,
+                ..FurtherInvoice::default()
+            };
+            let invoice = Invoice {
+                corrections: vec![first, second],
+                further: vec![further],
+                ..Invoice::default()
+            };
+            let mut expected = vec![Step::Correction(first), Step::Correction(second)];
+            expected.insert(position, Step::Further(1));
+            assert_eq!(steps(&invoice), expected);
+        }
+    }
+}

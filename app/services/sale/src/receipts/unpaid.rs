@@ -1,0 +1,139 @@
+//! Documents about an unpaid order, in the layout of a receipt. They state no tax, which an issuer can owe once it is stated.
+
+
+use api_types::orders::currency;
+use api_types::problem::{Code, Problem};
+use api_types::receipts::Address;
+use base::{Context, blocking};
+use locale::format::{LocalTime, amount, fill};
+use serde::{Deserialize, Serialize};
+use ticket_files::{Receipt, Table};
+
+use crate::orders::{is_waived, type_label, type_name};
+use crate::texts::{InvoiceTexts, ReservationTexts};
+use crate::tickets::words::{Words, order_name};
+use super::{content, facts, print};
+use super::amounts::{Sold, amounts};
+
+/// All texts of a document, as in [`Receipt`]. Pro forma invoices are stored in this form, so its fields keep their names.
+#[derive(Serialize, Deserialize)]
+pub struct Document {
+    language: String,
+    pub title: String,
+    seller: Vec<String>,
+    recipient: Vec<String>,
+    pub facts: Vec<(String, String)>,
+    subject: String,
+    place: String,
+    head: Vec<String>,
+    rows: Vec<Vec<String>>,
+    total: (String, String),
+    pub notes: Vec<String>,
+    page: String,
+}
+
+impl Document {
+    /// Seller, recipient and tickets as they are now, without title and notes.
+    pub fn new(context: &Context, words: &Words<'_>, address: Option<&Address>) -> Self {
+        let (record, profile) = (words.places.record(), words.profile);
+        let (language, currency) = (profile.language, currency(record));
+        let t = InvoiceTexts::of(language);
+        let mut facts = facts::facts(&record.name, &record.venue, &record.details);
+        // Unlike a receipt, it names the house before the shop.
+        facts.seller.clone_from(&record.details.seller);
+        let money = |value| amount(language, value, &currency);
+        let today = LocalTime::new(context.backend.now(), &facts.time_zone).date(language);
+        let amounts = amounts(&tickets(words, t), &[]);
+        let lines = amounts.lines.into_iter();
+        let rows = lines.map(|it| {
+            vec![
+                it.name,
+                it.count.to_string(),
+                money(it.each),
+                money(it.paid),
+            ]
+        });
+        let [each, sum] = [t.each, t.sum].map(|text| fill(text, &[&currency]));
+        Self {
+            language: language.code().to_owned(),
+            title: String::new(),
+            seller: print::sender(&facts, &context.seller(record), t),
+            recipient: print::recipient(
+                address,
+                profile.name.as_ref().unwrap_or(&profile.email),
+                t,
+            ),
+            facts: vec![
+                (t.issued.to_owned(), today),
+                (t.order.to_owned(), order_name(words.order.id)),
+            ],
+            subject: words.dated_name(),
+            place: facts.place,
+            head: vec![t.description.to_owned(), t.count.to_owned(), each, sum],
+            rows: rows.collect(),
+            total: (
+                ReservationTexts::of(language).total.to_owned(),
+                format!("{} {currency}", money(amounts.paid)),
+            ),
+            notes: Vec::new(),
+            page: fill(t.page, &["{0}", "{1}"]),
+        }
+    }
+
+    /// Without the logo of the house, which can change.
+    pub async fn pdf(self) -> Result<Vec<u8>, Problem> {
+        let written = blocking::run(move || {
+            ticket_files::receipt_pdf(&Receipt {
+                language: &self.language,
+                title: self.title,
+                logo: None,
+                seller: self.seller,
+                recipient: self.recipient,
+                facts: self.facts,
+                subject: self.subject,
+                place: self.place,
+                lines: Table {
+                    head: self.head,
+                    rows: self.rows,
+                },
+                total: self.total,
+                sums: Table::default(),
+                notes: self.notes,
+                page: self.page,
+            })
+        });
+        let written = written
+            .await
+            .unwrap_or_else(|| Err("the node is stopping".to_owned()));
+        written.map_err(|why| Problem::new(Code::INTERNAL, why))
+    }
+}
+
+/// The same tickets for an email, as in `26 × Reduced, Stalls: €312`.
+pub fn lines(words: &Words<'_>) -> Vec<String> {
+    let sold = tickets(words, InvoiceTexts::of(words.profile.language));
+    let lines = amounts(&sold, &[]).lines.into_iter().map(|line| {
+        let name = format!("{} × {}", line.count, line.name);
+        fill(words.texts().labelled, &[&name, &words.amount(line.paid)])
+    });
+    lines.collect()
+}
+
+fn tickets(words: &Words<'_>, t: &InvoiceTexts) -> Vec<Sold> {
+    let mut sold = Vec::new();
+    for leg in words.order.held_legs() {
+        let block = content::block(words.places, leg.section);
+        let seats = 0..leg.seats.count() as u8;
+        for seat in seats.filter_map(|at| words.order.seat_price(leg.leg.into(), at)) {
+            let name = type_name(words.places.record(), seat.ticket_type);
+            let name = type_label(words.profile.language, name, is_waived(seat));
+            let name = format!("{}, {block}", name.as_deref().unwrap_or(t.ticket));
+            sold.push(Sold {
+                name,
+                paid: seat.price,
+                rate: None,
+            });
+        }
+    }
+    sold
+}

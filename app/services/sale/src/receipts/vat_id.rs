@@ -1,0 +1,80 @@
+//! VAT ids. They are stored and printed as they are written, because some countries prescribe spaces: `CHE-123.456.788 MWST`.
+
+
+use api_types::problem::Problem;
+
+use super::countries;
+
+const CHARS_MAX: usize = 30;
+
+/// The id without spaces and in capitals, as structured invoices have it and as earlier releases have stored it.
+pub fn compact(id: &str) -> String {
+    let id: String = id.split_whitespace().collect();
+    id.to_ascii_uppercase()
+}
+
+/// The id to store; empty if there is none. Only its country code and repeated spaces are corrected, and an id that was typed
+/// without capitals.
+///
+/// # Errors
+/// It lacks the code of a country, or has other characters than ids have.
+pub fn read(field: &str, text: Option<&str>) -> Result<String, Problem> {
+    let words: Vec<&str> = text.unwrap_or_default().split_whitespace().collect();
+    let written = words.join(" ");
+    let id = compact(&written);
+    if id.is_empty() {
+        return Ok(id);
+    }
+    let (code, number) = id.split_at_checked(2).unwrap_or((&id, ""));
+    let is_number = (2..=CHARS_MAX - 2).contains(&number.len())
+        && number
+            .bytes()
+            .all(|letter| letter.is_ascii_alphanumeric() || b"-.+*".contains(&letter));
+    let Some(prefix) = countries::vat_prefix(code).filter(|_| is_number) else {
+        let detail = "with the letters of its country, as in DE123456789";
+        return Err(Problem::field(field, detail));
+    };
+    let written = match written.starts_with(code) {
+        true => written,
+        false => written.to_ascii_uppercase(),
+    };
+    let rest = written.strip_prefix(code);
+    let rest = rest.filter(|_| written.len() <= CHARS_MAX);
+    Ok(format!("{prefix}{}", rest.unwrap_or(number)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_id_keeps_its_spaces_except_in_the_xml() {
+        for (typed, printed, structured) in [
+            (
+                "CHE-123.456.788 MWST",
+                "CHE-123.456.788 MWST",
+                "CHE-123.456.788MWST",
+            ),
+            (
+                " CHE-123.456.788\u{a0} MwSt\n",
+                "CHE-123.456.788 MwSt",
+                "CHE-123.456.788MWST",
+            ),
+            ("no 123 456 785 mva", "NO 123 456 785 MVA", "NO123456785MVA"),
+            ("UK 123 4567 89", "GB 123 4567 89", "GB123456789"),
+            ("D E123 456", "DE123456", "DE123456"),
+            (
+                "DE 1 2 3 4 5 6 7 8 9 1 2 3 4 5 6",
+                "DE123456789123456",
+                "DE123456789123456",
+            ),
+            (" ", "", ""),
+        ] {
+            let stored = read("vat_id", Some(typed)).expect(typed);
+            assert_eq!((&*stored, &*compact(&stored)), (printed, structured));
+        }
+        for wrong in ["123 456", "ZZ 123", "DE", "DE <1>", "Dé123"] {
+            assert!(read("vat_id", Some(wrong)).is_err(), "{wrong}");
+        }
+    }
+}

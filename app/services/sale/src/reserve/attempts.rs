@@ -1,0 +1,115 @@
+//! The attempts of one reservation, made one after the other until a shard has the seats.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::EventRecord;
+use ledger::{BuyerId, OrderId, Rejection};
+use ledger::command::{CloseReason, OfficeOrder, Pass, VoucherCode};
+use tokio::time::Instant;
+
+use super::{Seed, refusal};
+use super::open_order::{Failure, HeldOrder, NewOrder, self};
+use super::plan::Plan;
+
+pub struct Attempts<'a> {
+    pub context: &'a Context,
+    pub record: &'a EventRecord,
+    pub seed: &'a Seed,
+    pub buyer: BuyerId,
+    /// `None` for an event without a waiting room.
+    pub pass: Option<Pass>,
+    pub plan: &'a Plan,
+    /// See [`NewOrder::instead_of`].
+    pub instead_of: Option<OrderId>,
+    pub voucher: Option<VoucherCode>,
+    pub office: Option<OfficeOrder>,
+    pub deadline: Instant,
+}
+
+/// An order whose seats are held.
+pub struct Opened {
+    pub id: OrderId,
+    pub held: HeldOrder,
+}
+
+/// No seat is held, unless the problem says that the outcome is not known.
+pub struct Refused {
+    pub problem: Problem,
+    /// `None` if no ledger has decided.
+    pub why: Option<Rejection>,
+}
+
+impl Attempts<'_> {
+    pub async fn run(&self) -> Result<Opened, Refused> {
+        let mut left = 0;
+        for (number, legs) in self.plan.attempts.iter().enumerate() {
+            let order = NewOrder {
+                id: self.seed.order_id(number),
+                event: self.record.plan.event,
+                buyer: self.buyer,
+                pass: self.pass,
+                legs,
+                instead_of: self.instead_of,
+                voucher: self.voucher,
+                office: self.office.as_ref(),
+            };
+            let mut opened =
+                open_order::open_order(self.context, &order, self.seed.keyed, self.deadline).await;
+            if let Err(Failure::Refused(Rejection::OrderExistsWithDifferentContent)) = opened {
+                opened = Box::pin(open_again(self.context, &order, self.plan, self.deadline)).await;
+            }
+            match opened {
+                Ok(held) => return Ok(Opened { id: order.id, held }),
+                Err(Failure::Problem(problem)) => return Err(Refused { problem, why: None }),
+                Err(Failure::Refused(why)) if self.plan.best_available && is_shard_full(why) => {
+                    if let Rejection::NotEnoughSeats { left: here } = why {
+                        left = here.max(left);
+                    }
+                }
+                Err(Failure::Refused(why)) => {
+                    return Err(Refused {
+                        problem: refusal::refusal(self.context, self.record, &order, why),
+                        why: Some(why),
+                    });
+                }
+            }
+        }
+        let why = Rejection::NotEnoughSeats { left };
+        Err(Refused {
+            problem: refusal::problem_of(why, self.record),
+            why: Some(why),
+        })
+    }
+}
+
+/// Finds the order that an earlier request with the same key has opened, with the sections of another shard: the seats that were
+/// free have changed since. The home shard compares the content, so no second order is opened.
+async fn open_again(
+    context: &Context,
+    order: &NewOrder<'_>,
+    plan: &Plan,
+    deadline: Instant,
+) -> Result<HeldOrder, Failure> {
+    for legs in plan.possible.iter().filter(|legs| *legs != order.legs) {
+        let order = NewOrder { legs, ..*order };
+        match open_order::open_order(context, &order, true, deadline).await {
+            Err(Failure::Refused(Rejection::OrderExistsWithDifferentContent)) => {}
+            answer => return answer,
+        }
+    }
+    Err(Failure::Refused(Rejection::OrderExistsWithDifferentContent))
+}
+
+/// Whether another shard may still have the seats that this one refused.
+fn is_shard_full(why: Rejection) -> bool {
+    matches!(
+        why,
+        Rejection::NotEnoughSeats { .. }
+            | Rejection::SeatNotAvailable { .. }
+            | Rejection::LegEnded
+            | Rejection::OrderClosed {
+                why: CloseReason::Refused
+            }
+    )
+}

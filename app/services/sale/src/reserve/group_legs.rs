@@ -1,0 +1,37 @@
+//! Legs of the box office's orders, which can have more seats of one section than fit in one leg.
+
+
+use api_types::problem::{Code, Problem};
+use catalogue::EventRecord;
+use ledger::{SeatNo, SectionNo};
+use ledger::command::{LegWant, Want};
+use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX};
+use ledger::seat_list::SeatList;
+
+/// Legs with these seats of the event in the same sequence. The seats of a section must be adjacent in it; standing places have no
+/// number.
+pub fn group_legs(
+    record: &EventRecord,
+    seats: &[(SectionNo, Option<SeatNo>)],
+) -> Result<Vec<LegWant>, Problem> {
+    let mut legs = Vec::new();
+    for seats in seats.chunk_by(|one, next| one.0 == next.0) {
+        let (section, count) = (seats[0].0, seats.len() as u8);
+        let numbers: Vec<SeatNo> = seats.iter().filter_map(|seat| seat.1).collect();
+        let lists = numbers.chunks(SEATS_PER_LEG_MAX).filter_map(SeatList::new);
+        let wants = lists.map(|seats| Want::Seats { section, seats });
+        let standing = numbers
+            .is_empty()
+            .then_some(Want::Standing { section, count });
+        let plan = record.plan.section(section);
+        let shard = plan.expect("a section of the event").shard;
+        legs.extend(wants.chain(standing).map(|want| LegWant { shard, want }));
+    }
+    if legs.len() > LEGS_PER_ORDER_MAX {
+        let detail = format!(
+            "seats of at most {LEGS_PER_ORDER_MAX} sections; a section counts once for every {SEATS_PER_LEG_MAX} numbered seats"
+        );
+        return Err(Problem::new(Code::TOO_MANY_SEATS, detail).at("seat_ids"));
+    }
+    Ok(legs)
+}

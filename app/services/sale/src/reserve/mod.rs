@@ -1,0 +1,131 @@
+//! Reservations: the hot path of a sale.
+//!
+//! ```text
+//! request ──► plan (legs by shard) ──► pass (queue token, local replica) ──► OpenOrder in the order's home shard
+//!    all seats in the home shard: held by the same entry ──► 201
+//!    seats in other shards: HoldLeg on all legs in parallel ──► all held ──► 201, then RecordHeld
+//!                                                           └─► one refused ──► CloseOrder ──► 409
+//! ```
+//! At an event on several shards, a buyer's first order claims the shard of its seats as their home (`homes/`).
+//!
+//! Only log entries hold or refuse seats; nothing is decided here. After a crash between two steps the outbox
+//! relay of the home shard completes the order or releases its seats.
+
+mod alternatives;
+mod attempts;
+pub mod change_buyer;
+mod group_legs;
+mod office;
+mod online;
+mod open_order;
+mod orphan_rule;
+mod orphan_seats;
+mod others;
+mod plan;
+mod refusal;
+mod replace;
+mod with_voucher;
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::text;
+use catalogue::backend::Backend;
+use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
+use ledger::event::EventPlan;
+use ledger::orders::Order;
+use ledger::quota::Claimant;
+use sha2::{Digest, Sha256};
+
+pub use group_legs::group_legs;
+pub use office::{OfficeWish, has_order, reserve_at_office};
+pub use online::reserve;
+pub use plan::named_seat;
+pub use refusal::problem_of;
+
+/// The source of order ids: the buyer's `Idempotency-Key`, or random bytes without one.
+pub(crate) struct Seed {
+    /// The buyer's registrar until they have a home. It has no order of theirs.
+    home: ShardId,
+    bytes: [u8; 32],
+    /// Whether the bytes come from an `Idempotency-Key`.
+    keyed: bool,
+}
+
+impl Seed {
+    pub fn new(
+        backend: &dyn Backend,
+        event: EventId,
+        buyer: BuyerId,
+        home: ShardId,
+        key: Option<&str>,
+    ) -> Self {
+        let Some(key) = key else {
+            return Self::random(backend, home);
+        };
+        let mut hash = Sha256::new();
+        hash.update(b"usher order 1");
+        hash.update(event.0.to_be_bytes());
+        hash.update(buyer.0.to_be_bytes());
+        hash.update(key.as_bytes());
+        Self {
+            home,
+            bytes: hash.finalize().into(),
+            keyed: true,
+        }
+    }
+
+    pub fn random(backend: &dyn Backend, home: ShardId) -> Self {
+        let mut bytes = [0; 32];
+        backend.entropy(&mut bytes);
+        Self {
+            home,
+            bytes,
+            keyed: false,
+        }
+    }
+
+    /// Claims the shard of the plan's first seats as the buyer's home, unless they have one. Returns whether that changes the seed.
+    async fn claim_home(
+        &mut self,
+        context: &Context,
+        event: &EventPlan,
+        buyer: Claimant,
+        plan: &plan::Plan,
+    ) -> Result<bool, Problem> {
+        let first = plan.attempts.iter().flatten().next();
+        let wanted = first.map_or(self.home, |leg| leg.shard);
+        let home = context.claim_home(event, buyer, wanted).await?;
+        Ok(std::mem::replace(&mut self.home, home) != home)
+    }
+
+    /// The order id of an attempt. Attempt 0 uses the seed itself.
+    fn order_id(&self, number: usize) -> OrderId {
+        let mut bytes = self.bytes;
+        if number > 0 {
+            let mut hash = Sha256::new();
+            hash.update(self.bytes);
+            hash.update((number as u64).to_be_bytes());
+            bytes = hash.finalize().into();
+        }
+        OrderId::new(self.home, text::id_of(bytes))
+    }
+
+    /// The order that this request has opened before, if it is a repetition.
+    pub async fn find_order(&self, context: &Context) -> Result<Option<Order>, Problem> {
+        if !self.keyed {
+            return Ok(None);
+        }
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(self.home, deadline).await?;
+        let find = |ledger: &Ledger, _| {
+            let mut orders = (0..plan::ATTEMPTS_MAX).map(|number| self.order_id(number));
+            orders.find_map(|order| ledger.order(order).cloned())
+        };
+        context.read(self.home, find)
+    }
+
+    /// Spreads requests for the best seats over shards that are equally good.
+    fn shard_offset(&self) -> usize {
+        usize::from(u16::from_be_bytes([self.bytes[30], self.bytes[31]]))
+    }
+}

@@ -1,0 +1,206 @@
+//! Reservations that the box office makes for a customer.
+
+
+use std::borrow::Cow;
+
+use api_types::problem::{Code, Problem};
+use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
+use base::{Context, rejections};
+use bytes::Bytes;
+use catalogue::{EventRecord, text};
+use catalogue::backend::SYSTEM;
+use cluster::route::registrar;
+use ledger::{BuyerId, OrderId, Rejection, version};
+use ledger::command::OfficeOrder;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::quota::Claimant;
+use people::PeopleCommand;
+use tokio::time::Instant;
+
+use crate::orders::{FoundOrder, unknown_order};
+use crate::orders::find::with_event;
+use crate::orders::reservation::{is_by_clerk, require_replaceable};
+use super::{Seed, plan, replace};
+use super::attempts::Attempts;
+
+pub struct OfficeWish {
+    pub buyer: BuyerId,
+    /// Name and address as the clerk has entered them, encrypted.
+    pub customer: Option<Bytes>,
+    /// A repeated request has the same one.
+    pub key: String,
+    pub seat_ids: Vec<String>,
+    pub general_admission: Vec<StandingWant>,
+    pub best_available: Option<BestAvailable>,
+    /// Id of an unpaid order of the box office, whose seats are wanted.
+    pub replaces: Option<String>,
+    pub office: OfficeOrder,
+}
+
+/// Reserves all of the seats, or none.
+pub async fn reserve_at_office(
+    context: &Context,
+    record: &EventRecord,
+    wish: OfficeWish,
+) -> Result<OrderId, Problem> {
+    let event = record.plan.event;
+    let mut seed = seed(context, record, wish.buyer, &wish.key).await?;
+    if let Some(known) = seed.find_order(context).await? {
+        return Ok(known.id);
+    }
+    let request = ReserveRequest {
+        event_id: text::id(event.0),
+        seat_ids: wish.seat_ids,
+        general_admission: wish.general_admission,
+        best_available: wish.best_available,
+        queue_token: None,
+        replaces: None,
+        voucher: None,
+    };
+    let record = &*with_standby_seats(record);
+    let earlier = match &wish.replaces {
+        Some(id) => {
+            let found = replaced(context, record, id).await;
+            Some(found.map_err(|problem| problem.at("replaces"))?)
+        }
+        None => None,
+    };
+    let plan_for = |seed: &Seed| match &earlier {
+        Some(earlier) => Ok(replace::same_seats(earlier)),
+        None => plan::plan(context, record, &request, seed),
+    };
+    let mut plan = plan_for(&seed)?;
+    if seed
+        .claim_home(context, &record.plan, Claimant::Person(wish.buyer), &plan)
+        .await?
+    {
+        plan = plan_for(&seed)?;
+    }
+    let mut unused = Vec::new();
+    if let Some(profile) = wish.customer {
+        // Stored first, because an order without it would show the buyer's own profile to the house.
+        for number in 0..plan.attempts.len() {
+            let command = PeopleCommand::SetCustomer {
+                person: wish.buyer,
+                order: seed.order_id(number),
+                profile: profile.clone(),
+            };
+            context.store_for(event, None, command).await?;
+            unused.push(seed.order_id(number));
+        }
+        context
+            .backend
+            .catch_up(SYSTEM, context.config.limits.deadline)
+            .await?;
+    }
+    let mut attempts = Attempts {
+        context,
+        record,
+        seed: &seed,
+        buyer: wish.buyer,
+        pass: None,
+        plan: &plan,
+        instead_of: None,
+        voucher: None,
+        office: Some(wish.office),
+        deadline: Instant::now() + context.config.limits.deadline,
+    };
+    if let Some(earlier) = &earlier {
+        match is_one_command(&attempts, earlier) {
+            true => attempts.instead_of = Some(earlier.id),
+            false => release_first(&attempts, earlier).await?,
+        }
+    }
+    let opened = attempts.run().await;
+    let order = opened.map_err(|refused| refused.problem)?.id;
+    unused.retain(|id| *id != order);
+    context.forget_orders(wish.buyer, unused).await;
+    if let Some(earlier) = earlier.filter(|earlier| earlier.id != order) {
+        context.forget_orders(earlier.buyer, vec![earlier.id]).await;
+    }
+    Ok(order)
+}
+
+/// The held order of the box office with this id. Only its seats are taken over, so the right to cancel it is enough.
+async fn replaced(
+    context: &Context,
+    record: &EventRecord,
+    id: &str,
+) -> Result<Box<Order>, Problem> {
+    let (found, _) = with_event(context, id, true).await?;
+    if found.event() != record.plan.event {
+        return Err(unknown_order());
+    }
+    match found {
+        FoundOrder::Closed(_) => Err(Problem::new(Code::ORDER_OVER, "the order is over")),
+        FoundOrder::Open(order) if !is_by_clerk(context, &order) => {
+            let detail = "only reservations of the box office";
+            Err(Problem::new(Code::FORBIDDEN, detail))
+        }
+        FoundOrder::Open(order) if order.phase() == OrderPhase::Held => {
+            require_replaceable(context, &order).map(|()| order)
+        }
+        FoundOrder::Open(_) => Err(rejections::problem(Rejection::OrderInPayment)),
+    }
+}
+
+/// Whether one log entry can open the new order and end the earlier one. The customer may have their home in another shard.
+fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
+    let home = earlier.id.home();
+    let version = match attempts.buyer == earlier.buyer {
+        true => version::ORDERS_EXCHANGED,
+        false => version::OFFICE_ORDERS_REPLACED,
+    };
+    attempts.seed.home == home && attempts.context.require_version(home, version).is_ok()
+}
+
+/// Makes the seats of `earlier` available for the new order. Another buyer can take them in between.
+async fn release_first(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), Problem> {
+    if attempts.record.plan.rules.release_window_ms > 0 {
+        let detail = "in this sale, released seats are available to others first";
+        return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
+    }
+    replace::end(attempts, earlier).await?;
+    replace::wait_until_free(attempts, earlier).await;
+    Ok(())
+}
+
+/// The event as the box office sees it, which can sell free seats that are for the people on the standby list.
+fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
+    if record.plan.rules.standby_sections.is_empty() {
+        return Cow::Borrowed(record);
+    }
+    let mut record = record.clone();
+    record.plan.rules.standby_sections.clear();
+    Cow::Owned(record)
+}
+
+/// Whether a request with this key has opened an order that still exists.
+pub async fn has_order(
+    context: &Context,
+    record: &EventRecord,
+    buyer: BuyerId,
+    key: &str,
+) -> Result<bool, Problem> {
+    let seed = seed(context, record, buyer, key).await?;
+    Ok(seed.find_order(context).await?.is_some())
+}
+
+async fn seed(
+    context: &Context,
+    record: &EventRecord,
+    buyer: BuyerId,
+    key: &str,
+) -> Result<Seed, Problem> {
+    let (plan, person) = (&record.plan, Claimant::Person(buyer));
+    let home = context.current_home(plan, person).await?;
+    let home = home.unwrap_or_else(|| registrar(plan, person));
+    Ok(Seed::new(
+        &*context.backend,
+        plan.event,
+        buyer,
+        home,
+        Some(key),
+    ))
+}

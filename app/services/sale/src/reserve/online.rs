@@ -1,0 +1,246 @@
+//! The workflow of a buyer's own reservation.
+//!
+//! Rare steps are boxed, because every request allocates and copies a future as large as its largest step.
+
+
+use api_types::orders::Price;
+use api_types::problem::{Code, Problem};
+use api_types::reserve::{ReserveAnswer, ReserveRequest};
+use base::{Context, idempotency};
+use base::halls::Places;
+use base::identity::Caller;
+use catalogue::{EventRecord, text};
+use cluster::route::registrar;
+use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
+use ledger::command::{Pass, VoucherCode};
+use ledger::orders::Order;
+use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::quota::Claimant;
+use probes::planted;
+use tokio::time::Instant;
+
+use crate::queue;
+use crate::events::sale_state::check_end;
+use crate::orders::{FoundOrder, wait_until_held};
+use crate::orders::seat_view::{held_seat_views, order_seat_views};
+use super::{Seed, orphan_seats, replace, with_voucher};
+use super::attempts::{Attempts, Opened};
+use super::open_order::{HeldOrder, outcome_unknown};
+use super::plan::{Plan, named_seat, self};
+
+/// Holds all requested seats for the caller, or none. A repeated request with the same `key` returns the same order.
+///
+/// # Errors
+/// After `OUTCOME_UNKNOWN` the order may exist.
+pub async fn reserve(
+    context: &Context,
+    caller: &Caller,
+    key: Option<&str>,
+    request: &ReserveRequest,
+) -> Result<ReserveAnswer, Problem> {
+    let buyer = caller.require_buyer()?;
+    let event = text::parse_event(&request.event_id)
+        .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
+    let record = context.event_on_sale(event)?;
+    let is_over = check_end(&record, context.backend.now());
+    let person = home_owner(buyer, key);
+    let home = match context.known_home(&record.plan, person) {
+        // These requests look for an earlier order before they propose one.
+        None if key.is_some() && (is_over.is_err() || depends_on_state(&record, request)) => {
+            Box::pin(context.current_home(&record.plan, person)).await?
+        }
+        known => known,
+    };
+    let shard = home.unwrap_or_else(|| registrar(&record.plan, person));
+    let seed = Seed::new(&*context.backend, event, buyer, shard, key);
+    // A repeated request gets its order also after the sale has ended.
+    if let Err(over) = is_over
+        && Box::pin(seed.find_order(context)).await?.is_none()
+    {
+        return Err(over);
+    }
+    if depends_on_state(&record, request) {
+        // A front node has to find out before it proposes anything that it must forward this request.
+        context.read(seed.home, |_, _| ())?;
+    }
+    let replaced = match &request.replaces {
+        Some(id) => Box::pin(replace::replaced(context, event, buyer, id)).await?,
+        None => None,
+    };
+    let mut reservation = Reservation {
+        context,
+        record: &record,
+        request,
+        seed,
+        buyer,
+        replaced: replaced.as_deref(),
+        voucher: with_voucher::find(context, caller, &record, request, replaced.as_deref())?,
+    };
+    let places = Places::of(context, &record)?;
+    if depends_on_state(&record, request)
+        && let Some(order) = Box::pin(reservation.find_repeated()).await?
+    {
+        return Ok(answer_at_order_prices(&places, &order));
+    }
+    let mut plan = reservation.plan()?;
+    let pass = reservation.pass()?;
+    if home.is_none() {
+        let claim = reservation
+            .seed
+            .claim_home(context, &record.plan, person, &plan);
+        if Box::pin(claim).await? && plan.best_available {
+            plan = reservation.plan()?;
+        }
+    }
+    let opened = reservation.hold(&plan, pass).await?;
+    if reservation.voucher.is_some()
+        && let FoundOrder::Open(order) =
+            Box::pin(wait_until_held(context, opened.id, buyer)).await?
+    {
+        return Ok(answer_at_order_prices(&places, &order));
+    }
+    Ok(answer_at_section_prices(&places, opened.id, &opened.held))
+}
+
+/// Whether the command depends on the seats that were available, or on the buyer's order, when the request was first sent. A
+/// repetition would then propose another command, which the ledger could not recognize.
+fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
+    request.has_exceptions()
+        || request.replaces.is_some()
+        || request.voucher.is_some()
+        || !record.plan.rules.standby_sections.is_empty()
+}
+
+/// The home shard depends on the buyer alone, so that it can enforce the limit of seats per buyer.
+fn home_owner(mut buyer: BuyerId, key: Option<&str>) -> Claimant {
+    planted!(HomeByRequest => buyer.0 ^= key.iter().flat_map(|key| key.bytes()).map(u128::from).sum::<u128>());
+    Claimant::Person(buyer)
+}
+
+/// A request whose event, voucher and replaced order have been looked up.
+struct Reservation<'a> {
+    context: &'a Context,
+    record: &'a EventRecord,
+    request: &'a ReserveRequest,
+    seed: Seed,
+    buyer: BuyerId,
+    /// The buyer's unpaid order that ends if this one is opened.
+    replaced: Option<&'a Order>,
+    voucher: Option<VoucherCode>,
+}
+
+impl Reservation<'_> {
+    /// The open order of an earlier request with the same key.
+    async fn find_repeated(&self) -> Result<Option<Box<Order>>, Problem> {
+        let Some(id) = self
+            .seed
+            .find_order(self.context)
+            .await?
+            .map(|order| order.id)
+        else {
+            return Ok(None);
+        };
+        // Other shards may still hold their seats for it.
+        let found = wait_until_held(self.context, id, self.buyer).await;
+        let FoundOrder::Open(order) = found.map_err(|_| outcome_unknown(id))? else {
+            return Ok(None);
+        };
+        // The ledger does not see this request, so it cannot compare it with the first one.
+        if order.phase() == OrderPhase::Held && !can_result_in(self.request, self.record, &order) {
+            return Err(idempotency::reused());
+        }
+        Ok(Some(order))
+    }
+
+    /// The seats to ask for, by attempt and shard.
+    fn plan(&self) -> Result<Plan, Problem> {
+        let Self {
+            context,
+            record,
+            request,
+            ref seed,
+            ..
+        } = *self;
+        let plan = match with_voucher::kept_plan(context, record, request, self.voucher, seed)? {
+            Some(plan) => plan,
+            None => plan::plan(context, record, request, seed)?,
+        };
+        if record.details.no_single_seats {
+            orphan_seats::check(context, record, &plan, self.replaced)?;
+        }
+        Ok(plan)
+    }
+
+    /// `None` without a waiting room, and for a presale code.
+    fn pass(&self) -> Result<Option<Pass>, Problem> {
+        if with_voucher::opens_early(self.record, self.voucher, self.context.backend.now()) {
+            return Ok(None);
+        }
+        let token = self.request.queue_token.as_deref();
+        queue::check_pass(self.context, self.record, self.buyer, token)
+    }
+
+    /// Opens the order and holds its seats.
+    async fn hold(&self, plan: &Plan, pass: Option<Pass>) -> Result<Opened, Problem> {
+        let attempts = Attempts {
+            context: self.context,
+            record: self.record,
+            seed: &self.seed,
+            buyer: self.buyer,
+            pass,
+            plan,
+            instead_of: None,
+            voucher: self.voucher,
+            office: None,
+            deadline: Instant::now() + self.context.config.limits.deadline,
+        };
+        match self.replaced {
+            Some(replaced) => Box::pin(replace::exchange(&attempts, replaced)).await,
+            None => attempts.run().await.map_err(|refused| refused.problem),
+        }
+    }
+}
+
+/// Whether a held order can be the result of this request: it has as many seats, and all that are named.
+fn can_result_in(request: &ReserveRequest, record: &EventRecord, order: &Order) -> bool {
+    let best = request.best_available.iter().map(|best| best.count);
+    let counts = best.chain(request.general_admission.iter().map(|want| want.count));
+    let count = counts.map(usize::from).sum::<usize>() + request.seat_ids.len();
+    let legs = order.held_legs();
+    let is_held = |(section, seat): (SectionNo, SeatNo)| {
+        legs.iter().any(|leg| {
+                leg.section == section
+                    && matches!(&leg.seats, LegSeats::Numbered(seats) if seats.as_slice().contains(&seat))
+            })
+    };
+    let mut named = request.seat_ids.iter().map(|id| named_seat(record, id));
+    count == usize::from(order.seat_count()) && named.all(|seat| seat.is_some_and(is_held))
+}
+
+/// An order at its own prices, which can differ from those of its sections.
+fn answer_at_order_prices(places: &Places<'_>, order: &Order) -> ReserveAnswer {
+    ReserveAnswer {
+        order_id: text::id(order.id.0),
+        held_until: text::time(order.until),
+        seats: order_seat_views(places, order),
+        price: Price::of(places.record(), order.amount()),
+    }
+}
+
+fn answer_at_section_prices(
+    places: &Places<'_>,
+    order: OrderId,
+    held: &HeldOrder,
+) -> ReserveAnswer {
+    let prices = held
+        .legs
+        .iter()
+        .map(|leg| leg.price_each * u64::from(leg.seats.count()));
+    let amount = prices.sum();
+    ReserveAnswer {
+        order_id: text::id(order.0),
+        held_until: text::time(held.until),
+        seats: held_seat_views(places, &held.legs),
+        price: Price::of(places.record(), amount),
+    }
+}

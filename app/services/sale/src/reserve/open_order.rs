@@ -1,0 +1,192 @@
+//! One attempt at a reservation: opens the order in its home shard and holds its legs in the other shards.
+
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::rejections::unexpected_receipt;
+use catalogue::text;
+use catalogue::backend::BackendError;
+use futures::future::join_all;
+use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, Timestamp};
+use ledger::command::{CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, VoucherCode};
+use ledger::orders::Order;
+use ledger::outcome::{HeldLeg, Receipt};
+use tokio::time::Instant;
+
+pub struct NewOrder<'a> {
+    pub id: OrderId,
+    pub event: EventId,
+    pub buyer: BuyerId,
+    /// `None` for an event without a waiting room.
+    pub pass: Option<Pass>,
+    pub legs: &'a [LegWant],
+    /// The order that ends if this one is opened, in the same log entry.
+    pub instead_of: Option<OrderId>,
+    pub voucher: Option<VoucherCode>,
+    /// The box office opens it.
+    pub office: Option<&'a OfficeOrder>,
+}
+
+pub struct HeldOrder {
+    pub until: Timestamp,
+    pub legs: Vec<HeldLeg>,
+}
+
+impl HeldOrder {
+    pub fn of(order: &Order) -> Self {
+        Self {
+            until: order.until,
+            legs: order.held_legs(),
+        }
+    }
+}
+
+pub enum Failure {
+    /// A ledger refused the order. No seat remains held.
+    Refused(Rejection),
+    /// Not a ledger's decision; the order may exist if the code is [`Code::OUTCOME_UNKNOWN`].
+    Problem(Problem),
+}
+
+/// Opens an order and holds all of its seats, or none.
+///
+/// When a shard does not answer before `deadline`, the order is cancelled, unless the request is `keyed`:
+/// then a repeated request finds the same order and completes it.
+pub(crate) async fn open_order(
+    context: &Context,
+    order: &NewOrder<'_>,
+    keyed: bool,
+    deadline: Instant,
+) -> Result<HeldOrder, Failure> {
+    let command = Command::OpenOrder(Box::new(OpenOrder {
+        order: order.id,
+        event: order.event,
+        buyer: order.buyer,
+        pass: order.pass,
+        legs: order.legs.to_vec(),
+        instead_of: order.instead_of,
+        voucher: order.voucher,
+        office: order.office.cloned(),
+    }));
+    let left = deadline.saturating_duration_since(Instant::now());
+    let opened = context
+        .backend
+        .propose(order.id.home(), command, left)
+        .await;
+    let opened = opened.map_err(|error| {
+        Failure::Problem(match error {
+            BackendError::OutcomeUnknown => outcome_unknown(order.id),
+            error => error.into(),
+        })
+    })?;
+    let until = match opened.outcome {
+        Ok(Receipt::OrderHeld { until, legs }) => return Ok(HeldOrder { until, legs }),
+        Ok(Receipt::OrderOpened { until }) => until,
+        Ok(Receipt::OrderRefused(why)) | Err(why) => return Err(Failure::Refused(why)),
+        Ok(_) => return Err(Failure::Problem(unexpected_receipt())),
+    };
+    Box::pin(hold_legs(context, order, until, keyed, deadline)).await
+}
+
+/// Holds the legs of an order that was opened with seats in other shards.
+async fn hold_legs(
+    context: &Context,
+    order: &NewOrder<'_>,
+    until: Timestamp,
+    keyed: bool,
+    deadline: Instant,
+) -> Result<HeldOrder, Failure> {
+    let holds = order.legs.iter().enumerate().map(|(number, leg)| {
+        let hold = HoldLeg {
+            leg: LegKey {
+                order: order.id,
+                leg: number as u8,
+            },
+            event: order.event,
+            buyer: order.buyer,
+            want: leg.want.clone(),
+            until,
+        };
+        let left = deadline.saturating_duration_since(Instant::now());
+        context
+            .backend
+            .propose(leg.shard, Command::HoldLeg(Box::new(hold)), left)
+    });
+    let mut legs = Vec::with_capacity(order.legs.len());
+    let (mut refused, mut failed) = (None, None);
+    for answer in join_all(holds).await {
+        match answer.map(|committed| committed.outcome) {
+            Ok(Ok(Receipt::LegHeld(held))) => legs.push(held),
+            Ok(Ok(Receipt::LegRefused(why)) | Err(why)) => refused = refused.or(Some(why)),
+            Ok(Ok(_)) => return Err(Failure::Problem(unexpected_receipt())),
+            Err(error) => failed = Some(error),
+        }
+    }
+    match (refused, failed) {
+        (Some(why), _) => {
+            probes::reached(probes::Mark::OrderCompensated);
+            // Before the answer, so that the buyer's next attempt has the whole allowance.
+            close_refused(context, order).await;
+            Err(Failure::Refused(why))
+        }
+        (None, Some(error)) => {
+            probes::reached(probes::Mark::HalfHeld);
+            tracing::debug!(order = %order.id, %error, "a shard did not answer; the order may be incomplete");
+            if !keyed {
+                propose_in_background(context, order.id, close(order, CloseReason::Cancelled))
+                    .await;
+            }
+            Err(Failure::Problem(outcome_unknown(order.id)))
+        }
+        (None, None) => {
+            // The outbox relay reports the held legs to the home shard as well, only later.
+            let record_held = Command::RecordHeld {
+                order: order.id,
+                legs: legs.clone(),
+            };
+            propose_in_background(context, order.id, record_held).await;
+            Ok(HeldOrder { until, legs })
+        }
+    }
+}
+
+fn close(order: &NewOrder<'_>, why: CloseReason) -> Command {
+    Command::CloseOrder {
+        order: order.id,
+        buyer: order.buyer,
+        why,
+    }
+}
+
+/// Releases the seats of an order that one shard refused. If this fails, the outbox relay reports the refusal
+/// to the home shard, which then closes the order itself.
+async fn close_refused(context: &Context, order: &NewOrder<'_>) {
+    let command = close(order, CloseReason::Refused);
+    let deadline = context.config.limits.deadline;
+    let closed = context.backend.propose(order.id.home(), command, deadline);
+    if let Err(error) = closed.await {
+        tracing::debug!(order = %order.id, %error, "left a refused order to the outbox relay");
+    }
+}
+
+/// Proposes to the order's home shard without delaying the answer, unless too many background tasks run.
+async fn propose_in_background(context: &Context, order: OrderId, command: Command) {
+    let owned = context.clone();
+    let proposal = async move {
+        let deadline = owned.config.limits.deadline;
+        let proposed = owned.backend.propose(order.home(), command, deadline);
+        if proposed.await.is_err() {
+            owned.metrics.followups_lost.inc();
+        }
+    };
+    if let Err(proposal) = context.tasks.spawn(proposal) {
+        proposal.await;
+    }
+}
+
+pub(crate) fn outcome_unknown(order: OrderId) -> Problem {
+    let detail = "repeat with the same Idempotency-Key, or ask for the order";
+    Problem::new(Code::OUTCOME_UNKNOWN, detail)
+        .with("order_id", text::id(order.0))
+        .retry_after_s(1)
+}

@@ -1,0 +1,221 @@
+//! The rule against orphan seats: a choice must not leave a single available seat beside it, which would be hard to sell.
+//!
+//! The rule is no trap: a choice that leaves one is allowed if the section has no place for as many neighbours that leaves none,
+//! and if few chairs are left. It is about ordinary chairs. Places for wheelchairs are chosen because somebody needs them, so
+//! neither they nor the chairs beside them have to be others.
+
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// What stands in a cell of a section.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cell {
+    /// No chair: an aisle, or the end of a short row.
+    Absent,
+    Taken,
+    Free,
+    /// A free place for a wheelchair.
+    FreeWheelchair,
+}
+
+/// Row and column of a cell.
+pub type At = (usize, usize);
+
+/// Why a choice is refused.
+#[derive(Debug, PartialEq, Eq)]
+pub struct LeftAlone {
+    /// The chair that would stay free between others.
+    pub chair: At,
+    /// As many chairs that leave none, in the same groups and as near as possible.
+    pub instead: BTreeSet<At>,
+}
+
+/// The rule does not apply if at most one of this many chairs is free.
+const FEW: usize = 10;
+
+/// A row is about as deep as two chairs are wide.
+const ROW_DEPTH: usize = 2;
+
+/// Checks a choice of free cells in a section. `None` if it is allowed.
+pub(crate) fn check(rows: &[Vec<Cell>], chosen: &BTreeSet<At>) -> Option<LeftAlone> {
+    let cells = || rows.iter().flatten();
+    let free = cells().filter(|cell| **cell == Cell::Free).count();
+    let all = cells().filter(|cell| **cell != Cell::Absent).count();
+    if free * FEW <= all {
+        return None;
+    }
+    let mut hall = rows.to_vec();
+    chosen
+        .iter()
+        .for_each(|(row, column)| hall[*row][*column] = Cell::Taken);
+    let mut first = None;
+    let mut instead = chosen.clone();
+    for (row, group) in groups(chosen) {
+        let cells = || group.clone().map(|column| (row, column));
+        let Some(alone) = left_alone(&hall[row], &group) else {
+            continue;
+        };
+        if cells().any(|(row, column)| rows[row][column] == Cell::FreeWheelchair) {
+            continue;
+        }
+        cells().for_each(|(row, column)| hall[row][column] = rows[row][column]);
+        let other = nearest(&hall, row, &group);
+        let (to, place) = other.clone().unwrap_or((row, group.clone()));
+        hall[to][place.clone()].fill(Cell::Taken);
+        if other.is_some() {
+            first = first.or(Some((row, alone)));
+            instead.retain(|cell| !cells().any(|moved| moved == *cell));
+            instead.extend(place.map(|column| (to, column)));
+        }
+    }
+    first.map(|chair| LeftAlone { chair, instead })
+}
+
+/// The chosen neighbours: a row and its columns.
+fn groups(chosen: &BTreeSet<At>) -> Vec<(usize, Range<usize>)> {
+    let mut groups: Vec<(usize, Range<usize>)> = Vec::new();
+    for (row, column) in chosen {
+        match groups.last_mut() {
+            Some((last, columns)) if last == row && columns.end == *column => columns.end += 1,
+            _ => groups.push((*row, *column..column + 1)),
+        }
+    }
+    groups
+}
+
+fn is_free(row: &[Cell], column: Option<usize>) -> bool {
+    let cell = column.and_then(|column| row.get(column));
+    matches!(cell, Some(Cell::Free | Cell::FreeWheelchair))
+}
+
+/// The column of a chair beside `taken` that has no free neighbour.
+fn left_alone(row: &[Cell], taken: &Range<usize>) -> Option<usize> {
+    let before = taken.start.checked_sub(1);
+    let beside = [
+        (before, before.and_then(|column| column.checked_sub(1))),
+        (Some(taken.end), Some(taken.end + 1)),
+    ];
+    let alone = beside.into_iter().find(|(chair, next)| {
+        let cell = chair.and_then(|column| row.get(column));
+        cell == Some(&Cell::Free) && !is_free(row, *next)
+    });
+    alone.and_then(|(chair, _)| chair)
+}
+
+/// The nearest place for as many neighbours that leaves no chair alone.
+fn nearest(rows: &[Vec<Cell>], from: usize, group: &Range<usize>) -> Option<(usize, Range<usize>)> {
+    let places = rows.iter().enumerate().flat_map(|(number, row)| {
+        let starts = 0..(row.len() + 1).saturating_sub(group.len());
+        let places = starts.map(|start| start..start + group.len());
+        let fits = |place: &Range<usize>| {
+            row[place.clone()].iter().all(|cell| *cell == Cell::Free)
+                && left_alone(row, place).is_none()
+        };
+        places.filter(fits).map(move |place| (number, place))
+    });
+    places.min_by_key(|(row, place)| {
+        let rows_away = ROW_DEPTH * row.abs_diff(from);
+        rows_away.pow(2) + place.start.abs_diff(group.start).pow(2)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Rows from the front: `.` free, `o` free and chosen, `x` taken, `w` and `W` a free and a chosen place for a wheelchair, `_` no
+    /// chair. Returns the rows with the choice that is offered instead, and `ok` if the choice is allowed.
+    fn answer(picture: &str) -> String {
+        let letters: Vec<Vec<char>> = picture
+            .split_whitespace()
+            .map(|row| row.chars().collect())
+            .collect();
+        let cell = |letter: &char| match letter {
+            '.' | 'o' => Cell::Free,
+            'w' | 'W' => Cell::FreeWheelchair,
+            'x' => Cell::Taken,
+            _ => Cell::Absent,
+        };
+        let rows: Vec<Vec<Cell>> = letters
+            .iter()
+            .map(|row| row.iter().map(cell).collect())
+            .collect();
+        let numbered = letters.iter().enumerate().flat_map(|(number, row)| {
+            let columns = row.iter().enumerate();
+            columns.map(move |(column, letter)| ((number, column), *letter))
+        });
+        let chosen = numbered
+            .clone()
+            .filter(|(_, letter)| "oW".contains(*letter));
+        let Some(refused) = check(&rows, &chosen.map(|(at, _)| at).collect()) else {
+            return "ok".to_owned();
+        };
+        assert_eq!(rows[refused.chair.0][refused.chair.1], Cell::Free);
+        let mut shown = letters.clone();
+        for (at, letter) in numbered {
+            shown[at.0][at.1] = match (refused.instead.contains(&at), letter) {
+                (true, _) => 'o',
+                (false, 'o') => '.',
+                (false, other) => other,
+            };
+        }
+        let shown: Vec<String> = shown.iter().map(|row| row.iter().collect()).collect();
+        shown.join(" ")
+    }
+
+    #[test]
+    fn a_chair_between_the_choice_and_others_is_not_left_alone() {
+        // At both ends of a row, beside sold chairs, and beside an aisle.
+        assert_eq!(answer(".oo....."), "oo......");
+        assert_eq!(answer(".....oo."), "....oo..");
+        assert_eq!(answer("x.oo....x"), "xoo.....x");
+        assert_eq!(answer("...._.oo..."), "...._oo....");
+        assert_eq!(answer("....oo...."), "ok");
+        assert_eq!(answer("oo......"), "ok");
+        // Two free chairs beside the choice can be sold together.
+        assert_eq!(answer("x..oo..x"), "ok");
+        // It was alone before.
+        assert_eq!(answer("x.xoo..."), "ok");
+    }
+
+    #[test]
+    fn no_chair_is_left_between_two_chosen_ones() {
+        assert_eq!(answer("..o.o..."), "...oo...");
+    }
+
+    #[test]
+    fn a_choice_that_always_leaves_a_chair_is_allowed() {
+        assert_eq!(answer("xx.oox xxxxxx"), "ok");
+        assert_eq!(answer("x.oox x...x"), "ok");
+        // The second row has a place for two that leaves none.
+        assert_eq!(answer("x.oox x....x"), "x...x xoo..x");
+        assert_eq!(answer("x.ox x..x"), "ok");
+    }
+
+    #[test]
+    fn each_group_of_an_order_is_looked_at_and_only_the_wrong_ones_move() {
+        assert_eq!(answer("oo.... .oo..."), "oo.... oo....");
+        assert_eq!(answer(".oo... .oo..."), "oo.... oo....");
+        assert_eq!(answer("x.oox xoo..x"), "x...x xoooox");
+        assert_eq!(answer("x.oox xoo.x"), "ok", "neither has a better place");
+    }
+
+    #[test]
+    fn places_for_wheelchairs_are_chosen_freely() {
+        assert_eq!(answer(".Wo....."), "ok");
+        assert_eq!(answer("w.oo...."), "ok", "a companion can take it");
+        // A place for a wheelchair that stays free alone is no single chair.
+        assert_eq!(answer("woo....."), "ok");
+    }
+
+    #[test]
+    fn the_rule_ends_when_few_chairs_are_left() {
+        let sold = "x".repeat(50);
+        assert_eq!(answer(&format!(".oo.. {sold}")), "ok");
+        assert_eq!(
+            answer(&format!(".oo..... {sold}")),
+            format!("oo...... {sold}")
+        );
+    }
+}

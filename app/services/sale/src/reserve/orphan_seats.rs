@@ -1,0 +1,100 @@
+//! Check for orphan seats in a reservation, at events whose organizer wants it. [`super::orphan_rule`] has the rule.
+//!
+//! The API server decides with the seats of its local replica. Nothing depends on it except which seats are left: a choice that
+//! is made at the same moment elsewhere can still leave a single chair.
+
+
+use std::collections::BTreeSet;
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use base::halls::seat_ids::seat_id;
+use catalogue::{EventRecord, seat_ids};
+use ledger::{SeatNo, SectionNo};
+use ledger::command::Want;
+use ledger::event::{Grid, Layout};
+use ledger::orders::Order;
+use ledger::seats::{SeatStatus, Section};
+
+use super::replace;
+use super::orphan_rule::{At, Cell, self};
+use super::plan::Plan;
+
+/// Checks the seats that a buyer has chosen. Those of `earlier`, the order that the request replaces, count as free.
+pub(crate) fn check(
+    context: &Context,
+    record: &EventRecord,
+    plan: &Plan,
+    earlier: Option<&Order>,
+) -> Result<(), Problem> {
+    if plan.best_available {
+        return Ok(());
+    }
+    let mut alone = None;
+    let mut instead = Vec::new();
+    for leg in plan.attempts.iter().flatten() {
+        let Want::Seats { section, seats } = &leg.want else {
+            continue;
+        };
+        let layout = record.plan.section(*section).map(|plan| &plan.layout);
+        let Some(Layout::Seated(grid)) = layout else {
+            continue;
+        };
+        let is_own = |seat| earlier.is_some_and(|order| replace::has_seat(order, *section, seat));
+        let rows = context.read_seats(leg.shard, record.plan.event, |seats, _| {
+            let known = seats.section(*section);
+            known.map(|known| rows(grid, known, is_own))
+        })?;
+        let at = |seat: &SeatNo| {
+            let (row, number) = seat_ids::row_and_number(grid.seats_per_row, *seat);
+            (usize::from(row - 1), usize::from(number - 1))
+        };
+        let chosen: BTreeSet<At> = seats.as_slice().iter().map(at).collect();
+        let is_free = |rows: &Vec<Vec<Cell>>| {
+            let mut cells = chosen.iter().map(|(row, column)| rows[*row][*column]);
+            cells.all(|cell| matches!(cell, Cell::Free | Cell::FreeWheelchair))
+        };
+        // Seats that are taken are refused by the ledger, which knows best.
+        let refused = rows
+            .filter(is_free)
+            .and_then(|rows| orphan_rule::check(&rows, &chosen));
+        let id = |at: At| id_of(record, *section, grid, at);
+        match refused {
+            Some(refused) => {
+                alone = alone.or(id(refused.chair));
+                instead.extend(refused.instead.into_iter().filter_map(id));
+            }
+            None => instead.extend(chosen.into_iter().filter_map(id)),
+        }
+    }
+    let Some(seat) = alone else {
+        return Ok(());
+    };
+    let detail = format!("{seat} would stay free alone");
+    let problem = Problem::new(Code::SINGLE_SEAT_LEFT, detail);
+    Err(problem
+        .with("seat_id", seat)
+        .with("available_alternatives", instead))
+}
+
+fn id_of(
+    record: &EventRecord,
+    section: SectionNo,
+    grid: &Grid,
+    (row, column): At,
+) -> Option<String> {
+    let cell = row * usize::from(grid.seats_per_row) + column;
+    seat_id(record, section, SeatNo(u16::try_from(cell).ok()?))
+}
+
+fn rows(grid: &Grid, section: &Section, is_own: impl Fn(SeatNo) -> bool) -> Vec<Vec<Cell>> {
+    let cell = |(seat, status): (SeatNo, Option<SeatStatus>)| match status {
+        None => Cell::Absent,
+        Some(status) if status != SeatStatus::Available && !is_own(seat) => Cell::Taken,
+        Some(_) if grid.accessible.binary_search(&seat).is_ok() => Cell::FreeWheelchair,
+        Some(_) => Cell::Free,
+    };
+    let cells: Vec<Cell> = (0..).map(SeatNo).zip(section.states()).map(cell).collect();
+    let rows = cells.chunks(usize::from(grid.seats_per_row));
+    rows.map(<[Cell]>::to_vec).collect()
+}

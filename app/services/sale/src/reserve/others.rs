@@ -1,0 +1,141 @@
+//! The best seats except some that the buyer has seen and does not want.
+//!
+//! A ledger's search knows no exceptions. So the same search runs here, on a copy of the local replica's sections in which the
+//! unwanted seats are blocked. Its result is requested like seats that a buyer has chosen. Somebody may take them in the meantime:
+//! each attempt is for other seats.
+
+
+use std::collections::BTreeSet;
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::EventRecord;
+use ledger::{BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp, version};
+use ledger::command::{HoldLeg, LegWant, Want};
+use ledger::due::DueIndex;
+use ledger::event::{EventPlan, Grid, Layout, SectionPlan};
+use ledger::outcome::LegSeats;
+use ledger::seats::{SeatStatus, SeatTable};
+
+pub(crate) const ATTEMPTS_MAX: usize = 4;
+
+/// Sections that are searched together. The best ones come first, so most searches copy only these.
+const SECTIONS_AT_ONCE: usize = 16;
+
+pub struct Search<'a> {
+    /// Sections of one shard each, the best ones first.
+    pub sections: &'a [(ShardId, SectionNo)],
+    pub count: u8,
+    pub accessible: bool,
+    pub except: &'a BTreeSet<(SectionNo, SeatNo)>,
+}
+
+impl Search<'_> {
+    /// Up to [`ATTEMPTS_MAX`] groups of seats, the best one first. Empty if there are no others.
+    pub fn attempts(
+        &self,
+        context: &Context,
+        record: &EventRecord,
+    ) -> Result<Vec<Vec<LegWant>>, Problem> {
+        let mut found = Vec::new();
+        for part in self.sections.chunk_by(|(one, _), (next, _)| one == next) {
+            for sections in part.chunks(SECTIONS_AT_ONCE) {
+                let shard = sections[0].0;
+                let copy = context.read(shard, |ledger, _| {
+                    let copied = sections
+                        .iter()
+                        .map(|(_, section)| self.copy(ledger.seats(), record, *section));
+                    copied.collect::<Vec<SectionPlan>>()
+                })?;
+                for (section, seats) in self.search(record, copy, ATTEMPTS_MAX - found.len()) {
+                    let (_, section) = sections[usize::from(section.0)];
+                    let want = match seats {
+                        LegSeats::Numbered(seats) => Want::Seats { section, seats },
+                        LegSeats::Standing(count) => Want::Standing { section, count },
+                    };
+                    found.push(vec![LegWant { shard, want }]);
+                }
+                if found.len() == ATTEMPTS_MAX {
+                    return Ok(found);
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    /// A section in which only the seats that may be found are for sale.
+    fn copy(&self, seats: &SeatTable, record: &EventRecord, section: SectionNo) -> SectionPlan {
+        let plan = record.plan.section(section).expect("a section of the plan");
+        let Layout::Seated(grid) = &plan.layout else {
+            return plan.clone();
+        };
+        let key = SectionKey {
+            event: record.plan.event,
+            section,
+        };
+        let states = seats
+            .section(key)
+            .into_iter()
+            .flat_map(|section| section.states());
+        let is_wanted = |seat: SeatNo, status| {
+            status == Some(SeatStatus::Available) && !self.except.contains(&(section, seat))
+        };
+        let cells = (0..).map(SeatNo).zip(states);
+        let blocked = cells.filter(|(seat, status)| !is_wanted(*seat, *status));
+        let layout = Layout::Seated(Grid {
+            blocked: blocked.map(|(seat, _)| seat).collect(),
+            ..grid.clone()
+        });
+        SectionPlan {
+            shard: ShardId(1),
+            layout,
+            ..plan.clone()
+        }
+    }
+
+    /// Different seats in these sections, by their index.
+    fn search(
+        &self,
+        record: &EventRecord,
+        sections: Vec<SectionPlan>,
+        max: usize,
+    ) -> Vec<(SectionNo, LegSeats)> {
+        let event = EventId(1);
+        let numbers = (0..sections.len()).map(|number| SectionNo(number as u16));
+        let want = Want::Best {
+            sections: numbers.collect(),
+            count: self.count,
+            accessible: self.accessible,
+        };
+        let mut seats = SeatTable::default();
+        let plan = EventPlan {
+            event,
+            version: 1,
+            rules: record.plan.rules.clone(),
+            sections,
+        };
+        seats.install(&plan, ShardId(1));
+        let hold = |number: usize| HoldLeg {
+            leg: LegKey {
+                order: OrderId(number as u128),
+                leg: 0,
+            },
+            event,
+            buyer: BuyerId(1),
+            want: want.clone(),
+            until: Timestamp(1),
+        };
+        let mut due = DueIndex::default();
+        let found = (0..max).map_while(|number| {
+            let held = seats.hold(
+                &hold(number),
+                Timestamp(0),
+                &mut due,
+                false,
+                version::NEWEST,
+            );
+            held.ok().map(|held| (held.section, held.seats))
+        });
+        found.collect()
+    }
+}

@@ -1,0 +1,469 @@
+//! Turns a request into the legs of an order. A request for the best seats becomes several attempts, one per
+//! shard.
+//!
+//! The shard with the best free seats comes first, as far as this node knows, and the buyer's home among equal ones.
+//! A repeated request with the same `Idempotency-Key` may
+//! therefore meet its order with the sections of another shard, and looks for it with all of them (`super::attempts`).
+//!
+//! Below cluster version 4, the sequence depends on the request and the event only, and the home shard is tried last, because nodes of
+//! earlier releases do not look for such orders.
+
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::problem::{Code, Problem};
+use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
+use base::Context;
+use catalogue::EventRecord;
+use catalogue::seat_ids::{parse_seat_id, seat_no};
+use catalogue::version::BEST_SEATS_BY_PRICE;
+use ledger::{SeatNo, SectionNo, ShardId, version};
+use ledger::command::{LegWant, Want};
+use ledger::event::{Grid, Layout, SectionPlan};
+use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX};
+use ledger::seat_list::SeatList;
+
+use super::Seed;
+use super::others::Search;
+
+/// Shards that are asked for the best seats.
+pub(crate) const ATTEMPTS_MAX: usize = 16;
+
+pub struct Plan {
+    /// The legs of each attempt, to be made one after the other.
+    pub attempts: Vec<Vec<LegWant>>,
+    /// Whether the next attempt follows when a shard has no such seats.
+    pub best_available: bool,
+    /// All attempts that the same request may have made at another time.
+    pub possible: Vec<Vec<LegWant>>,
+}
+
+pub(crate) fn plan(
+    context: &Context,
+    record: &EventRecord,
+    request: &ReserveRequest,
+    seed: &Seed,
+) -> Result<Plan, Problem> {
+    // Before anything is looked up: places and standing sections are compared with those of up to 2,000 sections.
+    let best_sections = request.best_available.as_ref();
+    let best_sections = best_sections.map_or(0, |best| best.sections.len());
+    for (field, length, max) in [
+        (
+            "seat_ids",
+            request.seat_ids.len(),
+            usize::from(SEATS_PER_ORDER_MAX),
+        ),
+        (
+            "general_admission",
+            request.general_admission.len(),
+            LEGS_PER_ORDER_MAX,
+        ),
+        (
+            "best_available.sections",
+            best_sections,
+            SECTIONS_PER_EVENT_MAX,
+        ),
+    ] {
+        if length > max {
+            return Err(Problem::field(field, format!("at most {max} entries")));
+        }
+    }
+    let named = !request.seat_ids.is_empty() || !request.general_admission.is_empty();
+    match &request.best_available {
+        Some(_) if named => Err(Problem::field(
+            "best_available",
+            "either best_available, or seat_ids and general_admission",
+        )),
+        Some(best) => best_attempts(context, record, best, seed),
+        None if !named => Err(Problem::field(
+            "seat_ids",
+            "seat_ids, general_admission or best_available is needed",
+        )),
+        None => Ok(Plan {
+            attempts: vec![named_legs(
+                record,
+                &request.seat_ids,
+                &request.general_admission,
+            )?],
+            best_available: false,
+            possible: Vec::new(),
+        }),
+    }
+}
+
+/// A leg for each section, with its seats in the sequence of `seat_ids`. Sections are in the sequence in which they are named first.
+fn named_legs(
+    record: &EventRecord,
+    seat_ids: &[String],
+    standing: &[StandingWant],
+) -> Result<Vec<LegWant>, Problem> {
+    let mut sections: Vec<(SectionNo, SeatList)> = Vec::new();
+    for (number, id) in seat_ids.iter().enumerate() {
+        let field = || format!("seat_ids[{number}]");
+        let unknown = || Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(field());
+        let (name, row, seat) = parse_seat_id(id).ok_or_else(unknown)?;
+        // Most requests list the seats of one section together. The last section is tried before all are
+        // searched.
+        let last = sections.last().map(|(section, _)| *section);
+        let section = last
+            .filter(|section| record.section_name(*section) == name)
+            .or_else(|| record.section_no(name))
+            .ok_or_else(unknown)?;
+        let plan = record.plan.section(section).ok_or_else(unknown)?;
+        let Layout::Seated(Grid {
+            rows,
+            seats_per_row,
+            ..
+        }) = plan.layout
+        else {
+            return Err(
+                Problem::new(Code::SEAT_UNKNOWN, "this section has no numbered seats").at(field()),
+            );
+        };
+        let seat = seat_no(rows, seats_per_row, row, seat).ok_or_else(unknown)?;
+        let at = sections
+            .iter()
+            .position(|(known, _)| *known == section)
+            .unwrap_or_else(|| {
+                sections.push((section, SeatList::default()));
+                sections.len() - 1
+            });
+        let list = &mut sections[at].1;
+        if list.as_slice().contains(&seat) {
+            return Err(Problem::field(field(), "this seat is listed twice"));
+        }
+        if !list.push(seat) {
+            let detail = format!("at most {SEATS_PER_LEG_MAX} seats of one section");
+            return Err(Problem::new(Code::TOO_MANY_SEATS, detail).at("seat_ids"));
+        }
+    }
+    let mut legs: Vec<LegWant> = Vec::with_capacity(sections.len());
+    for (section, seats) in sections {
+        let shard = record.plan.section(section).expect("found above").shard;
+        legs.push(LegWant {
+            shard,
+            want: Want::Seats { section, seats },
+        });
+    }
+    for (number, want) in standing.iter().enumerate() {
+        let field = |name: &str| format!("general_admission[{number}].{name}");
+        let section = record.section_no(&want.section).ok_or_else(|| {
+            Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field("section"))
+        })?;
+        let plan = record
+            .plan
+            .section(section)
+            .expect("`section_no` returns only sections of the plan");
+        let Layout::Standing { .. } = plan.layout else {
+            return Err(Problem::field(
+                field("section"),
+                "this section has numbered seats; list them in seat_ids",
+            ));
+        };
+        if !(1..=SEATS_PER_LEG_MAX).contains(&usize::from(want.count)) {
+            return Err(Problem::field(
+                field("count"),
+                format!("1 to {SEATS_PER_LEG_MAX}"),
+            ));
+        }
+        if legs.iter().any(
+            |leg| matches!(leg.want, Want::Standing { section: known, .. } if known == section),
+        ) {
+            return Err(Problem::field(
+                field("section"),
+                "this section is listed twice",
+            ));
+        }
+        legs.push(LegWant {
+            shard: plan.shard,
+            want: Want::Standing {
+                section,
+                count: want.count,
+            },
+        });
+    }
+    if legs.len() > LEGS_PER_ORDER_MAX {
+        let detail = format!("seats of at most {LEGS_PER_ORDER_MAX} sections in one order");
+        return Err(Problem::new(Code::TOO_MANY_SEATS, detail).at("seat_ids"));
+    }
+    Ok(legs)
+}
+
+/// See [`EventRecord::seat_rank`].
+type Rank = (u64, u64);
+
+fn rank(context: &Context, record: &EventRecord, tier: u16, price: u64) -> Rank {
+    // The version is read only for hall plans.
+    match record.details.chart.is_none() || context.backend.version() < BEST_SEATS_BY_PRICE {
+        true => (tier.into(), price),
+        false => record.seat_rank(tier, price),
+    }
+}
+
+/// A section that may have the wanted seats.
+struct Candidate {
+    rank: Rank,
+    section: SectionNo,
+    shard: ShardId,
+}
+
+fn best_attempts(
+    context: &Context,
+    record: &EventRecord,
+    best: &BestAvailable,
+    seed: &Seed,
+) -> Result<Plan, Problem> {
+    if !(1..=SEATS_PER_LEG_MAX).contains(&usize::from(best.count)) {
+        return Err(Problem::field(
+            "best_available.count",
+            format!("1 to {SEATS_PER_LEG_MAX}"),
+        ));
+    }
+    let except = excepted_seats(record, best)?;
+    let mut candidates = candidates(context, record, best)?;
+    if candidates.is_empty() && best.sections.is_empty() && !best.accessible {
+        return Ok(Plan {
+            attempts: standing_attempts(context, record, best, seed),
+            best_available: true,
+            possible: Vec::new(),
+        });
+    }
+    // If nothing else is left, the ledger refuses the request, and remembers that.
+    let is_open = |candidate: &Candidate| !is_for_standby(record, candidate.section);
+    if candidates.iter().any(is_open) {
+        candidates.retain(is_open);
+    }
+    candidates.sort_by_key(|candidate| (candidate.rank, candidate.section));
+    if !except.is_empty() {
+        let sections = candidates.iter();
+        let sections: Vec<_> = sections.map(|known| (known.shard, known.section)).collect();
+        let search = Search {
+            sections: &sections,
+            count: best.count,
+            accessible: best.accessible,
+            except: &except,
+        };
+        return Ok(Plan {
+            attempts: search.attempts(context, record)?,
+            best_available: true,
+            possible: Vec::new(),
+        });
+    }
+    // Each shard with the rank of its best section.
+    let mut shards: Vec<(ShardId, Rank, Vec<SectionNo>)> = Vec::new();
+    for candidate in &candidates {
+        match shards
+            .iter_mut()
+            .find(|(shard, ..)| *shard == candidate.shard)
+        {
+            Some((_, _, sections)) => sections.push(candidate.section),
+            None => shards.push((candidate.shard, candidate.rank, vec![candidate.section])),
+        }
+    }
+    let count = shards.len().max(1);
+    let offset = seed.shard_offset();
+    let rotated = |shard: ShardId| (usize::from(shard.0) + offset) % count;
+    let leg = |(shard, _, sections): &(ShardId, Rank, Vec<SectionNo>)| {
+        let want = Want::Best {
+            sections: sections.clone(),
+            count: best.count,
+            accessible: best.accessible,
+        };
+        vec![LegWant {
+            shard: *shard,
+            want,
+        }]
+    };
+    let mut possible = Vec::new();
+    if seed.keyed && context.backend.version() < version::SECTIONS_COMPARED {
+        shards.sort_by_key(|(shard, rank, _)| (*shard == seed.home, *rank, rotated(*shard)));
+    } else {
+        if seed.keyed {
+            possible = shards.iter().map(leg).collect();
+        }
+        let mut ranked: Vec<_> = shards
+            .into_iter()
+            .map(|shard| {
+                let free = match count {
+                    // There is nothing to compare.
+                    1 => Free::Unknown,
+                    _ => best_free(context, record, &shard, best),
+                };
+                ((free, (shard.0 != seed.home, rotated(shard.0))), shard)
+            })
+            .collect();
+        ranked.sort_by_key(|(rank, _)| *rank);
+        // Shards that seem to be full are left out, but one shard is always asked. A repetition must not get seats that the first
+        // request did not ask for, so with a key all are asked.
+        if !seed.keyed {
+            let promising = ranked.partition_point(|((free, _), _)| *free != Free::None);
+            ranked.truncate(promising.max(1));
+        }
+        shards = ranked.into_iter().map(|(_, shard)| shard).collect();
+    }
+    shards.truncate(ATTEMPTS_MAX);
+    Ok(Plan {
+        attempts: shards.iter().map(leg).collect(),
+        best_available: true,
+        possible,
+    })
+}
+
+/// Whether free seats of a section are for the people on the standby list.
+fn is_for_standby(record: &EventRecord, section: SectionNo) -> bool {
+    record.plan.rules.standby_sections.contains(&section)
+}
+
+/// The seat of an event with this id.
+pub fn named_seat(record: &EventRecord, id: &str) -> Option<(SectionNo, SeatNo)> {
+    let (name, row, seat) = parse_seat_id(id)?;
+    let section = record.section_no(name)?;
+    let Layout::Seated(grid) = &record.plan.section(section)?.layout else {
+        return None;
+    };
+    let seat = seat_no(grid.rows, grid.seats_per_row, row, seat)?;
+    Some((section, seat))
+}
+
+fn excepted_seats(
+    record: &EventRecord,
+    best: &BestAvailable,
+) -> Result<BTreeSet<(SectionNo, SeatNo)>, Problem> {
+    let max = usize::from(SEATS_PER_ORDER_MAX);
+    if best.except.len() > max {
+        let detail = format!("at most {max} entries");
+        return Err(Problem::field("best_available.except", detail));
+    }
+    let seats = best.except.iter().enumerate().map(|(number, id)| {
+        let field = format!("best_available.except[{number}]");
+        named_seat(record, id)
+            .ok_or_else(|| Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(field))
+    });
+    seats.collect()
+}
+
+/// The standing areas that may have the wanted places, the best one first, for events without other ones. At events of earlier releases the
+/// buyer's home comes last, because a repeated request has to make the same attempts.
+fn standing_attempts(
+    context: &Context,
+    record: &EventRecord,
+    best: &BestAvailable,
+    seed: &Seed,
+) -> Vec<Vec<LegWant>> {
+    let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
+    let has_places = |(_, plan): &(SectionNo, &SectionPlan)| {
+        matches!(plan.layout, Layout::Standing { capacity } if capacity >= u32::from(best.count))
+            && best.max_price.is_none_or(|max| plan.price <= max)
+    };
+    let mut areas: Vec<_> = numbered.filter(has_places).collect();
+    let is_open = |(section, _): &(SectionNo, &SectionPlan)| !is_for_standby(record, *section);
+    if areas.iter().any(is_open) {
+        areas.retain(is_open);
+    }
+    areas.sort_by_key(|(section, plan)| {
+        let is_home = plan.shard == seed.home;
+        let is_last = is_home && !record.plan.rules.claimed_homes;
+        (
+            is_last,
+            rank(context, record, plan.tier, plan.price),
+            !is_home,
+            *section,
+        )
+    });
+    let leg = |(section, plan): (SectionNo, &SectionPlan)| {
+        let count = best.count;
+        let want = Want::Standing { section, count };
+        vec![LegWant {
+            shard: plan.shard,
+            want,
+        }]
+    };
+    areas.into_iter().take(ATTEMPTS_MAX).map(leg).collect()
+}
+
+fn candidates(
+    context: &Context,
+    record: &EventRecord,
+    best: &BestAvailable,
+) -> Result<Vec<Candidate>, Problem> {
+    // One walk over the event's sections, because both lists can have thousands of names.
+    let names: BTreeSet<&str> = best.sections.iter().map(String::as_str).collect();
+    let sections = record
+        .section_names
+        .iter()
+        .zip(0..)
+        .map(|(name, number)| (&**name, SectionNo(number)));
+    let known: BTreeMap<&str, SectionNo> =
+        sections.filter(|(name, _)| names.contains(name)).collect();
+    let mut wanted = BTreeSet::new();
+    for (number, name) in best.sections.iter().enumerate() {
+        let field = || format!("best_available.sections[{number}]");
+        let section = *known
+            .get(name.as_str())
+            .ok_or_else(|| Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field()))?;
+        let seated = record
+            .plan
+            .section(section)
+            .is_some_and(|plan| matches!(plan.layout, Layout::Seated(_)));
+        if !seated {
+            return Err(Problem::field(
+                field(),
+                "this section has no numbered seats",
+            ));
+        }
+        wanted.insert(section);
+    }
+    let is_candidate = |section: SectionNo, plan: &SectionPlan| {
+        let has_kind = match &plan.layout {
+            Layout::Seated(Grid { accessible, .. }) => !best.accessible || !accessible.is_empty(),
+            Layout::Standing { .. } => false,
+        };
+        has_kind
+            && plan.layout.capacity() >= u32::from(best.count)
+            && best.max_price.is_none_or(|max| plan.price <= max)
+            && (wanted.is_empty() || wanted.contains(&section))
+    };
+    let numbered = record.plan.sections.iter().enumerate();
+    Ok(numbered
+        .map(|(number, plan)| (SectionNo(number as u16), plan))
+        .filter(|(section, plan)| is_candidate(*section, plan))
+        .map(|(section, plan)| Candidate {
+            rank: rank(context, record, plan.tier, plan.price),
+            section,
+            shard: plan.shard,
+        })
+        .collect())
+}
+
+/// The best free seats of a shard, as far as this node knows. The smallest is best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Free {
+    /// Rank, and distance from the best seats of the hall. Seats with about the same distance are equally good, so that
+    /// requests spread over the shards.
+    Seats(Rank, usize),
+    /// There is no replica here, or no other shard.
+    Unknown,
+    None,
+}
+
+/// Half seats within which distances are equal: one row, or two seats.
+const SIMILAR_DISTANCE: usize = 4;
+
+fn best_free(
+    context: &Context,
+    record: &EventRecord,
+    (shard, _, sections): &(ShardId, Rank, Vec<SectionNo>),
+    best: &BestAvailable,
+) -> Free {
+    let event = record.plan.event;
+    match context.read_seats(*shard, event, |seats, _| {
+        seats.best_free(sections, best.count, best.accessible)
+    }) {
+        Ok(Some((tier, price, distance))) => Free::Seats(
+            rank(context, record, tier, price),
+            distance / SIMILAR_DISTANCE,
+        ),
+        Ok(None) => Free::None,
+        Err(_) => Free::Unknown,
+    }
+}

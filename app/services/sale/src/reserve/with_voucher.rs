@@ -1,0 +1,102 @@
+//! Reservations with a voucher: seats that are kept for its holders, and presale access.
+
+
+use api_types::problem::Problem;
+use api_types::reserve::ReserveRequest;
+use base::{Context, rejections};
+use base::identity::Caller;
+use catalogue::EventRecord;
+use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};
+use ledger::command::{LegWant, VoucherCode, Want};
+use ledger::event::{Layout, Sale};
+use ledger::orders::Order;
+use ledger::seat_list::SeatList;
+
+use crate::vouchers::offer::free_seats as free_kept_seats;
+use crate::vouchers::tries::CodeTries;
+use super::Seed;
+use super::plan::{ATTEMPTS_MAX, Plan};
+
+/// The code of the request, or else that of the order which it replaces.
+pub(crate) fn find(
+    context: &Context,
+    caller: &Caller,
+    record: &EventRecord,
+    request: &ReserveRequest,
+    earlier: Option<&Order>,
+) -> Result<Option<VoucherCode>, Problem> {
+    let Some(typed) = &request.voucher else {
+        let used = earlier.and_then(Order::voucher);
+        return Ok(used.map(|used| used.code));
+    };
+    let code = CodeTries::of(caller).find(context, &record.plan.rules, typed)?;
+    let unknown = || rejections::problem(Rejection::VoucherUnknown).at("voucher");
+    code.ok_or_else(unknown).map(Some)
+}
+
+/// Whether the buyer can reserve before the sale opens for everybody. The ledger decides; this only spares the waiting room.
+pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
+    let rules = &record.plan.rules;
+    let voucher = code.and_then(|code| rules.voucher(code.voucher));
+    rules.sale == Sale::Scheduled
+        && now < rules.opens_at
+        && voucher.is_some_and(|voucher| voucher.opens_early(now))
+}
+
+/// For the best available seats: those that are kept for holders of the code. `None` if there are none, or other seats are wanted.
+///
+/// Many people can have the same code, so each begins to look at another seat.
+pub(crate) fn kept_plan(
+    context: &Context,
+    record: &EventRecord,
+    request: &ReserveRequest,
+    code: Option<VoucherCode>,
+    seed: &Seed,
+) -> Result<Option<Plan>, Problem> {
+    let voucher = code.and_then(|code| record.plan.rules.voucher(code.voucher));
+    let (Some(voucher), Some(best)) = (voucher, &request.best_available) else {
+        return Ok(None);
+    };
+    if voucher.seats.is_empty() || !best.sections.is_empty() || best.accessible {
+        return Ok(None);
+    }
+    context.require_version(seed.home, version::VOUCHERS)?;
+    let count = usize::from(best.count);
+    let free = free_kept_seats(context, record, voucher)?;
+    let mut groups: Vec<&[(SectionNo, SeatNo)]> = free.windows(count.max(1)).collect();
+    groups.retain(|group| group.first().map(|seat| seat.0) == group.last().map(|seat| seat.0));
+    // Seats next to each other first, and among those another one for each buyer.
+    let (mut side_by_side, mut others): (Vec<_>, Vec<_>) = groups.into_iter().partition(|group| {
+        let Some((first, last)) = group.first().zip(group.last()) else {
+            return false;
+        };
+        let seats_per_row = match record.plan.section(first.0).map(|section| &section.layout) {
+            Some(Layout::Seated(grid)) => grid.seats_per_row.max(1),
+            _ => 1,
+        };
+        first.1.0 / seats_per_row == last.1.0 / seats_per_row
+            && usize::from(last.1.0 - first.1.0) + 1 == group.len()
+    });
+    for groups in [&mut side_by_side, &mut others] {
+        let at = seed.shard_offset() % groups.len().max(1);
+        groups.rotate_left(at);
+    }
+    let groups = side_by_side.into_iter().chain(others);
+    let legs = groups.filter_map(|group| {
+        let (section, _) = *group.first()?;
+        let numbers: Vec<SeatNo> = group.iter().map(|(_, seat)| *seat).collect();
+        let seats = SeatList::new(&numbers)?;
+        let shard = record.plan.section(section)?.shard;
+        let want = Want::Seats { section, seats };
+        Some(vec![LegWant { shard, want }])
+    });
+    let attempts: Vec<Vec<LegWant>> = legs.take(ATTEMPTS_MAX).collect();
+    if attempts.is_empty() {
+        return Ok(None);
+    }
+    Ok(Some(Plan {
+        attempts,
+        best_available: true,
+        possible: Vec::new(),
+    }))
+}

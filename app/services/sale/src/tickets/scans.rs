@@ -1,0 +1,78 @@
+//! Representation of scans in requests and responses, shared by nodes and venue relays.
+
+
+use api_types::tickets::Instead;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use catalogue::{DoorRefusal, text};
+use ledger::outcome::ScanResult;
+use ledger::scan::{Movement, RecordedScan, ScanId};
+use serde_json::{Value, json};
+
+/// The number of a scan, which its door has named with a random UUID.
+pub fn scan_id(uuid: &str) -> Option<ScanId> {
+    // Both halves are random.
+    text::parse_id(uuid).map(|id| ScanId((id >> 64) as u64 ^ id as u64))
+}
+
+/// What scanners are told about a picture of a code that has changed since.
+pub const COPIED: &str = "copied";
+
+/// What scanners are told about a scan.
+pub fn result_name(result: &ScanResult) -> &'static str {
+    match result {
+        ScanResult::Admitted => "admitted",
+        ScanResult::Left => "left",
+        ScanResult::Undone => "undone",
+        ScanResult::AlreadyIn(_) => "already_in",
+        ScanResult::Clash(_) => "clash",
+        ScanResult::Void => "void",
+        ScanResult::Renewed => "renewed",
+        ScanResult::Unknown => "unknown",
+        ScanResult::NotInside => "not_inside",
+    }
+}
+
+/// What scanners are told if their door does not admit the holder of a valid ticket.
+pub fn refusal_of(refusal: DoorRefusal) -> (&'static str, Instead) {
+    let (result, doors, opens_at, closed_at) = match refusal {
+        DoorRefusal::WrongDoor { doors } => ("wrong_door", doors, None, None),
+        DoorRefusal::TooEarly { opens_at, doors } => ("too_early", doors, Some(opens_at), None),
+        DoorRefusal::TooLate { closed_at, doors } => ("too_late", doors, None, Some(closed_at)),
+    };
+    let instead = Instead {
+        doors,
+        opens_at: opens_at.map(text::time),
+        closed_at: closed_at.map(text::time),
+    };
+    (result, instead)
+}
+
+/// Whether doors know a ticket as `used` or `left`, with its first scan. `None`: it was not used.
+pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
+    let counts = |scan: &&RecordedScan| !scan.is_undone && scan.movement != Movement::Clash;
+    let first = scans.iter().find(counts)?;
+    let last = scans.iter().rfind(counts)?;
+    let state = match last.movement {
+        Movement::Exit => "left",
+        Movement::Entry | Movement::Clash => "used",
+    };
+    Some((state, first))
+}
+
+/// What doors learn from a scan that was recorded or undone. `None` if the ticket admits as before.
+pub fn change_by(
+    hash: [u8; 8],
+    scan: &RecordedScan,
+    door: impl FnOnce() -> Option<String>,
+) -> Option<Value> {
+    let hash = URL_SAFE_NO_PAD.encode(hash);
+    match (scan.movement, scan.is_undone) {
+        (Movement::Clash, _) => None,
+        (Movement::Entry, true) => Some(json!([hash, "valid"])),
+        (Movement::Exit, false) => Some(json!([hash, "left", door(), scan.at_s])),
+        (Movement::Entry, false) | (Movement::Exit, true) => {
+            Some(json!([hash, "used", door(), scan.at_s]))
+        }
+    }
+}

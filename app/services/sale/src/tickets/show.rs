@@ -1,0 +1,494 @@
+//! Ticket lookup, the view that each caller gets, and the QR code.
+
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use api_types::orders::Price;
+use api_types::problem::{Code, Problem};
+use api_types::tickets::{ChangingCode, MadeOffer, Resale, TicketView};
+use base::Context;
+use base::archive::AnyEvent;
+use base::auth::Task;
+use base::halls::Places;
+use base::halls::seat_ids::seat_id;
+use base::identity::{Caller, Role};
+use base::keys::TicketFacts;
+use base::keys::code::event_half;
+use base::keys::code_id::is_code_id;
+use base::keys::code_reader::Code as TicketCode;
+use base::keys::one_time::{CodeSecret, DIGITS, PERIOD_S};
+use catalogue::{EventRecord, text};
+use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};
+use ledger::after_sale::Returned;
+use ledger::journal::Account;
+use ledger::orders::SeatPrice;
+use ledger::scan::{Movement, RecordedScan};
+use ledger::seats::{Ownership, Ticket, TicketState};
+
+use crate::events::holder_rules::{end_of_resale, have_returns_ended, stated_refund};
+use crate::orders::{is_complimentary, type_name};
+use crate::orders::contact::contact;
+use crate::orders::held_tickets::reserved_until;
+use crate::orders::own_sale::may_hand_out;
+use super::delivery::{check_delivered, delivered_later};
+use super::shown_code::{CodedTicket, ShownCode, shown_code_of};
+
+/// Status of a ticket, for its buyer, when it belongs to somebody else.
+pub const PASSED_ON: &str = "passed_on";
+
+/// The content of the QR code now.
+fn qr_content(ticket: &TicketView, now: Timestamp) -> String {
+    let secret = ticket.changing_code.as_ref();
+    let secret = secret.and_then(|changing| text::parse_hex(&changing.secret));
+    let secret = secret.and_then(|secret| secret.try_into().ok());
+    match secret.map(CodeSecret) {
+        Some(secret) => format!("{}/{}", ticket.code, secret.digits(now)),
+        None => ticket.code.clone(),
+    }
+}
+
+/// A ticket, for its buyer, for the people who run its event, and for the gate.
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketView, Problem> {
+    Ok(find(context, &caller, id).await?.view)
+}
+
+/// The current QR code of a valid ticket as an SVG image.
+pub async fn qr_svg(context: &Context, caller: &Caller, id: &str) -> Result<String, Problem> {
+    let ticket = find(context, caller, id).await?;
+    if ticket.status == "void" {
+        return Err(Problem::new(Code::ORDER_OVER, "this ticket is void"));
+    }
+    ticket.check_holder()?;
+    check_delivered(context, caller, ticket.order(), &*context.event(ticket.event())?)?;
+    if ticket.printed {
+        let detail = "the box office has printed this ticket, and only the paper admits";
+        return Err(Problem::new(Code::TICKET_PRINTED, detail));
+    }
+    ticket_files::code_svg(&qr_content(&ticket, context.backend.now()))
+        .map_err(|_| Problem::new(Code::INTERNAL, "the address is too long for a QR code"))
+}
+
+/// A ticket with the view of it that one caller gets.
+pub struct VisibleTicket {
+    ticket: Ticket,
+    pub view: TicketView,
+}
+
+impl VisibleTicket {
+    pub fn id(&self) -> TicketId {
+        self.ticket.id
+    }
+
+    pub fn order(&self) -> OrderId {
+        self.ticket.order
+    }
+
+    pub fn event(&self) -> EventId {
+        self.ticket.section.event
+    }
+
+    /// # Errors
+    /// `TICKET_PASSED_ON` if the caller has transferred the ticket.
+    pub fn check_holder(&self) -> Result<(), Problem> {
+        if self.status == PASSED_ON {
+            let detail = "the ticket belongs to somebody else now";
+            return Err(Problem::new(Code::TICKET_PASSED_ON, detail));
+        }
+        Ok(())
+    }
+}
+
+impl Deref for VisibleTicket {
+    type Target = TicketView;
+
+    fn deref(&self) -> &TicketView {
+        &self.view
+    }
+}
+
+/// # Errors
+/// `TICKET_UNKNOWN`, also for a ticket that the caller may not see.
+pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<VisibleTicket, Problem> {
+    let id = text::parse_ticket(id).ok_or_else(unknown)?;
+    let id = match caller.role != Role::Buyer && is_code_id(id) {
+        true => ticket_of_code_id(context, id)?.ok_or_else(unknown)?,
+        false => id,
+    };
+    let found = find_any(context, id).await?;
+    let view = view_for(context, caller, &found).await?;
+    let ticket = found.ticket;
+    Ok(VisibleTicket { ticket, view })
+}
+
+async fn view_for(
+    context: &Context,
+    caller: &Caller,
+    found: &FoundTicket,
+) -> Result<TicketView, Problem> {
+    if caller.role != Role::Buyer {
+        let is_allowed = may_hand_out(context, caller, Task::Tickets, &found.record, found.ticket.order)
+            .await?;
+        return match is_allowed {
+            true => describe(context, found, true).await,
+            false => Err(unknown()),
+        };
+    }
+    if found.ticket.buyer == caller.person {
+        catch_up_with_order(context, &found.ticket).await?;
+        let view = with_holder_options(context, found, describe(context, found, false).await?)?;
+        let order = found.ticket.order;
+        let later = delivered_later(context, order, &found.record);
+        return Ok(match later.filter(|_| view.status != "void") {
+            None => view,
+            Some(at) => TicketView {
+                delivered_at: Some(text::time(at)),
+                ..view.without_code()
+            },
+        });
+    }
+    if found.bought_by != caller.person {
+        return Err(unknown());
+    }
+    // A former holder learns nothing about the ticket's later use.
+    let view = describe(context, found, false).await?;
+    Ok(TicketView {
+        status: match &*view.status {
+            "void" => "void".into(),
+            _ => PASSED_ON.into(),
+        },
+        used_at: None,
+        revision: 0,
+        ..view.without_code()
+    })
+}
+
+/// The replica of the order's home can be behind that of the ticket's shard, and would then state no refunds.
+async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), Problem> {
+    let home = ticket.order.home();
+    if home == ticket.id.shard() || ticket.state != TicketState::Valid {
+        return Ok(());
+    }
+    let has_ticket = context.read(home, |ledger, _| {
+        let order = ledger.order(ticket.order).filter(|order| order.is_paid());
+        order.is_some_and(|order| order.tickets().any(|id| id == ticket.id))
+    })?;
+    if !has_ticket {
+        context
+            .backend
+            .catch_up(home, context.config.limits.deadline)
+            .await?;
+    }
+    Ok(())
+}
+
+/// Scanners of other makers look a ticket up by the id in its code, without the revision.
+fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>, Problem> {
+    let first = context.code_ids.ticket(id, 0);
+    context.read(id.shard(), |ledger, _| {
+        let tickets = ledger.tickets();
+        let revisions = ledger::shard_generation::revisions(REVISIONS_MAX, ledger.generation());
+        let mut candidates = revisions.map(|revision| first.0 ^ u128::from(revision));
+        candidates.find_map(|ticket| Some(tickets.get(TicketId(ticket))?.id))
+    })
+}
+
+/// Adds what the holder has done and can do with the ticket.
+fn with_holder_options(
+    context: &Context,
+    found: &FoundTicket,
+    view: TicketView,
+) -> Result<TicketView, Problem> {
+    if view.status != "valid" {
+        return Ok(view);
+    }
+    let ticket = &found.ticket;
+    let refund = match have_returns_ended(context, &found.record, ticket.order)? {
+        true => None,
+        false => stated_refund(context, ticket.order, &[ticket.id], ticket.buyer)?,
+    };
+    let now = context.backend.now();
+    let until = end_of_resale(&found.record.details, now);
+    let terms = context.read(ticket.id.shard(), |ledger, _| {
+        ledger.resale_terms(ticket.id, until)
+    })?;
+    let resale_refund = context.read(ticket.order.home(), |ledger, _| {
+        ledger.refund_if_resold(ticket.order, ticket.id, terms?)
+    })?;
+    let paid_at_box_office = refund.or(resale_refund).is_some()
+        && context.read(ticket.order.home(), |ledger, _| {
+            let postings = ledger.order(ticket.order).map(|it| ledger.postings(it));
+            postings.is_some_and(|all| {
+                all.iter()
+                    .any(|it| it.debit.till().is_some() || it.debit == Account::Exchanges)
+            })
+        })?;
+    let offer = found.own.at(now).offer;
+    let reserved_until = match found.own.resale {
+        Some(_) => reserved_until(context, ticket)?,
+        None => None,
+    };
+    let money = |back: Returned| Price::of(&found.record, back.money);
+    let credit = |back: Returned| (back.credit > 0).then(|| Price::of(&found.record, back.credit));
+    Ok(TicketView {
+        offer: offer.map(|offer| MadeOffer {
+            email: contact(context, offer.to).map(|contact| contact.email),
+            until: text::time(offer.until),
+        }),
+        refund: refund.map(money),
+        refund_credit: refund.and_then(credit),
+        paid_at_box_office,
+        resale: found.own.resale.map(|resale| Resale {
+            until: text::time(resale.until),
+            reserved_until: reserved_until.map(text::time),
+        }),
+        resale_refund: resale_refund.map(money),
+        resale_credit: resale_refund.and_then(credit),
+        ..view
+    })
+}
+
+/// A ticket that the caller holds, or of an event for which the caller has this task.
+pub async fn find_visible(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+    task: Task,
+) -> Result<FoundTicket, Problem> {
+    let found = find_any(context, text::parse_ticket(id).ok_or_else(unknown)?).await?;
+    let is_visible = match caller.role {
+        Role::Buyer => found.ticket.buyer == caller.person,
+        _ => context.rights(caller).may(task, &found.record),
+    };
+    is_visible.then_some(found).ok_or_else(unknown)
+}
+
+pub fn unknown() -> Problem {
+    Problem::new(Code::TICKET_UNKNOWN, "no such ticket")
+}
+
+/// A ticket, whoever asks for it.
+pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Problem> {
+    let shard = id.shard();
+    if !context.has_shard(shard).await? {
+        return Err(unknown());
+    }
+    context.ensure_current(shard).await?;
+    let read_local = || {
+        context.read(shard, |ledger, _| {
+            let tickets = ledger.tickets();
+            let ticket = tickets.get(id)?;
+            let owners = (tickets.bought_by(id)?, tickets.ownership(id));
+            Some((owners, tickets.revision(id), tickets.scans(&ticket), ticket))
+        })
+    };
+    let ((bought_by, own), revision, scans, ticket) = match read_local()? {
+        Some(found) => found,
+        // It may have been sold through another node a moment ago.
+        None => {
+            context
+                .backend
+                .catch_up(shard, context.config.limits.deadline)
+                .await?;
+            read_local()?.ok_or_else(unknown)?
+        }
+    };
+    let record = context.event(ticket.section.event).map_err(|_| unknown())?;
+    Ok(FoundTicket {
+        record,
+        ticket,
+        bought_by,
+        own,
+        revision,
+        scans,
+    })
+}
+
+/// What is said about a ticket to its holder, or to the house.
+pub async fn describe(
+    context: &Context,
+    found: &FoundTicket,
+    for_house: bool,
+) -> Result<TicketView, Problem> {
+    let price = typed_price(context, &found.record, &found.ticket).await?;
+    let places = Places::of(context, &found.record)?;
+    view(context, &places, found, price, for_house)
+}
+
+/// A ticket, and what was done with it.
+pub struct FoundTicket {
+    pub record: Arc<EventRecord>,
+    /// With its present holder.
+    pub ticket: Ticket,
+    pub bought_by: BuyerId,
+    pub own: Ownership,
+    pub revision: u16,
+    /// Oldest first.
+    pub scans: Vec<RecordedScan>,
+}
+
+/// Name of the ticket's type.
+pub async fn ticket_type(
+    context: &Context,
+    record: &EventRecord,
+    ticket: &Ticket,
+) -> Result<Option<String>, Problem> {
+    let price = typed_price(context, record, ticket).await?;
+    Ok(type_name(record, price.map_or(0, |it| it.ticket_type)))
+}
+
+/// Type and price from the order's home shard, which is not read for an event without ticket types.
+async fn typed_price(
+    context: &Context,
+    record: &EventRecord,
+    ticket: &Ticket,
+) -> Result<Option<SeatPrice>, Problem> {
+    if record.details.ticket_types.is_empty() {
+        return Ok(None);
+    }
+    let home = ticket.order.home();
+    let read_local = || {
+        context.read(home, |ledger, _| {
+            ledger.order(ticket.order)?.ticket_price(ticket.id)
+        })
+    };
+    match read_local()? {
+        Some(price) => Ok(Some(price)),
+        // This replica has not applied the sale yet.
+        None => {
+            let deadline = context.config.limits.deadline;
+            context.backend.catch_up(home, deadline).await?;
+            read_local()
+        }
+    }
+}
+
+/// See [`super::TicketPayload::s`].
+pub(crate) fn ticket_label(
+    places: &Places<'_>,
+    section: SectionNo,
+    seat: Option<SeatNo>,
+    ticket_type: Option<&str>,
+) -> String {
+    let record = places.record();
+    let painted = places
+        .hall()
+        .and(seat)
+        .map(|seat| places.seat(section, seat).label());
+    let label = painted.or_else(|| seat_id(record, section, seat?));
+    let label = label.unwrap_or_else(|| record.section_name(section).to_owned());
+    match ticket_type {
+        Some(name) => format!("{label}, {name}"),
+        None => label,
+    }
+}
+
+fn view(
+    context: &Context,
+    places: &Places<'_>,
+    found: &FoundTicket,
+    price: Option<SeatPrice>,
+    for_house: bool,
+) -> Result<TicketView, Problem> {
+    let (record, ticket) = (places.record(), &found.ticket);
+    let is_entry = |scan: &&RecordedScan| scan.movement == Movement::Entry && !scan.is_undone;
+    let used_at = found.scans.iter().find(is_entry).map(RecordedScan::at);
+    let section = record.section_name(ticket.section.section);
+    let seat = ticket.seat;
+    let seat_id = seat.and_then(|seat| seat_id(record, ticket.section.section, seat));
+    let place = seat.map(|seat| places.seat(ticket.section.section, seat));
+    let ticket_type = type_name(record, price.map_or(0, |it| it.ticket_type));
+    let label = ticket_label(places, ticket.section.section, seat, ticket_type.as_deref());
+    let facts = TicketFacts {
+        ticket: ticket.id,
+        order: ticket.order,
+        event: ticket.section.event,
+        label: &label,
+    };
+    let coded = CodedTicket {
+        facts,
+        place: (ticket.section.section, seat),
+        revision: found.revision,
+        buyer: found.bought_by,
+    };
+    let shown = shown_code_of(context, record, &coded, for_house)?;
+    let (code, short_code, secret) = match shown {
+        ShownCode::Fixed { code, short } => (code, short, None),
+        ShownCode::Changing {
+            code,
+            short,
+            secret,
+        } => (code, short, Some(secret)),
+        ShownCode::Printed => (String::new(), String::new(), None),
+    };
+    Ok(TicketView {
+        // It has no room for digits that change.
+        token: match record.details.changing_codes {
+            true => String::new(),
+            false => context.ticket_keys.sign(&coded.facts),
+        },
+        changing_code: secret.map(|secret| ChangingCode {
+            secret: text::hex(&secret.0),
+            period_seconds: PERIOD_S,
+            digits: DIGITS,
+        }),
+        printed: code.is_empty(),
+        key_id: context.ticket_keys.key_id().to_owned(),
+        ticket_id: text::id(ticket.id.0),
+        order_id: text::id(ticket.order.0),
+        event_id: text::id(ticket.section.event.0),
+        section: section.to_owned(),
+        status: match ticket.state {
+            TicketState::Valid if used_at.is_some() => "used".into(),
+            context => ticket_status(context).into(),
+        },
+        used_at: used_at.map(text::time),
+        code,
+        short_code,
+        revision: found.revision,
+        delivered_at: None,
+        offer: None,
+        refund: None,
+        refund_credit: None,
+        paid_at_box_office: false,
+        resale_credit: None,
+        resale: None,
+        resale_refund: None,
+        seat_id,
+        place,
+        ticket_type,
+        complimentary: price.is_some_and(|price| is_complimentary(record, price)),
+    })
+}
+
+/// The event of a ticket's code that this shop has signed.
+pub fn event_of_code(context: &Context, code: &str) -> Option<EventId> {
+    match context.ticket_keys.reader().read(code) {
+        TicketCode::Signed { event: half, .. } => Some(event_with_half(context, half)?.id()),
+        TicketCode::Short(_) => None,
+    }
+}
+
+/// The event whose id has this first half, see [`event_half`].
+pub fn event_with_half(context: &Context, half: u64) -> Option<AnyEvent> {
+    let first = EventId(u128::from(half) << 64);
+    let next = catalogue::backend::read_catalogue(&*context.backend, |catalogue| {
+        let live = catalogue.events_from(first).next().cloned();
+        let archived = catalogue.archive().events_from(first).next().cloned();
+        [live.map(AnyEvent::Live), archived.map(AnyEvent::Archived)]
+    });
+    next.into_iter()
+        .flatten()
+        .find(|event| event_half(event.id()) == half)
+}
+
+/// The values of `status` in the API.
+pub fn ticket_status(state: TicketState) -> &'static str {
+    match state {
+        TicketState::Valid => "valid",
+        TicketState::Void => "void",
+    }
+}
+
+/// The box office gives it new codes up to this revision.
+pub const REVISIONS_MAX: u16 = 200;

@@ -1,0 +1,97 @@
+//! Presentation of a ticket's code: static, with rotating digits, or only on paper from the box office.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::keys::TicketFacts;
+use base::keys::code::{CodeFacts, event_half};
+use base::keys::one_time::{CodeKey, CodeSecret};
+use catalogue::EventRecord;
+use catalogue::backend::read_people;
+use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
+
+use super::forms::code_forms;
+
+pub enum ShownCode {
+    /// Content of the QR code, and what can be typed.
+    Fixed { code: String, short: String },
+    /// The same without the digits.
+    Changing {
+        code: String,
+        short: String,
+        secret: CodeSecret,
+    },
+    /// The box office has printed the ticket, and nothing else admits.
+    Printed,
+}
+
+/// A ticket as its code names it.
+pub(crate) struct CodedTicket<'a> {
+    pub facts: TicketFacts<'a>,
+    pub place: (SectionNo, Option<SeatNo>),
+    pub revision: u16,
+    /// Who has bought it.
+    pub buyer: BuyerId,
+}
+
+/// The key of an event whose codes change.
+pub fn code_key(context: &Context, event: &EventRecord) -> Option<CodeKey> {
+    let is_changing = event.details.changing_codes;
+    is_changing.then(|| context.pass_tokens.code_key(event.plan.event))
+}
+
+/// The code of a ticket for its holder, or for the box office (`for_house`), which prints it.
+pub(crate) fn shown_code_of(
+    context: &Context,
+    event: &EventRecord,
+    ticket: &CodedTicket<'_>,
+    for_house: bool,
+) -> Result<ShownCode, Problem> {
+    let (facts, revision) = (&ticket.facts, ticket.revision);
+    let forms = code_forms(context, event, facts.ticket)?;
+    let (id, short) = (forms.id(revision), forms.short(revision));
+    let Some(key) = code_key(context, event) else {
+        let is_long = context.config.shop.has_long_codes && revision == 0;
+        return Ok(ShownCode::Fixed {
+            code: match is_long {
+                true => context.ticket_keys.sign(facts),
+                false => address_of_code(context, ticket, id),
+            },
+            short: short.text(),
+        });
+    };
+    let (code, secret) = (address_of_code(context, ticket, id), key.secret(short));
+    let is_printed = read_people(&*context.backend, |people, _| {
+        let file = people.order_file(ticket.buyer, facts.order);
+        file.is_some_and(|file| file.is_printed(facts.ticket, revision))
+    });
+    Ok(match (is_printed, for_house) {
+        (false, _) => ShownCode::Changing {
+            code,
+            short: short.text(),
+            secret,
+        },
+        (true, true) => ShownCode::Fixed {
+            code: format!("{code}/{}", secret.printed()),
+            short: format!("{}-{}", short.text(), secret.printed()),
+        },
+        (true, false) => ShownCode::Printed,
+    })
+}
+
+/// The content of a QR code: an address that any phone opens, with the code at its end.
+fn address_of_code(context: &Context, ticket: &CodedTicket<'_>, id: TicketId) -> String {
+    let (section, seat) = ticket.place;
+    let code = context.ticket_keys.code(&CodeFacts {
+        ticket: id,
+        revision: ticket.revision,
+        event: event_half(ticket.facts.event),
+        section,
+        seat,
+    });
+    match &context.config.shop.public_url {
+        // QR codes need less space for capital letters.
+        Some(url) => format!("{}/T/{code}", url.to_ascii_uppercase()),
+        None => code,
+    }
+}

@@ -1,0 +1,187 @@
+//! Names of an order and its event in the buyer's language, for emails, documents and passes.
+
+
+use api_types::orders::currency;
+use base::Context;
+use base::halls::Places;
+use base::people::profile::Profile;
+use catalogue::{EventRecord, text};
+use ledger::{BuyerId, OrderId};
+use ledger::event::Sale;
+use ledger::orders::Order;
+use locale::Language;
+use locale::format::{LocalTime, fill, price, ticket_price};
+use sha2::{Digest, Sha256};
+
+use crate::events::about::{end_of_event, place_line};
+use crate::texts::{OrderMailTexts, ReminderTexts};
+use super::shown_code::ShownCode;
+
+/// The inputs of all texts about an order.
+pub struct Words<'a> {
+    pub places: &'a Places<'a>,
+    pub order: &'a Order,
+    /// Whose tickets are meant: the buyer, or a person who has received tickets of the order by a transfer.
+    pub holder: BuyerId,
+    /// Whether the box office prints the tickets.
+    pub for_house: bool,
+    /// Of the holder.
+    pub profile: &'a Profile,
+    /// Address of the order's page in the shop.
+    pub page: Option<String>,
+}
+
+/// Address of an order's page; `None` if the shop's address is not configured.
+pub fn order_page(context: &Context, order: &Order) -> Option<String> {
+    let shop = context.config.shop.public_url.as_ref();
+    shop.map(|url| format!("{url}/o/{}", text::id(order.id.0)))
+}
+
+/// An event's name with its start in venue time, for the subject of an email.
+pub fn dated_name(record: &EventRecord, language: Language) -> String {
+    let Some(start) = record.details.starts_at else {
+        return record.name.clone();
+    };
+    let start = LocalTime::new(start, &record.details.time_zone);
+    format!("{}, {}", record.name, start.short_with_year(language))
+}
+
+impl Words<'_> {
+    /// See [`dated_name`].
+    pub fn dated_name(&self) -> String {
+        dated_name(self.places.record(), self.profile.language)
+    }
+
+    pub fn texts(&self) -> &'static OrderMailTexts {
+        OrderMailTexts::of(self.profile.language)
+    }
+
+    /// A line such as `Total: €10`.
+    pub fn labelled(&self, label: &str, value: &str) -> String {
+        fill(self.texts().labelled, &[label, value])
+    }
+
+    /// The words for a row and for a seat.
+    pub fn row_and_seat(&self) -> [&'static str; 2] {
+        [self.texts().row, self.texts().seat]
+    }
+
+    /// Others do not learn what the buyer has paid.
+    pub fn is_for_buyer(&self) -> bool {
+        self.holder == self.order.buyer
+    }
+
+    /// What a ticket has for a code, and what to do with it. Codes that change are on phones only.
+    pub fn code(&self, code: &ShownCode) -> (String, String) {
+        let t = self.texts();
+        match code {
+            // The code to type has a line of its own, because it must not be broken over two.
+            ShownCode::Fixed { code, short } => (code.clone(), format!("{}\n{short}", t.show_code)),
+            ShownCode::Changing { .. } => (String::new(), self.code_on_phone()),
+            ShownCode::Printed => (String::new(), t.code_printed.to_owned()),
+        }
+    }
+
+    /// Where the codes are that change.
+    pub fn code_on_phone(&self) -> String {
+        let t = self.texts();
+        match &self.page {
+            Some(page) => format!("{}\n{page}", t.code_on_phone),
+            None => t.code_on_phone.to_owned(),
+        }
+    }
+
+    /// Date and time of the event; empty if they are not known.
+    pub fn when(&self) -> String {
+        let details = &self.places.record().details;
+        let time = |at| LocalTime::new(at, &details.time_zone);
+        let begins = details
+            .starts_at
+            .map(|at| time(at).date_and_clock(self.profile.language));
+        begins.unwrap_or_default()
+    }
+
+    /// Venue, address and town.
+    pub fn address(&self) -> String {
+        let record = self.places.record();
+        let details = &record.details;
+        place_line([&record.venue, &details.address, &details.town].map(Some))
+    }
+
+    /// When the doors open; `None` if that is not known.
+    pub fn doors(&self) -> Option<String> {
+        let details = &self.places.record().details;
+        let doors = LocalTime::new(details.doors_at?, &details.time_zone);
+        let clock = doors.clock(self.profile.language);
+        Some(format!("{} {clock}.", self.texts().doors))
+    }
+
+    /// Venue, address, town and doors.
+    pub fn place(&self) -> String {
+        match self.doors() {
+            Some(doors) => format!("{}. {doors}", self.address()),
+            None => self.address(),
+        }
+    }
+
+    /// Whether the organizer has cancelled the event.
+    pub fn is_cancelled(&self) -> bool {
+        self.places.record().plan.rules.sale == Sale::Cancelled
+    }
+
+    /// The event's name, which says so if it is cancelled.
+    pub fn event(&self) -> String {
+        let name = &self.places.record().name;
+        match self.is_cancelled() {
+            true => fill(self.texts().cancelled_subject, &[name]),
+            false => name.clone(),
+        }
+    }
+
+    pub fn amount(&self, amount: u64) -> String {
+        price(
+            self.profile.language,
+            amount,
+            &currency(self.places.record()),
+        )
+    }
+
+    /// What is printed as the price of one ticket.
+    pub(crate) fn ticket_price(&self, amount: u64) -> String {
+        let language = self.profile.language;
+        ticket_price(language, amount, &currency(self.places.record()))
+    }
+
+    /// Hash of what changes between two mails about an order. It is the same for every node that has the same state.
+    pub fn content_hash(&self) -> String {
+        let (order, name) = (self.order, &self.places.record().name);
+        let tickets = order.tickets().count();
+        let facts = [self.when(), self.place(), self.amount(order.amount())].join("\n");
+        let hash = Sha256::digest(format!("{name}\n{facts}\n{tickets}"));
+        text::hex(&hash[..8])
+    }
+
+    /// The sentence about the deadline of an unpaid order.
+    pub fn reserved_until(&self) -> String {
+        let language = self.profile.language;
+        let record = self.places.record();
+        // The notice of an earlier date can be written before the reservation is shortened.
+        let end = end_of_event(record).filter(|end| *end > self.order.opened_at());
+        let until = end.map_or(self.order.until, |end| end.min(self.order.until));
+        let until = LocalTime::new(until, &record.details.time_zone);
+        fill(
+            ReminderTexts::of(language).opening,
+            &[&until.deadline(language)],
+        )
+    }
+
+    pub fn order_name(&self) -> String {
+        order_name(self.order.id)
+    }
+}
+
+/// An order's name for people: the end of its id.
+pub fn order_name(order: OrderId) -> String {
+    let id = format!("{:032X}", order.0);
+    id[id.len() - 6..].to_owned()
+}

@@ -1,0 +1,180 @@
+//! The text format of promo codes.
+//!
+//! Single codes are not stored: each follows from its voucher's key and its number, so that a hundred thousand take no space. A code has
+//! twelve letters and digits without those that people confuse. They stand for the number, which is masked, and a check value of 40
+//! bits, which nobody can guess.
+
+
+use ledger::event::EventRules;
+use ledger::vouchers::{Voucher, VoucherCode, VoucherCodes};
+use sha2::{Digest, Sha256};
+
+/// Crockford's alphabet: without I, L, O and U.
+const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+const LENGTH: usize = 12;
+
+const CHECK_BITS: u32 = 40;
+
+/// A code as people read it.
+pub fn code_of(voucher: &Voucher, single: u32) -> String {
+    match &voucher.codes {
+        VoucherCodes::Common(code) => code.clone(),
+        VoucherCodes::Single { key, .. } => write(key, single),
+    }
+}
+
+/// The code that somebody has typed, in any spelling.
+pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
+    let wanted = letters(typed);
+    let value = read(&wanted);
+    rules.vouchers.iter().find_map(|voucher| {
+        let single = match &voucher.codes {
+            VoucherCodes::Common(code) => (letters(code) == wanted).then_some(0),
+            VoucherCodes::Single { key, count } => {
+                value.and_then(|value| number(key, value).filter(|single| single <= count))
+            }
+        };
+        let voucher = voucher.number;
+        single.map(|single| VoucherCode { voucher, single })
+    })
+}
+
+/// Letters and digits in capitals: people add spaces and hyphens, or leave them out.
+pub fn letters(text: &str) -> String {
+    let letters = text.chars().filter(|letter| letter.is_alphanumeric());
+    letters.flat_map(char::to_uppercase).collect()
+}
+
+fn write(key: &[u8; 16], single: u32) -> String {
+    let check = check(key, single);
+    let masked = u64::from(single) ^ mask(key, check);
+    let value = masked << CHECK_BITS | check;
+    let letter = |at: usize| char::from(LETTERS[(value >> (5 * (LENGTH - 1 - at)) & 31) as usize]);
+    let mut code = String::with_capacity(LENGTH + 2);
+    for at in 0..LENGTH {
+        if at > 0 && at % 4 == 0 {
+            code.push('-');
+        }
+        code.push(letter(at));
+    }
+    code
+}
+
+fn read(letters: &str) -> Option<u64> {
+    let value = |letter: char| {
+        let meant = match letter {
+            'O' => '0',
+            'I' | 'L' => '1',
+            other => other,
+        };
+        let at = LETTERS
+            .iter()
+            .position(|known| char::from(*known) == meant)?;
+        Some(at as u64)
+    };
+    let is_long_enough = letters.chars().count() == LENGTH;
+    let mut letters = letters.chars();
+    is_long_enough
+        .then(|| letters.try_fold(0, |sum: u64, letter| Some(sum << 5 | value(letter)?)))
+        .flatten()
+}
+
+fn number(key: &[u8; 16], value: u64) -> Option<u32> {
+    let checked = value & ((1 << CHECK_BITS) - 1);
+    let single = u32::try_from((value >> CHECK_BITS) ^ mask(key, checked)).ok()?;
+    (single > 0 && check(key, single) == checked).then_some(single)
+}
+
+fn check(key: &[u8; 16], single: u32) -> u64 {
+    hash(b"usher voucher check 1", key, single.into()) & ((1 << CHECK_BITS) - 1)
+}
+
+/// Hides which codes follow each other.
+fn mask(key: &[u8; 16], check: u64) -> u64 {
+    hash(b"usher voucher mask 1", key, check) & ((1 << (5 * LENGTH as u32 - CHECK_BITS)) - 1)
+}
+
+fn hash(use_of: &[u8], key: &[u8; 16], value: u64) -> u64 {
+    let hash = Sha256::new().chain_update(use_of).chain_update(key);
+    let hash: [u8; 32] = hash.chain_update(value.to_be_bytes()).finalize().into();
+    let (first, _) = hash.split_first_chunk().expect("a hash has 32 bytes");
+    u64::from_be_bytes(*first)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use ledger::examples;
+    use ledger::limits::SINGLE_CODES_MAX;
+    use ledger::vouchers::Discount;
+
+    use super::*;
+
+    fn voucher(number: u16, codes: VoucherCodes) -> Voucher {
+        Voucher {
+            number,
+            name: String::new(),
+            codes,
+            discount: Discount::Nothing,
+            sections: Vec::new(),
+            seats: Vec::new(),
+            tickets_max: 1,
+            tickets_each_max: 1,
+            opens_at: None,
+            ends_at: None,
+        }
+    }
+
+    #[test]
+    fn every_single_code_is_found_however_it_is_typed_and_no_other() {
+        let single = |key| VoucherCodes::Single { key, count: 5_000 };
+        let mut rules = examples::rules();
+        rules.vouchers = vec![
+            voucher(1, VoucherCodes::Common("Früh-ling 25".to_owned())),
+            voucher(2, single([1; 16])),
+            voucher(7, single([2; 16])),
+        ];
+        let mut codes = BTreeSet::new();
+        for number in [1, 2, 77, 4_999, 5_000] {
+            for voucher in &rules.vouchers[1..] {
+                let code = code_of(voucher, number);
+                let expected = Some(VoucherCode {
+                    voucher: voucher.number,
+                    single: number,
+                });
+                assert_eq!(find_code(&rules, &code), expected, "{code}");
+                let typed = code.replace('-', " ").replace('0', "o").replace('1', "l");
+                assert_eq!(
+                    find_code(&rules, &typed.to_lowercase()),
+                    expected,
+                    "{typed}"
+                );
+                assert!(codes.insert(code));
+            }
+        }
+        let common = Some(VoucherCode {
+            voucher: 1,
+            single: 0,
+        });
+        for typed in ["FRÜHLING25", "früh ling-25", " Früh-Ling 25 "] {
+            assert_eq!(find_code(&rules, typed), common, "{typed}");
+        }
+        // One more than there are, one of another key, and mistypings.
+        let other = voucher(2, single([3; 16]));
+        let first = code_of(&rules.vouchers[1], 1);
+        for wrong in [
+            code_of(&rules.vouchers[1], 5_001),
+            code_of(&rules.vouchers[1], SINGLE_CODES_MAX),
+            code_of(&other, 1),
+            first[1..].to_owned(),
+            format!("{first}0"),
+            String::new(),
+            "Frühling".to_owned(),
+            "🎟".repeat(12),
+        ] {
+            assert_eq!(find_code(&rules, &wrong), None, "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! Lookup of typed promo codes, with a limit on wrong ones. Every route that takes a code uses it.
+
+
+use api_types::problem::Problem;
+use base::Context;
+use base::clients::Sender;
+use base::clients::request_rates::sender_of;
+use base::identity::Caller;
+use ledger::event::EventRules;
+use ledger::vouchers::VoucherCode;
+
+use super::text::find_code;
+
+/// The budgets of wrong codes that a request uses.
+#[derive(Clone, Copy)]
+pub struct CodeTries {
+    /// The caller, or without a sign-in the client's address. `None` for anonymous requests that did not come over a network.
+    pub sender: Option<Sender>,
+    /// The connection, if the client can have invented its address.
+    pub connection: Option<Sender>,
+}
+
+impl CodeTries {
+    pub fn of(caller: &Caller) -> Self {
+        Self {
+            sender: Some(sender_of(caller)),
+            connection: None,
+        }
+    }
+
+    /// The code that was typed, in any spelling; `None` if the event has no such code.
+    ///
+    /// # Errors
+    /// `VOUCHER_TRIES_MAX` after too many wrong codes.
+    pub fn find(
+        self,
+        context: &Context,
+        rules: &EventRules,
+        typed: &str,
+    ) -> Result<Option<VoucherCode>, Problem> {
+        let find = || find_code(rules, typed);
+        let now_us = context.started.elapsed().as_micros() as u64;
+        let rates = &context.rates;
+        let by_connection = || match self.connection {
+            Some(connection) => rates.try_code(connection, now_us, find),
+            None => Ok(find()),
+        };
+        match self.sender {
+            // A refusal for the connection does not count against the client.
+            Some(sender) => rates
+                .try_code(sender, now_us, || by_connection().transpose())?
+                .transpose(),
+            None => by_connection(),
+        }
+    }
+}
