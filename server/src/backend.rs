@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, Shards,
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards,
 };
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
@@ -213,7 +213,7 @@ impl Shards for NodeBackend {
     }
 }
 
-impl Backend for NodeBackend {
+impl SaleBackend for NodeBackend {
     fn entropy(&self, bytes: &mut [u8]) {
         self.platform.entropy.fill(bytes);
     }
@@ -236,14 +236,72 @@ impl Backend for NodeBackend {
             .read(|catalogue, _, _| look(catalogue));
     }
 
-    fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found> {
-        Box::pin(self.archive_index.find(keys, wait))
-    }
-
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
         self.replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.event(event).cloned())
+    }
+
+    fn house(&self, house: HouseId) -> Option<Arc<House>> {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.house(house).cloned())
+    }
+
+    fn restores(&self) -> Vec<Restore> {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.restores().to_vec())
+    }
+
+    fn catch_up(
+        &self,
+        shard: ShardId,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<(), BackendError>> {
+        Box::pin(async move {
+            let group = u32::from(shard.0);
+            let started = self.platform.clock.monotonic();
+            let read_error = |error| match error {
+                ReadError::NoLeader | ReadError::Lagging => BackendError::NoLeader { shard },
+                ReadError::Stopped => BackendError::Stopping,
+                ReadError::Halted => BackendError::Halted { shard },
+            };
+            let index = self
+                .client
+                .read_index(group, deadline)
+                .await
+                .map_err(read_error)?;
+            let elapsed = self.platform.clock.monotonic().saturating_sub(started);
+            let remaining = deadline.saturating_sub(elapsed);
+            self.client
+                .wait_applied(group, index, remaining)
+                .await
+                .map_err(read_error)?;
+            Ok(())
+        })
+    }
+
+    fn stopping(&self) -> BoxFuture<'_, ()> {
+        Box::pin(self.readiness.drained())
+    }
+
+    fn has_disk_space(&self) -> bool {
+        self.node.has_disk_space()
+    }
+
+    fn ready(&self) -> Result<(), Vec<Missing>> {
+        let missing = self.readiness.missing(&self.node, &self.replicas);
+        match missing.is_empty() {
+            true => Ok(()),
+            false => Err(missing),
+        }
+    }
+}
+
+impl Backend for NodeBackend {
+    fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found> {
+        Box::pin(self.archive_index.find(keys, wait))
     }
 
     fn events(&self) -> Vec<Arc<EventRecord>> {
@@ -260,12 +318,6 @@ impl Backend for NodeBackend {
         self.replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.drafts().clone())
-    }
-
-    fn house(&self, house: HouseId) -> Option<Arc<House>> {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.house(house).cloned())
     }
 
     fn closings(&self, house: HouseId) -> Vec<(u32, Arc<Closing>)> {
@@ -307,12 +359,6 @@ impl Backend for NodeBackend {
             let feed = self.node.feed(group.0.into());
             super::feed::read(&feed.ok_or(FeedError::Unavailable)?, group, from, limit).await
         })
-    }
-
-    fn restores(&self) -> Vec<Restore> {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.restores().to_vec())
     }
 
     fn awaits_reconciliation(&self) -> bool {
@@ -385,49 +431,5 @@ impl Backend for NodeBackend {
         self.replicas
             .people
             .read(|people, _, _| look(people, freshness));
-    }
-
-    fn catch_up(
-        &self,
-        shard: ShardId,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), BackendError>> {
-        Box::pin(async move {
-            let group = u32::from(shard.0);
-            let started = self.platform.clock.monotonic();
-            let read_error = |error| match error {
-                ReadError::NoLeader | ReadError::Lagging => BackendError::NoLeader { shard },
-                ReadError::Stopped => BackendError::Stopping,
-                ReadError::Halted => BackendError::Halted { shard },
-            };
-            let index = self
-                .client
-                .read_index(group, deadline)
-                .await
-                .map_err(read_error)?;
-            let elapsed = self.platform.clock.monotonic().saturating_sub(started);
-            let remaining = deadline.saturating_sub(elapsed);
-            self.client
-                .wait_applied(group, index, remaining)
-                .await
-                .map_err(read_error)?;
-            Ok(())
-        })
-    }
-
-    fn stopping(&self) -> BoxFuture<'_, ()> {
-        Box::pin(self.readiness.drained())
-    }
-
-    fn has_disk_space(&self) -> bool {
-        self.node.has_disk_space()
-    }
-
-    fn ready(&self) -> Result<(), Vec<Missing>> {
-        let missing = self.readiness.missing(&self.node, &self.replicas);
-        match missing.is_empty() {
-            true => Ok(()),
-            false => Err(missing),
-        }
     }
 }

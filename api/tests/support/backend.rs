@@ -9,7 +9,7 @@ use std::time::Duration;
 use catalogue::archive::file::read_keys;
 use catalogue::archive::{ArchiveKey, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, Shards,
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards,
 };
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{Fact, FeedError, FeedLine};
@@ -475,7 +475,7 @@ impl Shards for LocalBackend {
     }
 }
 
-impl Backend for LocalBackend {
+impl SaleBackend for LocalBackend {
     fn entropy(&self, bytes: &mut [u8]) {
         for byte in bytes {
             // An odd step visits every value once: the bytes are not random, but they do not repeat.
@@ -498,6 +498,51 @@ impl Backend for LocalBackend {
         look(&self.lock().catalogue);
     }
 
+    fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
+        let is_disconnected = self.catalogue_is_disconnected.load(Ordering::SeqCst);
+        let event = self.lock().catalogue.event(event).cloned();
+        event.filter(|_| !is_disconnected)
+    }
+
+    fn house(&self, house: HouseId) -> Option<Arc<House>> {
+        self.lock().catalogue.house(house).cloned()
+    }
+
+    fn restores(&self) -> Vec<catalogue::Restore> {
+        self.lock().catalogue.restores().to_vec()
+    }
+
+    fn catch_up(&self, shard: ShardId, _: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
+        let lagging = self.lagging.lock().expect("no panics under the lock");
+        let catalogue_lags =
+            shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
+        let caught_up = match lagging.contains_key(&shard) || catalogue_lags {
+            true => Err(BackendError::NoLeader { shard }),
+            false => Ok(()),
+        };
+        futures::future::ready(caught_up).boxed()
+    }
+
+    fn has_disk_space(&self) -> bool {
+        self.has_disk_space.load(Ordering::SeqCst)
+    }
+
+    fn ready(&self) -> Result<(), Vec<Missing>> {
+        let missing = |what, detail: &str| Missing {
+            what,
+            detail: detail.to_owned(),
+        };
+        match self.ready.load(Ordering::SeqCst) {
+            true => Ok(()),
+            false => Err(vec![
+                missing("draining", "this node is draining"),
+                missing("leader", "group 2 has no leader"),
+            ]),
+        }
+    }
+}
+
+impl Backend for LocalBackend {
     fn find_archived(&self, keys: Vec<ArchiveKey>, _: Duration) -> BoxFuture<'_, Found> {
         let archived: Vec<_> = self.lock().catalogue.archive().events().cloned().collect();
         Box::pin(async move {
@@ -514,12 +559,6 @@ impl Backend for LocalBackend {
             hits.sort_unstable();
             Found { hits, is_complete }
         })
-    }
-
-    fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
-        let is_disconnected = self.catalogue_is_disconnected.load(Ordering::SeqCst);
-        let event = self.lock().catalogue.event(event).cloned();
-        event.filter(|_| !is_disconnected)
     }
 
     fn events(&self) -> Vec<Arc<EventRecord>> {
@@ -540,10 +579,6 @@ impl Backend for LocalBackend {
 
     fn drafts(&self) -> Drafts {
         self.lock().catalogue.drafts().clone()
-    }
-
-    fn house(&self, house: HouseId) -> Option<Arc<House>> {
-        self.lock().catalogue.house(house).cloned()
     }
 
     fn closings(&self, house: HouseId) -> Vec<(u32, Arc<Closing>)> {
@@ -576,10 +611,6 @@ impl Backend for LocalBackend {
             }
         };
         futures::future::ready(lines).boxed()
-    }
-
-    fn restores(&self) -> Vec<catalogue::Restore> {
-        self.lock().catalogue.restores().to_vec()
     }
 
     fn awaits_reconciliation(&self) -> bool {
@@ -659,34 +690,5 @@ impl Backend for LocalBackend {
     fn read_people(&self, look: &mut dyn FnMut(&People, Freshness)) {
         let age_ms = self.people_age_ms.load(Ordering::SeqCst);
         look(&self.lock().people, Freshness { index: 1, age_ms });
-    }
-
-    fn catch_up(&self, shard: ShardId, _: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
-        let lagging = self.lagging.lock().expect("no panics under the lock");
-        let catalogue_lags =
-            shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
-        let caught_up = match lagging.contains_key(&shard) || catalogue_lags {
-            true => Err(BackendError::NoLeader { shard }),
-            false => Ok(()),
-        };
-        futures::future::ready(caught_up).boxed()
-    }
-
-    fn has_disk_space(&self) -> bool {
-        self.has_disk_space.load(Ordering::SeqCst)
-    }
-
-    fn ready(&self) -> Result<(), Vec<Missing>> {
-        let missing = |what, detail: &str| Missing {
-            what,
-            detail: detail.to_owned(),
-        };
-        match self.ready.load(Ordering::SeqCst) {
-            true => Ok(()),
-            false => Err(vec![
-                missing("draining", "this node is draining"),
-                missing("leader", "group 2 has no leader"),
-            ]),
-        }
     }
 }

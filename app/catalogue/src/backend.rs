@@ -170,8 +170,8 @@ pub trait Shards: Send + Sync + 'static {
     }
 }
 
-/// Access to all replicated state machines through this node.
-pub trait Backend: Shards {
+/// The part of a [`Backend`] that a front has too: the state that the routes of a sale read.
+pub trait SaleBackend: Shards {
     /// Fills `bytes` from a cryptographic random number generator.
     fn entropy(&self, bytes: &mut [u8]);
 
@@ -191,11 +191,40 @@ pub trait Backend: Shards {
         archived
     }
 
-    /// Looks keys up in this node's index of the archive. An incomplete index has the time `wait` to become complete.
-    fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found>;
-
     /// A live event of the local catalogue replica.
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>>;
+
+    /// What a house says about itself, in the local catalogue replica.
+    fn house(&self, house: HouseId) -> Option<Arc<House>>;
+
+    /// The restores that this state has been through, oldest first.
+    fn restores(&self) -> Vec<Restore>;
+
+    /// Waits until the local replica of `shard` contains everything that was acknowledged before this call (ReadIndex),
+    /// so that a following [`Shards::read`] is linearizable.
+    fn catch_up(
+        &self,
+        shard: ShardId,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<(), BackendError>>;
+
+    /// Resolves when the node begins to stop. Endless responses end then.
+    fn stopping(&self) -> BoxFuture<'_, ()> {
+        Box::pin(std::future::pending())
+    }
+
+    /// Whether leaders have enough disk space to accept new orders. Orders in progress continue in any case.
+    fn has_disk_space(&self) -> bool;
+
+    /// # Errors
+    /// All reasons why this node cannot serve buyers now: a group without a leader, an old replica, draining, and so on.
+    fn ready(&self) -> Result<(), Vec<Missing>>;
+}
+
+/// Access to all replicated state machines through a core node.
+pub trait Backend: SaleBackend {
+    /// Looks keys up in this node's index of the archive. An incomplete index has the time `wait` to become complete.
+    fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found>;
 
     /// All live events of the local catalogue replica.
     fn events(&self) -> Vec<Arc<EventRecord>>;
@@ -205,9 +234,6 @@ pub trait Backend: Shards {
 
     /// All drafts of events of the local catalogue replica.
     fn drafts(&self) -> Drafts;
-
-    /// What a house says about itself, in the local catalogue replica.
-    fn house(&self, house: HouseId) -> Option<Arc<House>>;
 
     /// The closings of a house's tills with their numbers, in the local catalogue replica.
     fn closings(&self, house: HouseId) -> Vec<(u32, Arc<Closing>)>;
@@ -233,9 +259,6 @@ pub trait Backend: Shards {
         from: u64,
         limit: usize,
     ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
-
-    /// The restores that this state has been through, oldest first.
-    fn restores(&self) -> Vec<Restore>;
 
     /// As [`Catalogue::awaits_reconciliation`], in the local replica.
     fn awaits_reconciliation(&self) -> bool;
@@ -274,26 +297,6 @@ pub trait Backend: Shards {
 
     /// Calls `look` with the local replica of the people's store. `look` has to be fast, because it holds a lock.
     fn read_people(&self, look: &mut dyn FnMut(&People, Freshness));
-
-    /// Waits until the local replica of `shard` contains everything that was acknowledged before this call (ReadIndex),
-    /// so that a following [`Shards::read`] is linearizable.
-    fn catch_up(
-        &self,
-        shard: ShardId,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), BackendError>>;
-
-    /// Resolves when the node begins to stop. Endless responses end then.
-    fn stopping(&self) -> BoxFuture<'_, ()> {
-        Box::pin(std::future::pending())
-    }
-
-    /// Whether leaders have enough disk space to accept new orders. Orders in progress continue in any case.
-    fn has_disk_space(&self) -> bool;
-
-    /// # Errors
-    /// All reasons why this node cannot serve buyers now: a group without a leader, an old replica, draining, and so on.
-    fn ready(&self) -> Result<(), Vec<Missing>>;
 }
 
 /// [`Shards::read`] with a result.
@@ -337,8 +340,8 @@ pub fn take_turns<Queue: Iterator>(
     people::shares::in_turns(queues, u64::from_le_bytes(start))
 }
 
-/// [`Backend::read_catalogue`] with a result.
-pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) -> T) -> T {
+/// [`SaleBackend::read_catalogue`] with a result.
+pub fn read_catalogue<T>(backend: &dyn SaleBackend, look: impl FnOnce(&Catalogue) -> T) -> T {
     let (mut look, mut result) = (Some(look), None);
     backend.read_catalogue(&mut |catalogue| {
         if let Some(look) = look.take() {
@@ -351,7 +354,7 @@ pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) ->
 /// Waits until the local replicas of all groups contain everything that was acknowledged before.
 ///
 /// # Errors
-/// As in [`Backend::catch_up`].
+/// As in [`SaleBackend::catch_up`].
 pub async fn catch_up_all(backend: &dyn Backend, deadline: Duration) -> Result<(), BackendError> {
     let shards = backend.router().into_iter().flat_map(|it| it.shards());
     let groups: Vec<_> = shards.chain([SYSTEM]).collect();

@@ -1,7 +1,6 @@
-//! The HTTP API's port to the cluster ([`Backend`]) on a front: views instead of replicas.
+//! The HTTP API's port to the cluster ([`SaleBackend`]) on a front: views instead of replicas.
 //!
-//! Reads of a ledger fail with [`NoReplica`], after which the request is forwarded. The methods about the rest of the system group
-//! panic, because no route that a front answers may use them, and an empty result would be a wrong one.
+//! Reads of a ledger fail with [`NoReplica`], after which the request is forwarded.
 
 use std::future::{pending, ready};
 use std::ops::Range;
@@ -9,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, Found};
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, NoReplica, Shards};
+use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards};
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
@@ -131,16 +130,7 @@ impl Shards for FrontBackend {
     }
 }
 
-/// Declares methods that only a core node has.
-macro_rules! core_only {
-    ($(fn $name:ident($($argument:ty),*) -> $result:ty;)*) => {$(
-        fn $name(&self, $(_: $argument),*) -> $result {
-            panic!(concat!("a front has called `", stringify!($name), "` instead of forwarding the request"))
-        }
-    )*};
-}
-
-impl Backend for FrontBackend {
+impl SaleBackend for FrontBackend {
     fn entropy(&self, bytes: &mut [u8]) {
         self.entropy.fill(bytes);
     }
@@ -208,26 +198,5 @@ impl Backend for FrontBackend {
             true => Ok(()),
             false => Err(missing),
         }
-    }
-
-    core_only! {
-        fn find_archived(Vec<ArchiveKey>, Duration) -> BoxFuture<'_, Found>;
-        fn events() -> Vec<Arc<EventRecord>>;
-        fn blobs() -> &dyn BlobStore;
-        fn drafts() -> Drafts;
-        fn closings(HouseId) -> Vec<(u32, Arc<Closing>)>;
-        fn subscriptions() -> Subscriptions;
-        fn subscription(SubscriptionId) -> Option<Arc<Subscription>>;
-        fn audit_records(&str) -> Vec<AuditRecord>;
-        fn feed_range(ShardId) -> Range<u64>;
-        fn read_feed(ShardId, u64, usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
-        fn awaits_reconciliation() -> bool;
-        fn api_key(KeyId) -> Option<KeyRecord>;
-        fn gate_keys(HouseId) -> Vec<(KeyId, KeyRecord)>;
-        fn installed_everywhere(EventId) -> bool;
-        fn propose_catalogue(AuditEntry, CatalogueCommand, Duration) -> Proposed<'_, CatalogueOutcome>;
-        fn propose_own_change(CatalogueCommand, Duration) -> Proposed<'_, CatalogueOutcome>;
-        fn propose_people(Option<AuditEntry>, PeopleCommand, Duration) -> Proposed<'_, PeopleOutcome>;
-        fn read_people(&mut dyn FnMut(&People, Freshness)) -> ();
     }
 }

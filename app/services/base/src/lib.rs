@@ -37,4 +37,4 @@ mod tasks;
 pub mod text_fields;
 pub mod texts;
 
-pub use context::{Context, Resources, Scope};
+pub use context::{Context, Resources, SaleContext, Scope};

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use catalogue::{AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId, KeyRecord, Restore};
 use catalogue::archive::{ArchiveKey, ArchivedEvent, Found};
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, Shards, catch_up_all, read};
+use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards, catch_up_all, read};
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
@@ -191,7 +191,7 @@ macro_rules! forwarded {
     )*};
 }
 
-impl Backend for ArchiveView {
+impl SaleBackend for ArchiveView {
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
         match self.is_restored() {
             true => self.live.event(event),
@@ -199,6 +199,33 @@ impl Backend for ArchiveView {
         }
     }
 
+    fn catch_up(
+        &self,
+        shard: ShardId,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<(), BackendError>> {
+        Box::pin(async move {
+            match self.is_restored() {
+                true => self.live.catch_up(shard, deadline).await,
+                false => self.refresh(deadline).await,
+            }
+        })
+    }
+
+    forwarded! {
+        fn entropy(&self, bytes: &mut [u8]);
+        fn router(&self) -> Option<Router>;
+        fn version(&self) -> u16;
+        fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue));
+        fn house(&self, house: HouseId) -> Option<Arc<House>>;
+        fn restores(&self) -> Vec<Restore>;
+        fn stopping(&self) -> BoxFuture<'_, ()>;
+        fn has_disk_space(&self) -> bool;
+        fn ready(&self) -> Result<(), Vec<Missing>>;
+    }
+}
+
+impl Backend for ArchiveView {
     fn events(&self) -> Vec<Arc<EventRecord>> {
         match self.is_restored() {
             true => self.live.events(),
@@ -233,42 +260,20 @@ impl Backend for ArchiveView {
         })
     }
 
-    fn catch_up(
-        &self,
-        shard: ShardId,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), BackendError>> {
-        Box::pin(async move {
-            match self.is_restored() {
-                true => self.live.catch_up(shard, deadline).await,
-                false => self.refresh(deadline).await,
-            }
-        })
-    }
-
     forwarded! {
-        fn entropy(&self, bytes: &mut [u8]);
-        fn router(&self) -> Option<Router>;
-        fn version(&self) -> u16;
-        fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue));
         fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found>;
         fn blobs(&self) -> &dyn BlobStore;
         fn drafts(&self) -> Drafts;
-        fn house(&self, house: HouseId) -> Option<Arc<House>>;
         fn closings(&self, house: HouseId) -> Vec<(u32, Arc<Closing>)>;
         fn subscriptions(&self) -> Subscriptions;
         fn subscription(&self, id: SubscriptionId) -> Option<Arc<Subscription>>;
         fn audit_records(&self, text: &str) -> Vec<AuditRecord>;
         fn feed_range(&self, group: ShardId) -> Range<u64>;
         fn read_feed(&self, group: ShardId, from: u64, limit: usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
-        fn restores(&self) -> Vec<Restore>;
         fn awaits_reconciliation(&self) -> bool;
         fn api_key(&self, key: KeyId) -> Option<KeyRecord>;
         fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)>;
         fn propose_people(&self, by: Option<AuditEntry>, command: PeopleCommand, deadline: Duration) -> Proposal<'_, PeopleOutcome>;
         fn read_people(&self, look: &mut dyn FnMut(&People, Freshness));
-        fn stopping(&self) -> BoxFuture<'_, ()>;
-        fn has_disk_space(&self) -> bool;
-        fn ready(&self) -> Result<(), Vec<Missing>>;
     }
 }

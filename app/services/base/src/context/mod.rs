@@ -8,7 +8,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use catalogue::{KeyId, SCANNERS_MAX};
-use catalogue::backend::Backend;
+use catalogue::backend::{Backend, NoReplica, SYSTEM, SaleBackend};
 use payments::PaymentGateway;
 use tokio::time::Instant;
 
@@ -30,15 +30,24 @@ use crate::tasks::Tasks;
 /// Limits the proposals for one scanner while the system group is slow or has no leader.
 const CONTACT_PAUSE_MS: u64 = 30_000;
 
-/// Shared by requests and background jobs. Clones share one allocation.
+/// The context of requests and background jobs on a core node.
 ///
 /// State that only one feature uses, such as a cache, is a parameter of that feature's functions instead.
 #[derive(Clone)]
-pub struct Context(Arc<Scope>);
-
-/// The state that a [`Context`] shows: the live one, or one archived event.
-pub struct Scope {
+pub struct Context {
     pub backend: Arc<dyn Backend>,
+    sale: SaleContext,
+}
+
+/// The part of a [`Context`] that a front has too. Clones share one allocation.
+#[derive(Clone)]
+pub struct SaleContext(Arc<Scope>);
+
+/// The state that a context shows: the live one, or one archived event.
+pub struct Scope {
+    pub backend: Arc<dyn SaleBackend>,
+    /// The same backend; `None` on a front.
+    core: Option<Arc<dyn Backend>>,
     /// Whose shares of the pools the work in this context uses.
     pub tenant: Tenant,
     pub calculations: Calculations,
@@ -76,6 +85,14 @@ pub struct Resources {
 }
 
 impl Deref for Context {
+    type Target = SaleContext;
+
+    fn deref(&self) -> &SaleContext {
+        &self.sale
+    }
+}
+
+impl Deref for SaleContext {
     type Target = Scope;
 
     fn deref(&self) -> &Scope {
@@ -91,17 +108,11 @@ impl Deref for Scope {
     }
 }
 
-impl Context {
-    /// # Errors
-    /// The reason why a configured key cannot be used.
-    pub fn new(
-        backend: Arc<dyn Backend>,
-        config: ApiConfig,
-        gateway: Arc<dyn PaymentGateway>,
-    ) -> Result<Self, String> {
+impl Resources {
+    fn new(config: ApiConfig, gateway: Arc<dyn PaymentGateway>) -> Result<Arc<Self>, String> {
         let session_tokens = SessionTokens::new(&config);
         let metrics = Metrics::new();
-        let resources = Arc::new(Resources {
+        Ok(Arc::new(Self {
             archives: OpenArchives::default(),
             identities: Identities::new(&config, &session_tokens)?,
             session_tokens,
@@ -121,7 +132,61 @@ impl Context {
             metrics,
             config,
             gateway,
-        });
+        }))
+    }
+}
+
+impl Scope {
+    fn new(resources: Arc<Resources>, backend: Arc<dyn SaleBackend>, tenant: Tenant) -> Self {
+        Self {
+            backend,
+            core: None,
+            tenant,
+            calculations: Calculations::new(&resources.pools.calculations, tenant),
+            imports: Calculations::new(&resources.pools.imports, tenant),
+            live: None,
+            resources,
+        }
+    }
+}
+
+impl SaleContext {
+    /// # Errors
+    /// As [`Context::new`].
+    pub fn of_front(
+        backend: Arc<dyn SaleBackend>,
+        config: ApiConfig,
+        gateway: Arc<dyn PaymentGateway>,
+    ) -> Result<Self, String> {
+        let resources = Resources::new(config, gateway)?;
+        Ok(Self(Arc::new(Scope::new(resources, backend, Tenant::default()))))
+    }
+
+    /// The whole context.
+    ///
+    /// # Errors
+    /// On a front, which then forwards the request to a core node.
+    pub fn core(&self) -> Result<Context, NoReplica> {
+        let backend = self.0.core.clone().ok_or(NoReplica { shard: SYSTEM })?;
+        let sale = self.clone();
+        Ok(Context { backend, sale })
+    }
+
+    /// As [`Context::live`].
+    pub fn live(&self) -> Self {
+        self.0.live.as_deref().unwrap_or(self).clone()
+    }
+}
+
+impl Context {
+    /// # Errors
+    /// The reason why a configured key cannot be used.
+    pub fn new(
+        backend: Arc<dyn Backend>,
+        config: ApiConfig,
+        gateway: Arc<dyn PaymentGateway>,
+    ) -> Result<Self, String> {
+        let resources = Resources::new(config, gateway)?;
         Ok(Self::of(resources, backend, None, Tenant::default()))
     }
 
@@ -131,14 +196,12 @@ impl Context {
         live: Option<Self>,
         tenant: Tenant,
     ) -> Self {
-        Self(Arc::new(Scope {
-            backend,
-            tenant,
-            calculations: Calculations::new(&resources.pools.calculations, tenant),
-            imports: Calculations::new(&resources.pools.imports, tenant),
+        let sale = SaleContext(Arc::new(Scope {
+            core: Some(backend.clone()),
             live,
-            resources,
-        }))
+            ..Scope::new(resources, backend.clone(), tenant)
+        }));
+        Self { backend, sale }
     }
 
     /// The context of the live state for a request of `tenant`. Contexts that are derived from it keep the tenant.

@@ -11,7 +11,7 @@ use ledger::{EventId, Ledger, ShardId};
 use ledger::queue::RoomView;
 use ledger::seats::SeatsView;
 
-use crate::{Context, rejections};
+use crate::{Context, SaleContext, rejections};
 use crate::clients::Client;
 
 /// Replicas that may be older are not shown to buyers as the current state. Healthy ones are younger than 2 s; an
@@ -23,7 +23,7 @@ fn not_current() -> Problem {
     Problem::new(Code::NOT_READY, detail).retry_after_s(2)
 }
 
-impl Context {
+impl SaleContext {
     /// Reads an uploaded file on the bounded pool for imports.
     ///
     /// # Errors
@@ -69,24 +69,6 @@ impl Context {
                 ),
             )),
         }
-    }
-
-    /// An event that its organizer changes. It may have been created through another node, so a replica that lacks it
-    /// catches up first.
-    ///
-    /// # Errors
-    /// `EVENT_UNKNOWN` only if no node has acknowledged the event. `EVENT_ARCHIVED` if it is archived, and this context does not show it.
-    pub async fn event_to_change(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
-        if let Ok(record) = self.event(event) {
-            return Ok(record);
-        }
-        let deadline = self.config.limits.deadline;
-        self.backend.catch_up(SYSTEM, deadline).await?;
-        self.event(event)
-            .map_err(|unknown| match self.backend.archived_event(event) {
-                Some(_) => rejections::catalogue(CatalogueRejection::EventArchived),
-                None => unknown,
-            })
     }
 
     pub fn router(&self) -> Result<Router, Problem> {
@@ -201,6 +183,26 @@ impl Context {
         look: impl FnOnce(&Ledger, Freshness) -> T,
     ) -> Result<T, Problem> {
         Ok(backend::read(&*self.backend, shard, look)?)
+    }
+}
+
+impl Context {
+    /// An event that its organizer changes. It may have been created through another node, so a replica that lacks it
+    /// catches up first.
+    ///
+    /// # Errors
+    /// `EVENT_UNKNOWN` only if no node has acknowledged the event. `EVENT_ARCHIVED` if it is archived, and this context does not show it.
+    pub async fn event_to_change(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
+        if let Ok(record) = self.event(event) {
+            return Ok(record);
+        }
+        let deadline = self.config.limits.deadline;
+        self.backend.catch_up(SYSTEM, deadline).await?;
+        self.event(event)
+            .map_err(|unknown| match self.backend.archived_event(event) {
+                Some(_) => rejections::catalogue(CatalogueRejection::EventArchived),
+                None => unknown,
+            })
     }
 }
 

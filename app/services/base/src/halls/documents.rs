@@ -10,8 +10,31 @@ use catalogue::{DocumentId, EventRecord};
 use catalogue::backend::read_catalogue;
 use catalogue::blobs::BlobKey;
 
-use crate::Context;
+use crate::{Context, SaleContext};
 use crate::caches::documents::{DocumentPin, DocumentPins};
+
+impl SaleContext {
+    /// A document that is in memory. `None` says nothing about whether it exists.
+    pub fn loaded_document(&self, id: DocumentId) -> Option<Bytes> {
+        let pin = self.halls.documents.get(id);
+        pin.map(|pin| pin.bytes())
+            .or_else(|| self.document_in_state(id))
+    }
+
+    pub(super) fn has_document(&self, id: DocumentId) -> bool {
+        read_catalogue(&*self.backend, |catalogue| {
+            catalogue.documents().contains(id)
+        })
+    }
+
+    /// The bytes of a document that is not a file.
+    pub fn document_in_state(&self, id: DocumentId) -> Option<Bytes> {
+        let bytes = read_catalogue(&*self.backend, |catalogue| {
+            catalogue.documents().get(id).cloned()
+        });
+        bytes.map(Bytes::from_owner)
+    }
+}
 
 impl Context {
     /// A hall plan or a picture, from memory, the disk or another node. `None` if the local catalogue has no such document.
@@ -43,26 +66,5 @@ impl Context {
             None => None,
         };
         Ok(DocumentPins { _plan })
-    }
-
-    /// A document that is in memory. `None` says nothing about whether it exists.
-    pub fn loaded_document(&self, id: DocumentId) -> Option<Bytes> {
-        let pin = self.halls.documents.get(id);
-        pin.map(|pin| pin.bytes())
-            .or_else(|| self.document_in_state(id))
-    }
-
-    pub(super) fn has_document(&self, id: DocumentId) -> bool {
-        read_catalogue(&*self.backend, |catalogue| {
-            catalogue.documents().contains(id)
-        })
-    }
-
-    /// The bytes of a document that is not a file.
-    pub fn document_in_state(&self, id: DocumentId) -> Option<Bytes> {
-        let bytes = read_catalogue(&*self.backend, |catalogue| {
-            catalogue.documents().get(id).cloned()
-        });
-        bytes.map(Bytes::from_owner)
     }
 }

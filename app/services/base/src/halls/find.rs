@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::{DocumentId, EventRecord, text};
 use catalogue::backend::read_catalogue;
 
-use crate::Context;
+use crate::{Context, SaleContext};
 use crate::address_block::AddressBlock;
 use crate::caches::halls::LoadedHall;
 use super::image::{Picture, recognise};
@@ -20,13 +20,7 @@ pub fn parse_document(id: &str) -> Result<DocumentId, Problem> {
     text::parse_id(id).map(DocumentId).ok_or_else(unknown)
 }
 
-impl Context {
-    /// A hall whose plan is in memory: that of an event which was just read, or one that the caller has pinned.
-    pub fn hall(&self, chart: DocumentId) -> Option<Arc<LoadedHall>> {
-        let known = self.halls.use_again(chart);
-        known.or_else(|| self.halls.calculate(chart, &self.loaded_document(chart)?))
-    }
-
+impl SaleContext {
     /// The hall of an event; `None` if it has no hall plan.
     ///
     /// # Errors
@@ -42,6 +36,14 @@ impl Context {
         let plan = self.loaded_document(chart);
         let plan = plan.ok_or_else(|| Problem::new(Code::NOT_READY, detail))?;
         Ok(self.halls.calculate(chart, &plan))
+    }
+}
+
+impl Context {
+    /// A hall whose plan is in memory: that of an event which was just read, or one that the caller has pinned.
+    pub fn hall(&self, chart: DocumentId) -> Option<Arc<LoadedHall>> {
+        let known = self.halls.use_again(chart);
+        known.or_else(|| self.halls.calculate(chart, &self.loaded_document(chart)?))
     }
 
     /// The picture with the id `id`; `None` if there is none. Its file is not read.

@@ -11,7 +11,7 @@ use charts::{Chair, Feature, GridRow, Hall, Point, Section};
 use ledger::{SeatNo, SectionNo};
 use ledger::event::Layout;
 
-use crate::Context;
+use crate::SaleContext;
 use crate::caches::halls::LoadedHall;
 
 /// A section's block and category in the hall plan.
@@ -32,7 +32,7 @@ pub struct Places<'a> {
 impl<'a> Places<'a> {
     /// # Errors
     /// `NOT_READY` until this node has loaded the event's hall plan.
-    pub fn of(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+    pub fn of(context: &SaleContext, record: &'a EventRecord) -> Result<Self, Problem> {
         Ok(Self {
             record,
             hall: context.hall_of(record)?,

@@ -13,43 +13,13 @@ use ledger::quota::{Claimant, Counter};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout};
 
-use crate::{Context, rejections};
+use crate::{Context, SaleContext, rejections};
 use crate::caches::claims::{Claim, Lane};
 
 /// A node claims cards at most this often. A payment takes longer than that anyway.
 const CARD_INTERVAL: Duration = Duration::from_millis(100);
 
-impl Context {
-    /// As [`Self::require_version`] for a feature of an event, which may have to reach across its shards.
-    pub fn require_feature(&self, plan: &EventPlan, version: u16) -> Result<(), Problem> {
-        let version = match plan.is_spread() {
-            true => version.max(version::TRANSACTIONS),
-            false => version,
-        };
-        plan.shards()
-            .into_iter()
-            .try_for_each(|shard| self.require_version(shard, version))
-    }
-
-    /// Waits until the local replicas have all acknowledged changes of an event's seats and orders.
-    pub async fn catch_up_event(&self, plan: &EventPlan) -> Result<(), Problem> {
-        let all = plan
-            .shards()
-            .into_iter()
-            .map(|shard| self.backend.catch_up(shard, self.config.limits.deadline));
-        futures::future::try_join_all(all).await?;
-        Ok(())
-    }
-
-    /// The tickets that count towards a person's limit, according to the local replicas.
-    pub fn tickets_of(&self, plan: &EventPlan, person: BuyerId) -> Result<u32, Problem> {
-        let counter = Counter::Of(Claimant::Person(person));
-        let shards = plan.shards().into_iter();
-        shards
-            .map(|shard| self.read(shard, |ledger, _| ledger.own_count(plan.event, counter)))
-            .sum()
-    }
-
+impl SaleContext {
     /// `None` if there is no home yet, or if this node has not learned it.
     pub fn known_home(&self, plan: &EventPlan, claimant: Claimant) -> Option<ShardId> {
         let event = plan.event;
@@ -133,6 +103,38 @@ impl Context {
             }
             .into()),
         }
+    }
+}
+
+impl Context {
+    /// As [`Self::require_version`] for a feature of an event, which may have to reach across its shards.
+    pub fn require_feature(&self, plan: &EventPlan, version: u16) -> Result<(), Problem> {
+        let version = match plan.is_spread() {
+            true => version.max(version::TRANSACTIONS),
+            false => version,
+        };
+        plan.shards()
+            .into_iter()
+            .try_for_each(|shard| self.require_version(shard, version))
+    }
+
+    /// Waits until the local replicas have all acknowledged changes of an event's seats and orders.
+    pub async fn catch_up_event(&self, plan: &EventPlan) -> Result<(), Problem> {
+        let all = plan
+            .shards()
+            .into_iter()
+            .map(|shard| self.backend.catch_up(shard, self.config.limits.deadline));
+        futures::future::try_join_all(all).await?;
+        Ok(())
+    }
+
+    /// The tickets that count towards a person's limit, according to the local replicas.
+    pub fn tickets_of(&self, plan: &EventPlan, person: BuyerId) -> Result<u32, Problem> {
+        let counter = Counter::Of(Claimant::Person(person));
+        let shards = plan.shards().into_iter();
+        shards
+            .map(|shard| self.read(shard, |ledger, _| ledger.own_count(plan.event, counter)))
+            .sum()
     }
 
     /// Lets a shard count tickets of a buyer or a card: it becomes their home, or learns which one is. Returns the home.

@@ -13,15 +13,17 @@ use locale::format::known;
 use people::HouseId;
 use ticket_files::Logo;
 
-use crate::Context;
+use crate::{Context, SaleContext};
 use crate::legal::{Legal, LegalPage, Statement};
 
-impl Context {
+impl SaleContext {
     /// What the house that runs an event says about itself, if it does.
     pub fn house_of(&self, event: &EventRecord) -> Option<Arc<House>> {
         self.backend.house(HouseId(event.organizer))
     }
+}
 
+impl Context {
     /// The name from which mails about an event come, and the address to which answers go. `None`: the shop's own.
     pub fn mail_sender(&self, event: &EventRecord) -> (Option<String>, Option<String>) {
         let Some(house) = self.house_of(event) else {

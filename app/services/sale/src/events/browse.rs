@@ -7,7 +7,7 @@ use std::sync::Arc;
 use api_types::events::{About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView};
 use api_types::orders::currency;
 use api_types::problem::Problem;
-use base::Context;
+use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;
 use catalogue::{EventRecord, House, TicketType, seat_ids, text};
@@ -24,7 +24,7 @@ use super::organizer_name::organizer_name;
 /// # Errors
 /// This node has no replica of a shard.
 pub fn page(
-    context: &Context,
+    context: &SaleContext,
     filter: &Filter,
     records: Vec<Arc<EventRecord>>,
 ) -> Result<EventList, Problem> {
@@ -41,7 +41,7 @@ pub fn page(
 /// # Errors
 /// This node has no replica of a shard.
 pub fn summaries(
-    context: &Context,
+    context: &SaleContext,
     records: &[Arc<EventRecord>],
 ) -> Result<Vec<EventSummary>, Problem> {
     let mut counts: HashMap<EventId, CountsView> = HashMap::with_capacity(records.len());
@@ -96,19 +96,19 @@ pub struct EventSnapshot<'a> {
 impl<'a> EventSnapshot<'a> {
     /// # Errors
     /// This node has no replica of a shard, or has not loaded the event's hall plan.
-    pub fn read(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+    pub fn read(context: &SaleContext, record: &'a EventRecord) -> Result<Self, Problem> {
         let by_section = counts_by_section(context, record)?;
         Self::new(context, record, by_section)
     }
 
     /// An event that does not exist yet, with all seats as planned.
-    pub fn planned(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+    pub fn planned(context: &SaleContext, record: &'a EventRecord) -> Result<Self, Problem> {
         let by_section = record.plan.sections.iter().map(planned_counts).collect();
         Self::new(context, record, by_section)
     }
 
     fn new(
-        context: &Context,
+        context: &SaleContext,
         record: &'a EventRecord,
         by_section: Vec<CountsView>,
     ) -> Result<Self, Problem> {
@@ -246,7 +246,7 @@ fn section_view(
 
 /// A section whose shard has not installed the event yet counts as planned.
 pub fn counts_by_section(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
 ) -> Result<Vec<CountsView>, Problem> {
     let mut counts: Vec<CountsView> = record.plan.sections.iter().map(planned_counts).collect();

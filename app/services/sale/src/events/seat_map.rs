@@ -4,7 +4,7 @@
 
 
 use api_types::problem::{Code, Problem};
-use base::Context;
+use base::SaleContext;
 use base::context::replicas::linearizable;
 use catalogue::{EventRecord, text};
 use ledger::{SeatNo, SectionNo};
@@ -38,7 +38,7 @@ pub fn find_section(
 
 /// If `consistency` asks for a linearizable read, waits until the event's replicas have caught up.
 pub async fn catch_up(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     consistency: Option<&str>,
 ) -> Result<(), Problem> {
@@ -79,7 +79,7 @@ impl Tag {
 
 /// The [`SeatMap::tag`] and [`SeatMap::age_ms`] that a map read now would have.
 pub fn current_tag(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     only: Option<SectionNo>,
 ) -> Result<(String, u64), Problem> {
@@ -93,7 +93,7 @@ pub fn current_tag(
 
 /// Visits the sections in an order that is the same on every node.
 fn for_each_section(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     only: Option<SectionNo>,
     mut visit: impl FnMut(SeatsView<'_>, &Section, catalogue::backend::Freshness),
@@ -131,7 +131,7 @@ fn for_each_section(
 
 /// Reads the map of an event, or of `only` one section.
 pub fn read(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     only: Option<SectionNo>,
 ) -> Result<SeatMap, Problem> {

@@ -3,7 +3,7 @@
 
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::Problem;
-use base::{Context, rejections};
+use base::{SaleContext, rejections};
 use base::identity::Caller;
 use catalogue::Lookup;
 use ledger::Rejection;
@@ -15,7 +15,7 @@ use super::find;
 
 /// Releases the seats of an unpaid order.
 pub async fn cancel(
-    context: &Context,
+    context: &SaleContext,
     caller: Caller,
     id: &str,
 ) -> Result<OrderStatusAnswer, Problem> {
@@ -29,7 +29,8 @@ pub async fn cancel(
         .backend
         .look_up(home, Lookup::OpenOrder { order, buyer });
     if open.await?.is_none() {
-        match Box::pin(find::find_own(context, id, buyer)).await?.phase() {
+        let core = context.core()?;
+        match Box::pin(find::find_own(&core, id, buyer)).await?.phase() {
             OrderPhase::Closed(CloseReason::Cancelled) => return Ok(cancelled),
             OrderPhase::Closed(why) => {
                 return Err(rejections::problem(Rejection::OrderClosed { why }));

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
+use base::{Context, SaleContext, rejections};
 use base::auth::Task;
 use base::identity::{Caller, Role};
 use catalogue::{EventRecord, text};
@@ -92,7 +92,7 @@ pub fn unknown() -> Problem {
 
 /// Reads an order from the local replica, with the log index that the replica has applied.
 pub fn read_local(
-    context: &Context,
+    context: &SaleContext,
     order: OrderId,
 ) -> Result<(Option<FoundOrder>, u64), Problem> {
     context.read(order.home(), |ledger, freshness| {
@@ -113,7 +113,7 @@ pub(super) fn parse(id: &str) -> Result<OrderId, Problem> {
 }
 
 /// The home shard of an order; `ORDER_UNKNOWN` if the cluster has no such shard.
-pub(super) async fn home(context: &Context, order: OrderId) -> Result<ShardId, Problem> {
+pub(super) async fn home(context: &SaleContext, order: OrderId) -> Result<ShardId, Problem> {
     let exists = context.has_shard(order.home()).await?;
     exists.then(|| order.home()).ok_or_else(unknown)
 }

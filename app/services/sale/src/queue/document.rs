@@ -4,7 +4,7 @@
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::QueueDocument;
-use base::Context;
+use base::SaleContext;
 use catalogue::{EventRecord, text};
 use ledger::queue::WaitingRoomState;
 
@@ -31,7 +31,7 @@ pub fn state_name(state: WaitingRoomState) -> &'static str {
     }
 }
 
-pub fn document(context: &Context, record: &EventRecord) -> Result<QueueDocument, Problem> {
+pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocument, Problem> {
     let rules = &record.plan.rules;
     let none = || Problem::new(Code::QUEUE_NONE, "this event has no waiting room");
     rules.queue.as_ref().ok_or_else(none)?;

@@ -3,7 +3,7 @@
 
 
 use api_types::problem::{Code, Problem};
-use base::Context;
+use base::SaleContext;
 use catalogue::{EventRecord, text};
 use ledger::BuyerId;
 use ledger::command::Pass;
@@ -15,7 +15,7 @@ use super::position::{Position, Turn};
 
 /// The pass that the reservation will spend; `None` when the event has no waiting room.
 pub(crate) fn check_pass(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     buyer: BuyerId,
     token: Option<&str>,

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::JoinAnswer;
-use base::Context;
+use base::SaleContext;
 use base::identity::Caller;
 use base::keys::queue_token::QueueTicket;
 use base::rejections::{self, unexpected_receipt};
@@ -26,7 +26,7 @@ use super::position::Position;
 
 /// Adds the caller to an event's waiting room. Joining again gives the same position.
 pub async fn join(
-    context: &Context,
+    context: &SaleContext,
     joins: &Arc<Joins>,
     challenges: &Challenges,
     caller: Caller,
@@ -75,7 +75,7 @@ pub async fn join(
 
 /// Demands proof of work while many people join. A CAPTCHA counts instead, if one is configured.
 async fn check_challenge(
-    context: &Context,
+    context: &SaleContext,
     challenges: &Challenges,
     event: EventId,
     buyer: BuyerId,
@@ -95,7 +95,7 @@ async fn check_challenge(
 }
 
 async fn join_in_batch(
-    context: &Context,
+    context: &SaleContext,
     joins: &Arc<Joins>,
     record: &Arc<EventRecord>,
     buyer: BuyerId,
@@ -117,7 +117,7 @@ async fn join_in_batch(
 }
 
 /// Proposes an event's joins, batch by batch, until none wait.
-async fn propose_batches(context: Context, joins: Arc<Joins>, record: Arc<EventRecord>) {
+async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<EventRecord>) {
     let event = record.plan.event;
     let mut previous = 0;
     loop {

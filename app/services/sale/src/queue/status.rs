@@ -3,7 +3,7 @@
 
 use api_types::problem::Problem;
 use api_types::queue::QueueStatusAnswer;
-use base::Context;
+use base::SaleContext;
 use base::keys::queue_token::QueueTicket;
 use catalogue::{EventRecord, Lookup, text};
 use ledger::Timestamp;
@@ -18,7 +18,7 @@ const POLL_MS_MIN: u64 = 1_000;
 const POLL_MS_MAX: u64 = 30_000;
 
 /// The position that a queue token stands for.
-pub async fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer, Problem> {
+pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAnswer, Problem> {
     let ticket = context.queue_tokens.authenticate(token)?;
     let record = context.event(ticket.event)?;
     let rules = &record.plan.rules;
@@ -41,7 +41,7 @@ pub async fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer,
 /// The position of someone who has reserved seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
 /// their home shard knows.
 async fn within_session(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     ticket: &QueueTicket,
     position: Position,

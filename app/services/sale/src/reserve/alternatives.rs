@@ -2,7 +2,7 @@
 //! taken before the buyer asks for them.
 
 
-use base::Context;
+use base::SaleContext;
 use base::halls::seat_ids::seat_id;
 use catalogue::{EventRecord, seat_ids};
 use ledger::{Rejection, SeatNo};
@@ -17,7 +17,7 @@ const SEATS_AWAY_MAX: u16 = 24;
 
 /// Ids of free seats near the wanted ones, nearest first.
 pub(crate) fn free_seats_near(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     legs: &[LegWant],
     why: Rejection,

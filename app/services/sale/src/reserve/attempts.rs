@@ -2,7 +2,7 @@
 
 
 use api_types::problem::Problem;
-use base::Context;
+use base::SaleContext;
 use catalogue::EventRecord;
 use ledger::{BuyerId, OrderId, Rejection};
 use ledger::command::{CloseReason, OfficeOrder, Pass, VoucherCode};
@@ -13,7 +13,7 @@ use super::open_order::{Failure, HeldOrder, NewOrder, self};
 use super::plan::Plan;
 
 pub struct Attempts<'a> {
-    pub context: &'a Context,
+    pub context: &'a SaleContext,
     pub record: &'a EventRecord,
     pub seed: &'a Seed,
     pub buyer: BuyerId,
@@ -86,7 +86,7 @@ impl Attempts<'_> {
 /// Finds the order that an earlier request with the same key has opened, with the sections of another shard: the seats that were
 /// free have changed since. The home shard compares the content, so no second order is opened.
 async fn open_again(
-    context: &Context,
+    context: &SaleContext,
     order: &NewOrder<'_>,
     plan: &Plan,
     deadline: Instant,

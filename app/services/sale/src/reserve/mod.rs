@@ -27,9 +27,9 @@ mod replace;
 mod with_voucher;
 
 use api_types::problem::Problem;
-use base::Context;
+use base::SaleContext;
 use catalogue::text;
-use catalogue::backend::Backend;
+use catalogue::backend::SaleBackend;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use ledger::event::EventPlan;
 use ledger::orders::Order;
@@ -53,7 +53,7 @@ pub(crate) struct Seed {
 
 impl Seed {
     pub fn new(
-        backend: &dyn Backend,
+        backend: &dyn SaleBackend,
         event: EventId,
         buyer: BuyerId,
         home: ShardId,
@@ -74,7 +74,7 @@ impl Seed {
         }
     }
 
-    pub fn random(backend: &dyn Backend, home: ShardId) -> Self {
+    pub fn random(backend: &dyn SaleBackend, home: ShardId) -> Self {
         let mut bytes = [0; 32];
         backend.entropy(&mut bytes);
         Self {
@@ -87,7 +87,7 @@ impl Seed {
     /// Claims the shard of the plan's first seats as the buyer's home, unless they have one. Returns whether that changes the seed.
     async fn claim_home(
         &mut self,
-        context: &Context,
+        context: &SaleContext,
         event: &EventPlan,
         buyer: Claimant,
         plan: &plan::Plan,
@@ -111,7 +111,7 @@ impl Seed {
     }
 
     /// The order that this request has opened before, if it is a repetition.
-    pub async fn find_order(&self, context: &Context) -> Result<Option<Order>, Problem> {
+    pub async fn find_order(&self, context: &SaleContext) -> Result<Option<Order>, Problem> {
         if !self.keyed {
             return Ok(None);
         }

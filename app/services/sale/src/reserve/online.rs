@@ -6,7 +6,7 @@
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
-use base::{Context, idempotency};
+use base::{SaleContext, idempotency};
 use base::halls::Places;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
@@ -33,7 +33,7 @@ use super::plan::{Plan, named_seat, self};
 /// # Errors
 /// After `OUTCOME_UNKNOWN` the order may exist.
 pub async fn reserve(
-    context: &Context,
+    context: &SaleContext,
     caller: &Caller,
     key: Option<&str>,
     request: &ReserveRequest,
@@ -64,7 +64,7 @@ pub async fn reserve(
         context.read(seed.home, |_, _| ())?;
     }
     let replaced = match &request.replaces {
-        Some(id) => Box::pin(replace::replaced(context, event, buyer, id)).await?,
+        Some(id) => Box::pin(replace::replaced(&context.core()?, event, buyer, id)).await?,
         None => None,
     };
     let mut reservation = Reservation {
@@ -95,7 +95,7 @@ pub async fn reserve(
     let opened = reservation.hold(&plan, pass).await?;
     if reservation.voucher.is_some()
         && let FoundOrder::Open(order) =
-            Box::pin(wait_until_held(context, opened.id, buyer)).await?
+            Box::pin(wait_until_held(&context.core()?, opened.id, buyer)).await?
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
@@ -119,7 +119,7 @@ fn home_owner(mut buyer: BuyerId, key: Option<&str>) -> Claimant {
 
 /// A request whose event, voucher and replaced order have been looked up.
 struct Reservation<'a> {
-    context: &'a Context,
+    context: &'a SaleContext,
     record: &'a EventRecord,
     request: &'a ReserveRequest,
     seed: Seed,
@@ -141,7 +141,7 @@ impl Reservation<'_> {
             return Ok(None);
         };
         // Other shards may still hold their seats for it.
-        let found = wait_until_held(self.context, id, self.buyer).await;
+        let found = wait_until_held(&self.context.core()?, id, self.buyer).await;
         let FoundOrder::Open(order) = found.map_err(|_| outcome_unknown(id))? else {
             return Ok(None);
         };

@@ -2,7 +2,7 @@
 
 
 use api_types::problem::{Code, Problem};
-use base::Context;
+use base::SaleContext;
 use base::rejections::unexpected_receipt;
 use catalogue::text;
 use catalogue::backend::BackendError;
@@ -53,7 +53,7 @@ pub enum Failure {
 /// When a shard does not answer before `deadline`, the order is cancelled, unless the request is `keyed`:
 /// then a repeated request finds the same order and completes it.
 pub(crate) async fn open_order(
-    context: &Context,
+    context: &SaleContext,
     order: &NewOrder<'_>,
     keyed: bool,
     deadline: Instant,
@@ -90,7 +90,7 @@ pub(crate) async fn open_order(
 
 /// Holds the legs of an order that was opened with seats in other shards.
 async fn hold_legs(
-    context: &Context,
+    context: &SaleContext,
     order: &NewOrder<'_>,
     until: Timestamp,
     keyed: bool,
@@ -160,7 +160,7 @@ fn close(order: &NewOrder<'_>, why: CloseReason) -> Command {
 
 /// Releases the seats of an order that one shard refused. If this fails, the outbox relay reports the refusal
 /// to the home shard, which then closes the order itself.
-async fn close_refused(context: &Context, order: &NewOrder<'_>) {
+async fn close_refused(context: &SaleContext, order: &NewOrder<'_>) {
     let command = close(order, CloseReason::Refused);
     let deadline = context.config.limits.deadline;
     let closed = context.backend.propose(order.id.home(), command, deadline);
@@ -170,7 +170,7 @@ async fn close_refused(context: &Context, order: &NewOrder<'_>) {
 }
 
 /// Proposes to the order's home shard without delaying the answer, unless too many background tasks run.
-async fn propose_in_background(context: &Context, order: OrderId, command: Command) {
+async fn propose_in_background(context: &SaleContext, order: OrderId, command: Command) {
     let owned = context.clone();
     let proposal = async move {
         let deadline = owned.config.limits.deadline;

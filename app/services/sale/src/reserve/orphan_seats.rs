@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use api_types::problem::{Code, Problem};
-use base::Context;
+use base::SaleContext;
 use base::halls::seat_ids::seat_id;
 use catalogue::{EventRecord, seat_ids};
 use ledger::{SeatNo, SectionNo};
@@ -22,7 +22,7 @@ use super::plan::Plan;
 
 /// Checks the seats that a buyer has chosen. Those of `earlier`, the order that the request replaces, count as free.
 pub(crate) fn check(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     plan: &Plan,
     earlier: Option<&Order>,

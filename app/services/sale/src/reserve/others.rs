@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
-use base::Context;
+use base::SaleContext;
 use catalogue::EventRecord;
 use ledger::{BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp, version};
 use ledger::command::{HoldLeg, LegWant, Want};
@@ -34,7 +34,7 @@ impl Search<'_> {
     /// Up to [`ATTEMPTS_MAX`] groups of seats, the best one first. Empty if there are no others.
     pub fn attempts(
         &self,
-        context: &Context,
+        context: &SaleContext,
         record: &EventRecord,
     ) -> Result<Vec<Vec<LegWant>>, Problem> {
         let mut found = Vec::new();

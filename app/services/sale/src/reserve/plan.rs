@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
-use base::Context;
+use base::SaleContext;
 use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
 use catalogue::version::BEST_SEATS_BY_PRICE;
@@ -39,7 +39,7 @@ pub struct Plan {
 }
 
 pub(crate) fn plan(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     request: &ReserveRequest,
     seed: &Seed,
@@ -192,7 +192,7 @@ fn named_legs(
 /// See [`EventRecord::seat_rank`].
 type Rank = (u64, u64);
 
-fn rank(context: &Context, record: &EventRecord, tier: u16, price: u64) -> Rank {
+fn rank(context: &SaleContext, record: &EventRecord, tier: u16, price: u64) -> Rank {
     // The version is read only for hall plans.
     match record.details.chart.is_none() || context.backend.version() < BEST_SEATS_BY_PRICE {
         true => (tier.into(), price),
@@ -208,7 +208,7 @@ struct Candidate {
 }
 
 fn best_attempts(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     best: &BestAvailable,
     seed: &Seed,
@@ -345,7 +345,7 @@ fn excepted_seats(
 /// The standing areas that may have the wanted places, the best one first, for events without other ones. At events of earlier releases the
 /// buyer's home comes last, because a repeated request has to make the same attempts.
 fn standing_attempts(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     best: &BestAvailable,
     seed: &Seed,
@@ -382,7 +382,7 @@ fn standing_attempts(
 }
 
 fn candidates(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     best: &BestAvailable,
 ) -> Result<Vec<Candidate>, Problem> {
@@ -450,7 +450,7 @@ enum Free {
 const SIMILAR_DISTANCE: usize = 4;
 
 fn best_free(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     (shard, _, sections): &(ShardId, Rank, Vec<SectionNo>),
     best: &BestAvailable,

@@ -2,7 +2,7 @@
 
 
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
+use base::{SaleContext, rejections};
 use base::halls::seat_ids::seat_id;
 use catalogue::EventRecord;
 use ledger::Rejection;
@@ -12,7 +12,7 @@ use super::alternatives;
 use super::open_order::NewOrder;
 
 pub(crate) fn refusal(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     order: &NewOrder<'_>,
     why: Rejection,
@@ -38,7 +38,7 @@ pub(crate) fn refusal(
 
 /// The refusal of a seat that somebody else has.
 pub(crate) fn taken(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     legs: &[LegWant],
     why: Rejection,
@@ -48,7 +48,7 @@ pub(crate) fn taken(
 
 fn with_alternatives(
     taken: Problem,
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     legs: &[LegWant],
     why: Rejection,

@@ -3,7 +3,7 @@
 
 use api_types::problem::Problem;
 use api_types::reserve::ReserveRequest;
-use base::{Context, rejections};
+use base::{SaleContext, rejections};
 use base::identity::Caller;
 use catalogue::EventRecord;
 use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};
@@ -19,7 +19,7 @@ use super::plan::{ATTEMPTS_MAX, Plan};
 
 /// The code of the request, or else that of the order which it replaces.
 pub(crate) fn find(
-    context: &Context,
+    context: &SaleContext,
     caller: &Caller,
     record: &EventRecord,
     request: &ReserveRequest,
@@ -47,7 +47,7 @@ pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: 
 ///
 /// Many people can have the same code, so each begins to look at another seat.
 pub(crate) fn kept_plan(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     request: &ReserveRequest,
     code: Option<VoucherCode>,

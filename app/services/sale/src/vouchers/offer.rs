@@ -3,7 +3,7 @@
 
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::{DiscountView, OfferQuery, VoucherOfferView};
-use base::Context;
+use base::{Context, SaleContext};
 use base::events::parse_event_id;
 use base::halls::Places;
 use base::halls::seat_ids::seat_id;
@@ -55,7 +55,7 @@ pub async fn show(
 
 /// Those of the voucher's seats that nobody has, as this node knows.
 pub(crate) fn free_seats(
-    context: &Context,
+    context: &SaleContext,
     record: &EventRecord,
     voucher: &Voucher,
 ) -> Result<Vec<(SectionNo, SeatNo)>, Problem> {

@@ -2,7 +2,7 @@
 
 
 use api_types::problem::Problem;
-use base::Context;
+use base::SaleContext;
 use base::clients::Sender;
 use base::clients::request_rates::sender_of;
 use base::identity::Caller;
@@ -34,7 +34,7 @@ impl CodeTries {
     /// `VOUCHER_TRIES_MAX` after too many wrong codes.
     pub fn find(
         self,
-        context: &Context,
+        context: &SaleContext,
         rules: &EventRules,
         typed: &str,
     ) -> Result<Option<VoucherCode>, Problem> {
