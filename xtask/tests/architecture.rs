@@ -1,5 +1,5 @@
 //! Checks the structure that ARCHITECTURE.md describes against the code: crates import only crates that stand before
-//! them, and modules of different folders do not import each other in circles.
+//! them, and the folders of a crate depend on each other in one direction.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -28,15 +28,20 @@ fn members() -> Vec<String> {
         .collect()
 }
 
-fn package(member: &str) -> String {
-    let manifest = read(&root().join(member).join("Cargo.toml"));
-    let name = manifest.split("name = \"").nth(1).expect("a package name");
-    name.split('"').next().unwrap_or_default().to_owned()
+/// The name by which other crates import a member; `None` if none can.
+fn import_name(member: &str) -> Option<String> {
+    let (manifest, path) = (
+        read(&root().join("Cargo.toml")),
+        format!("path = \"{member}\""),
+    );
+    let line = manifest.lines().find(|line| line.contains(&path))?;
+    line.split(' ').next().map(str::to_owned)
 }
 
 #[test]
 fn crates_import_only_crates_before_them() {
     let members = members();
+    let names: Vec<_> = members.iter().map(|it| import_name(it)).collect();
     for (at, member) in members.iter().enumerate() {
         let manifest = read(&root().join(member).join("Cargo.toml"));
         let sections = manifest.split("\n[").filter(|section| {
@@ -45,7 +50,7 @@ fn crates_import_only_crates_before_them() {
         });
         let lines = sections.flat_map(str::lines);
         for name in lines.filter_map(|line| line.split(['.', ' ', '=']).next()) {
-            let imported = members.iter().position(|other| package(other) == name);
+            let imported = names.iter().position(|it| it.as_deref() == Some(name));
             assert!(
                 imported.is_none_or(|imported| imported < at),
                 "{member} imports {name}, which does not stand before it in Cargo.toml"
@@ -102,13 +107,83 @@ fn documents_name_only_files_that_exist() {
     assert!(missing.is_empty(), "{}", missing.join("\n"));
 }
 
+/// The cycles that are accepted between the folders of a crate. They may only shrink.
+const ACCEPTED_CYCLES: &[(&str, &str)] = &[];
+
 #[test]
-fn modules_of_different_folders_do_not_import_each_other_in_circles() {
-    let mut circles = Vec::new();
+fn the_folders_of_a_crate_depend_in_one_direction() {
+    let mut wrong = Vec::new();
     for member in members() {
-        circles.extend(Modules::of(&root().join(member).join("src")).circles());
+        let src = root().join(&member).join("src");
+        let modules = Modules::of(&src);
+        wrong.extend(modules.circles());
+        let graph = modules.folders();
+        let accepted = ACCEPTED_CYCLES.iter().filter(|(name, _)| *name == member);
+        let accepted = accepted.map(|(_, cycle)| cycle.split_whitespace().map(str::to_owned));
+        let accepted: BTreeSet<BTreeSet<_>> = accepted.map(Iterator::collect).collect();
+        // In the services, a top-level file counts as a folder.
+        let is_folder = |it: &String| src.join(it).is_dir() || member.starts_with("app/services");
+        let found = cycles(&graph).into_iter();
+        let found = found.map(|it| BTreeSet::from_iter(it.into_iter().filter(is_folder)));
+        let found: BTreeSet<_> = found.filter(|it| it.len() > 1).collect();
+        for cycle in found.difference(&accepted) {
+            let imports = cycle.iter().map(|it| (it, &graph[it]));
+            wrong.push(format!("{member}: {:?}", BTreeMap::from_iter(imports)));
+        }
+        let gone = accepted.difference(&found);
+        wrong.extend(gone.map(|cycle| format!("{member}: this cycle has changed: {cycle:?}")));
     }
-    assert!(circles.is_empty(), "{}", circles.join("\n"));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_cycle_between_folders_is_found_although_their_files_have_none() {
+    let cycles_of = |files: &[(&str, &str)]| {
+        let module = |(path, text): &(&str, &str)| {
+            let path: Vec<String> = path.split('/').map(str::to_owned).collect();
+            (path.clone(), Module::parse(text, &path, path[..1].to_vec()))
+        };
+        let files = files.iter().map(module).collect();
+        let modules = Modules { files };
+        assert_eq!(modules.circles(), [""; 0]);
+        cycles(&modules.folders()).len()
+    };
+    let ticket = "impl Context { pub fn ticket(&self) {} }";
+    let with = |text| {
+        let pay = ("orders/pay", "use crate::events::find::event;");
+        cycles_of(&[
+            pay,
+            ("orders/show", ticket),
+            ("events/find", ""),
+            ("events/sale", text),
+        ])
+    };
+    assert_eq!(with("use super::find;"), 0);
+    assert_eq!(with("use crate::orders::show::order;"), 1);
+    assert_eq!(with("fn f(context: &Context) { context\n.ticket() }"), 1);
+}
+
+type Graph<T> = BTreeMap<T, BTreeSet<T>>;
+
+/// The nodes to which one or more edges lead from `from`.
+fn reached<'a, T: Ord>(graph: &'a Graph<T>, from: &T) -> BTreeSet<&'a T> {
+    let (mut seen, mut open) = (BTreeSet::new(), Vec::from_iter(&graph[from]));
+    while let Some(next) = open.pop() {
+        if seen.insert(next) {
+            open.extend(&graph[next]);
+        }
+    }
+    seen
+}
+
+/// The largest sets of nodes that all reach each other.
+fn cycles(graph: &Graph<String>) -> BTreeSet<BTreeSet<String>> {
+    let cycle = |node| {
+        let others = reached(graph, node).into_iter();
+        let others = others.filter(|other| reached(graph, other).contains(node));
+        others.cloned().collect::<BTreeSet<_>>()
+    };
+    graph.keys().map(cycle).filter(|it| it.len() > 1).collect()
 }
 
 /// A crate's modules by their path (`["seats", "holds"]`), without inline test modules.
@@ -123,6 +198,9 @@ struct Module {
     exports: BTreeMap<String, Vec<String>>,
     /// Absolute paths that the module uses.
     uses: BTreeSet<Vec<String>>,
+    /// The methods that the module gives a context of the services, and those that it calls on one. They need no import.
+    methods: BTreeSet<String>,
+    calls: BTreeSet<String>,
 }
 
 impl Modules {
@@ -177,34 +255,38 @@ impl Modules {
         }
     }
 
+    /// The dependencies between the crate's folders and top-level files.
+    fn folders(&self) -> Graph<String> {
+        let mut graph = Graph::new();
+        for (name, module) in &self.files {
+            let Some(folder) = name.first() else { continue };
+            let imported = module.uses.iter().filter_map(|path| self.resolve(path, 0));
+            let called = self.files.iter();
+            let called = called.filter(|(_, other)| !other.methods.is_disjoint(&module.calls));
+            let targets = imported.chain(called.map(|(other, _)| other.clone()));
+            let targets = targets.filter_map(|target| target.into_iter().next());
+            let known: &mut BTreeSet<_> = graph.entry(folder.clone()).or_default();
+            known.extend(targets.filter(|target| target != folder));
+        }
+        graph
+    }
+
     /// One line for each import that closes a circle between two folders.
     fn circles(&self) -> Vec<String> {
-        let mut edges: BTreeMap<&Vec<String>, BTreeSet<Vec<String>>> = BTreeMap::new();
+        let mut edges = Graph::new();
         for (name, module) in &self.files {
             let targets = module.uses.iter().filter_map(|path| self.resolve(path, 0));
             // A module may use what its parents define, although they declare and re-export it.
             edges.insert(
-                name,
+                name.clone(),
                 targets.filter(|target| !name.starts_with(target)).collect(),
             );
         }
-        let reaches = |from: &Vec<String>, to: &Vec<String>| {
-            let (mut seen, mut open) = (BTreeSet::new(), vec![from.clone()]);
-            while let Some(next) = open.pop() {
-                if next == *to {
-                    return true;
-                }
-                if seen.insert(next.clone()) {
-                    open.extend(edges[&next].iter().cloned());
-                }
-            }
-            false
-        };
         let pairs = edges
             .iter()
-            .flat_map(|(from, to)| to.iter().map(move |to| (*from, to)));
+            .flat_map(|(from, to)| to.iter().map(move |to| (from, to)));
         let closing = pairs.filter(|(from, to)| {
-            self.files[*from].folder != self.files[*to].folder && reaches(to, from)
+            self.files[*from].folder != self.files[*to].folder && reached(&edges, to).contains(from)
         });
         closing
             .map(|(from, to)| format!("{} <-> {}", from.join("::"), to.join("::")))
@@ -268,10 +350,25 @@ impl Module {
                 ));
             }
         }
+        let is_context =
+            |it: &[&str]| it[0] == "impl" && ["Context", "SaleContext"].contains(&it[1]);
+        let extends_context = words.windows(2).any(is_context);
+        let methods = words
+            .windows(2)
+            .filter(|it| extends_context && it[0] == "fn");
+        let compact = code.replace(' ', "");
+        let receivers = ["context.", "self."]
+            .into_iter()
+            .take(1 + usize::from(extends_context));
+        let calls = receivers.flat_map(|receiver| compact.split(receiver).skip(1));
         Self {
             folder,
             exports,
             uses,
+            methods: methods.map(|it| it[1].to_owned()).collect(),
+            calls: calls
+                .filter_map(|it| Some(it.split_once('(')?.0.to_owned()))
+                .collect(),
         }
     }
 }

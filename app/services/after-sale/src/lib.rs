@@ -7,8 +7,7 @@ pub mod gate;
 pub mod history;
 pub mod holders;
 pub mod restore;
+pub mod standby;
 pub mod subscriptions;
 pub mod texts;
-pub mod waitlist;
 pub mod wallet;
-

@@ -3,7 +3,6 @@
 //! A batch calls the service for a single item once per item. Each of these calls can be repeated, so a batch stores nothing, and
 //! the client finishes it by sending it again.
 
-
 use std::time::Duration;
 
 use api_types::batches::{ItemRefusal, ItemStatus, KEY_CHARS_MAX};

@@ -1,6 +1,5 @@
 //! The right that a caller needs before a large request body is read. The service checks again, with what the body names.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::{ChosenHouse, Task};

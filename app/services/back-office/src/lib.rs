@@ -22,4 +22,3 @@ pub mod statement;
 pub mod tax;
 pub mod texts;
 pub mod vouchers;
-

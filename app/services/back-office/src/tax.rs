@@ -1,18 +1,17 @@
 //! The seller and the tax rates of an event or a house: validation and conversion to the API's types.
 
-
 use api_types::problem::Problem;
 use api_types::receipts::{Fee, Seller, Tax, TaxRate};
 use base::Context;
 use base::auth::Task;
 use base::events::parse_event_id;
 use base::identity::Caller;
-use catalogue::{EventDetails, version};
 use catalogue::backend::SYSTEM;
-use people::{HouseId, NotAnAddress};
+use catalogue::{EventDetails, version};
 use people::address::Address;
-use sale::receipts::vat_id;
+use people::{HouseId, NotAnAddress};
 use sale::receipts::address_fields::{ID_CHARS_MAX, LINE_CHARS_MAX, country, line, postcode};
+use sale::receipts::vat_id;
 
 /// No country has a higher tax.
 const RATE_MAX: u16 = 5_000;

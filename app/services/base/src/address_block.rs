@@ -1,6 +1,5 @@
 //! Blocks of IP addresses, as in `10.0.0.0/8`.
 
-
 use std::fmt;
 use std::net::IpAddr;
 use std::str::FromStr;

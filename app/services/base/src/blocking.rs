@@ -1,7 +1,5 @@
 //! Threads for work that would delay other requests: disk access and long calculations.
 
-
-
 /// Runs `work` on a thread for blocking calls. `None` if the node is stopping or the work panicked.
 #[allow(
     deprecated,

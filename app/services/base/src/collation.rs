@@ -1,9 +1,8 @@
 //! Alphabetical order by the rules of a language (Unicode Collation Algorithm with CLDR's tailorings).
 
-
-use icu_collator::{Collator, CollatorBorrowed, CollatorPreferences};
 use icu_collator::options::CollatorOptions;
 use icu_collator::preferences::CollationNumericOrdering;
+use icu_collator::{Collator, CollatorBorrowed, CollatorPreferences};
 use icu_locale_core::Locale;
 
 pub struct Collation(CollatorBorrowed<'static>);

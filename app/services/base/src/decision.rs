@@ -1,6 +1,5 @@
 //! The wait for commands that need other shards (ADR 0105). Backends call it, so services see only final outcomes.
 
-
 use std::time::Duration;
 
 use catalogue::backend::{BackendError, Committed, NoReplica, Shards, read};

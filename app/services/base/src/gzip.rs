@@ -1,6 +1,5 @@
 //! Compression with gzip.
 
-
 use std::io::{Read as _, Write as _};
 
 use bytes::Bytes;

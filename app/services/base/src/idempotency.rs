@@ -2,7 +2,6 @@
 //!
 //! The HTTP layer binds a key to its first request. Services derive the ids of what they create from it, so that they can be repeated.
 
-
 use api_types::problem::Problem;
 use catalogue::{CatalogueCommand, CatalogueReceipt, CatalogueRejection, KeyBinding, text};
 use hmac::{Hmac, KeyInit, Mac};

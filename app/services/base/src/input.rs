@@ -3,7 +3,6 @@
 //! A body that cannot be parsed is parsed a second time to find the field, so valid requests pay nothing for
 //! it.
 
-
 use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::text;
 use serde::de::DeserializeOwned;

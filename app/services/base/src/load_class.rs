@@ -1,7 +1,5 @@
 //! Load classes: the order in which requests are shed under overload.
 
-
-
 /// How early the requests of a route are shed under overload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LoadClass {

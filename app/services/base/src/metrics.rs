@@ -1,8 +1,7 @@
 //! Metrics of the services and the HTTP API: names, units, help texts and labels.
 
-
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::sync::atomic::AtomicI64;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use mail::MailMetrics;

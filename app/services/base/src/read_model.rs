@@ -3,16 +3,15 @@
 //! [`History`] is the port to a node's read model. No sale depends on it: a read model lags a little
 //! behind the ledgers, may be rebuilt, and may be missing.
 
-
 use std::sync::{Arc, OnceLock};
 
 use api_types::problem::{Code, Problem};
 use catalogue::AuditRecord;
 use catalogue::feed::FeedLine;
-use ledger::{BuyerId, EventId, OrderId, ShardId, TicketId, Timestamp};
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::seats::Ticket;
+use ledger::{BuyerId, EventId, OrderId, ShardId, TicketId, Timestamp};
 
 /// Lines of an answer, unless the request has a limit.
 const LINES_DEFAULT: usize = 200;

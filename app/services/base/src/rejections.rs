@@ -1,11 +1,10 @@
 //! Conversion of rejections of the ledger, the catalogue and the people's store to problems. The matches are exhaustive, so every
 //! new rejection needs a code to compile.
 
-
 use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::{CatalogueRejection, text};
-use ledger::{Rejection, Timestamp};
 use ledger::command::CloseReason;
+use ledger::{Rejection, Timestamp};
 use people::PeopleRejection;
 
 fn code(rejection: Rejection) -> Code {

@@ -1,6 +1,5 @@
 //! Answers that many clients ask for at the same time, computed once and shared for a moment.
 
-
 use std::collections::HashMap;
 use std::hash::Hash;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

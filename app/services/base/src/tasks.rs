@@ -1,7 +1,6 @@
 //! Background tasks that continue after a request is answered. Their number is bounded, and they end with the
 //! node.
 
-
 use std::future::Future;
 use std::sync::Arc;
 

@@ -1,7 +1,5 @@
 //! Checks of the texts that people enter.
 
-
-
 /// Whether people can read the text, and it has no second line.
 pub fn is_line(text: &str, chars_max: usize) -> bool {
     text.chars().count() <= chars_max

@@ -3,15 +3,14 @@
 //! Such an address is stored under the id of the order's buyer, so the people's store cannot find it for its owner. It is found here
 //! by decrypting all of them, which also covers those of earlier releases. Few orders have one.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::version::CUSTOMERS_ERASED;
 use ledger::{BuyerId, OrderId, Timestamp};
-use people::{AccountKind, PeopleCommand};
 use people::address::Address;
+use people::{AccountKind, PeopleCommand};
 use sale::orders::recipient::{MailTo, open_mail_to};
 
 /// Files of orders that are read under one lock.

@@ -2,4 +2,3 @@
 
 pub mod corrected_addresses;
 pub mod personal_data;
-

@@ -1,14 +1,16 @@
 //! Export and erasure of the caller's data.
 
-
-use api_types::accounts::{CustomerRecord, EarlierProfile, GivenAddress, GivenAnswers, Membership, PersonData, SessionView, WalletTicket};
+use api_types::accounts::{
+    CustomerRecord, EarlierProfile, GivenAddress, GivenAnswers, Membership, PersonData,
+    SessionView, WalletTicket,
+};
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::rights::role_name;
 use base::identity::{Caller, Role};
 use bytes::Bytes;
-use catalogue::text;
 use catalogue::backend::read_people;
+use catalogue::text;
 use ledger::OrderId;
 use people::{InvoiceAddress, PeopleCommand};
 use sale::accounts::me::me_view;
@@ -16,8 +18,8 @@ use sale::accounts::passkeys::protection::require_passkey_if_protected;
 use sale::orders::answers::stored::open_answers;
 use sale::receipts::recipients::open_recipients;
 
-use crate::waitlist::join::standby_of;
 use super::corrected_addresses;
+use crate::standby::join::standby_of;
 
 /// Everything that is stored about the caller, except what box offices have written about their orders.
 pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Problem> {

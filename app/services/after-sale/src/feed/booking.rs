@@ -1,6 +1,5 @@
 //! Rendering of a paid order with its tickets, payments, postings and documents.
 
-
 use api_types::feed::{BookingView, DocumentNumberView, ItemView, PaymentView, PostingView};
 use base::Context;
 use catalogue::{EventRecord, text};

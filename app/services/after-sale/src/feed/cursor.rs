@@ -1,6 +1,5 @@
 //! Positions in the feeds of all groups.
 
-
 use std::fmt;
 
 use base::Context;

@@ -1,6 +1,5 @@
 //! Limit of a caller's streams and long polls of the feed. Each of them scans the facts of all houses.
 
-
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 

@@ -14,5 +14,5 @@ pub use followers::{Follower, Followers};
 pub use read::{Batch, ReadError, ReadLimits, check_cluster, read};
 pub use reader::Reader;
 pub use scope::Scope;
-pub use view::{Renderer, fact_type, sale_name};
 pub(crate) use scope::owner;
+pub use view::{Renderer, fact_type, sale_name};

@@ -1,6 +1,5 @@
 //! Reading the feeds of all groups from a cursor on. Facts of one group keep their order, and groups are merged by time.
 
-
 use std::collections::{BTreeSet, VecDeque};
 
 use base::Context;

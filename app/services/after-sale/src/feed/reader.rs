@@ -1,6 +1,5 @@
 //! A request for the feed: its filters, its pages, and waiting for new facts.
 
-
 use std::time::Duration;
 
 use api_types::feed::{FactPage, FactType, FactsQuery};

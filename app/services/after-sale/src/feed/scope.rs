@@ -1,6 +1,5 @@
 //! The part of the feed that a reader gets: an event, a house, or everything.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::{ChosenHouse, Task};

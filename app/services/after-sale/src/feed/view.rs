@@ -1,6 +1,5 @@
 //! Rendering of facts for routes and webhooks. Views have no personal data and no ticket codes.
 
-
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::future::ready;
@@ -12,14 +11,14 @@ use api_types::problem::Problem;
 use base::Context;
 use base::archive::OpenEvent;
 use base::halls::seat_ids::seat_id;
-use catalogue::{EventRecord, text};
 use catalogue::feed::{EventFact, EventFactKind, Fact, FeedLine};
-use ledger::{BuyerId, EventId, Ledger, SeatNo, SectionNo, ShardId, TicketId};
+use catalogue::{EventRecord, text};
 use ledger::change::{Change, SeatChange};
 use ledger::event::Sale;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::scan::Movement;
 use ledger::seats::ticket_id;
+use ledger::{BuyerId, EventId, Ledger, SeatNo, SectionNo, ShardId, TicketId};
 use sale::orders::status;
 
 use super::booking::booking_view;

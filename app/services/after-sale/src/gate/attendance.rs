@@ -1,6 +1,5 @@
 //! Attendance statistics of an event, by door and time.
 
-
 use api_types::gate::{Arrivals, Attendance, Clash, Entry, Holder};
 use api_types::problem::Problem;
 use base::Context;

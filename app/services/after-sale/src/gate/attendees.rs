@@ -1,6 +1,5 @@
 //! The attendee list of an event, which can be printed as a fallback for scanners.
 
-
 use api_types::gate::{Attendee, Attendees, AttendeesQuery};
 use api_types::problem::{Code, Problem};
 use base::Context;

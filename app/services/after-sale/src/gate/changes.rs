@@ -1,27 +1,26 @@
 //! The feed of ticket changes that scanners follow.
 
-
 use api_types::gate::{ChangesAnswer, ChangesQuery, DoorCount, DoorQuery};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base::identity::Caller;
 use base::keys::code::ShortCode;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::EventRecord;
 use catalogue::feed::FeedLine;
-use ledger::{EventId, ShardId, TicketId};
 use ledger::change::Change;
 use ledger::scan::DoorNo;
 use ledger::seats::ticket_id;
+use ledger::{EventId, ShardId, TicketId};
 use sale::tickets::forms::{CodeForms, code_forms, refuses_old_codes};
 use sale::tickets::scans::change_by;
 use serde_json::{Value, json};
 
-use crate::history::feed::ShardPage;
 use super::door::{Door, Passed};
 use super::imported_details::open_details;
 use super::list::{cursor_text, parse_cursor};
+use crate::history::feed::ShardPage;
 
 /// Lines of a shard's feed that one request reads. Sales are among them.
 const LINES_MAX: usize = 1_000;

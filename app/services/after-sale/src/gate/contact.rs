@@ -1,6 +1,5 @@
 //! The last contact of scanners, replicated in the catalogue (ADR 0116). No request waits for it.
 
-
 use std::convert::Infallible;
 
 use base::Context;

@@ -1,12 +1,13 @@
 //! Scanner enrollment: a phone exchanges a setup code for a key.
 
-
 use api_types::gate::{DeviceAnswer, DeviceRequest};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::identity::key::ApiKey;
-use catalogue::{Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole, text};
+use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
+use catalogue::{
+    Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole, text,
+};
 use sha2::{Digest, Sha256};
 
 use super::scanners::has_lost_its_member;

@@ -1,6 +1,5 @@
 //! Scope of a scanner's request: one event and one door.
 
-
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
@@ -10,9 +9,9 @@ use base::Context;
 use base::auth::Task;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
-use ledger::{EventId, Ledger, ShardId};
 use ledger::limits::DOOR_NAME_BYTES_MAX;
 use ledger::scan::DoorNo;
+use ledger::{EventId, Ledger, ShardId};
 
 use super::door_rules::is_door_name;
 

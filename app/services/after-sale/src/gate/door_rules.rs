@@ -1,12 +1,11 @@
 //! Validation and views of the rules of an event's doors.
 
-
 use api_types::events::DoorRules;
 use api_types::problem::Problem;
 use catalogue::text;
 use catalogue::version::EXCLUSIVE_DOORS;
 use ledger::Timestamp;
-use ledger::limits::{DOORS_PER_EVENT_MAX, DOOR_NAME_BYTES_MAX};
+use ledger::limits::{DOOR_NAME_BYTES_MAX, DOORS_PER_EVENT_MAX};
 
 const SECTION_BYTES_MAX: usize = 400;
 

@@ -1,6 +1,5 @@
 //! Event details and admission rules for scanners.
 
-
 use api_types::events::DoorRules;
 use api_types::gate::{DoorQuery, GateEvent, OtherEventDate};
 use api_types::problem::Problem;

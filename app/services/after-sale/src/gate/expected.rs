@@ -1,6 +1,5 @@
 //! Valid tickets with their holders, for the attendee list and the search at doors.
 
-
 use std::sync::Arc;
 
 use api_types::problem::Problem;

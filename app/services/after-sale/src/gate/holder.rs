@@ -1,6 +1,5 @@
 //! The seat and the holder's name that a scanner shows for a ticket.
 
-
 use std::collections::HashMap;
 
 use api_types::gate::Holder;
@@ -8,8 +7,8 @@ use base::Context;
 use base::halls::Places;
 use base::people::profile::Profile;
 use catalogue::EventRecord;
-use ledger::{BuyerId, OrderId};
 use ledger::seats::Ticket;
+use ledger::{BuyerId, OrderId};
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::answers_of;
 
@@ -44,10 +43,8 @@ impl HolderNames {
         ticket: &Ticket,
     ) -> Option<String> {
         let answers = self.answers.entry((ticket.buyer, ticket.order));
-        let answers = answers.or_insert_with(|| {
-            answers_of(context, ticket.buyer, ticket.order)
-                .unwrap_or_default()
-        });
+        let answers = answers
+            .or_insert_with(|| answers_of(context, ticket.buyer, ticket.order).unwrap_or_default());
         answers.name(event, ticket.leg.into(), ticket.ordinal)
     }
 }

@@ -1,6 +1,5 @@
 //! Lookup of tickets that another system has sold.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::keys::code::ShortCode;

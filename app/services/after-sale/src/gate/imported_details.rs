@@ -1,6 +1,5 @@
 //! Details of an imported ticket, stored encrypted because they name people.
 
-
 use api_types::gate::Details;
 use base::Context;
 use base::keys::code::ShortCode;

@@ -1,6 +1,5 @@
 //! All tickets of an event, those that another system has sold included, for doors and for lists.
 
-
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -13,11 +12,11 @@ use base::keys::code::ShortCode;
 use base::people::profile::Profile;
 use base::pools::SharedResults;
 use catalogue::EventRecord;
-use ledger::{BuyerId, EventId, LegKey, OrderId, SectionNo, ShardId, TicketId};
 use ledger::gate::{Effect, ImportedRecord, Question, decide};
 use ledger::outcome::ScanResult;
 use ledger::scan::{FirstEntry, Movement, RecordedScan, Scan};
 use ledger::seats::{EventTickets, ListedTicket, Ticket, TicketState};
+use ledger::{BuyerId, EventId, LegKey, OrderId, SectionNo, ShardId, TicketId};
 use sale::tickets::forms::{CodeForms, code_forms};
 
 use super::door::{DoorNames, shards};

@@ -3,19 +3,18 @@
 //! Each ticket is named by a hash of its short code, and its details can be decrypted only with the short code: a lost phone tells
 //! nothing about people whom it has not scanned. The list is made once for all doors that ask at the same time.
 
-
 use std::collections::HashMap;
 use std::sync::Arc;
 
 use api_types::gate::{DoorQuery, Holder, TicketsDocument};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base::gzip::gzip;
 use base::halls::Places;
 use base::identity::Caller;
 use base::keys::code::ShortCode;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use catalogue::EventRecord;
 use flate2::Compression;

@@ -1,6 +1,5 @@
 //! Short-lived cache of ticket lists, shared by all doors of an event.
 
-
 use std::collections::HashMap;
 use std::sync::Arc;
 

@@ -1,6 +1,5 @@
 //! Matching of a steward's search text against names and seats.
 
-
 use api_types::problem::Problem;
 use charts::formats::words;
 

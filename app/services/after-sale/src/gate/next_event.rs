@@ -1,6 +1,5 @@
 //! Default event for operator commands, so that no id has to be copied.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};

@@ -1,12 +1,11 @@
 //! A house's switch that turns off predictable typed codes (ADR 0078).
 
-
 use api_types::problem::Problem;
-use base::{Context, rejections};
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
-use catalogue::{CatalogueCommand, House, text};
+use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
+use catalogue::{CatalogueCommand, House, text};
 
 /// Makes the doors of all events of the house refuse typed codes that were issued below cluster version 5.
 pub async fn refuse(

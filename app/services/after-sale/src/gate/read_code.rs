@@ -1,6 +1,5 @@
 //! Ticket lookup by any form of its code.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::archive::AnyEvent;

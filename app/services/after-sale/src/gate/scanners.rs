@@ -1,15 +1,14 @@
 //! Listing and revocation of an event's scanners (ADR 0079).
 
-
 use api_types::gate::{ScannerList, ScannerView};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
-use base::auth::{AuditContext, Task};
 use base::auth::rights::runs_doors;
+use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
-use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord, text};
 use futures::future::try_join_all;
 use people::HouseId;
 use sale::orders::contact::{Contact, contact};
@@ -87,7 +86,8 @@ async fn scanners_of(
     event: &EventRecord,
 ) -> Result<Vec<(KeyId, KeyRecord)>, Problem> {
     context.require(caller, Task::Doors, event)?;
-    context.backend
+    context
+        .backend
         .catch_up(SYSTEM, context.config.limits.deadline)
         .await?;
     let mut keys = context.backend.gate_keys(HouseId(event.organizer));

@@ -1,26 +1,25 @@
 //! Recording of scans. Admission is decided in the log.
 
-
 use std::collections::BTreeMap;
 
 use api_types::gate::{DoorQuery, ScanKind, ScanRequest, ScanView, ScansAnswer, ScansRequest};
 use api_types::problem::Problem;
-use base::{Context, rejections};
 use base::halls::Places;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::text;
 use futures::future::join_all;
-use ledger::{ShardId, Timestamp, version};
 use ledger::command::{Command, RecordScans, Scan};
 use ledger::outcome::{Receipt, ScanResult};
 use ledger::scan::{ScanAction, ScanId};
+use ledger::{ShardId, Timestamp, version};
 use sale::tickets::scans::{COPIED, refusal_of, result_name, scan_id};
 use sale::tickets::shown_code::code_key;
 
 use super::door::{Door, Passed, shards};
 use super::known_tickets::{KnownTicket, Opener};
 use super::list_cache::TicketLists;
-use super::read_code::{CodeContent, self};
+use super::read_code::{self, CodeContent};
 
 const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
 

@@ -1,6 +1,5 @@
 //! Attendee search at the door, for visitors without a ticket at hand.
 
-
 use api_types::gate::{DoorQuery, FoundTicket, FoundTickets, SearchQuery};
 use api_types::problem::Problem;
 use base::Context;

@@ -3,18 +3,17 @@
 //! The code is encrypted and contains everything, so that no node has to remember it. It works once: the phone's key gets the
 //! code's id, and a second phone finds that id taken.
 
-
 use api_types::gate::{SetupAnswer, SetupRequest};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use base::auth::{AuditContext, Task};
 use base::auth::rights::runs_doors;
+use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::{Caller, Role};
-use catalogue::{AuditEntry, EventRecord, KeyId, text, version};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::read_people;
+use catalogue::{AuditEntry, EventRecord, KeyId, text, version};
 use ledger::{BuyerId, EventId, Timestamp};
 use people::HouseId;
 use people::secrets::Purpose;

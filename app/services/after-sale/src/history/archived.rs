@@ -1,7 +1,6 @@
 //! The archive's share of a buyer's lists. It comes from the node's index and from a small part of each event's file, so the read
 //! model need not have these events, and no event is loaded.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -9,9 +8,9 @@ use api_types::history::PastEvent;
 use api_types::problem::Problem;
 use base::Context;
 use base::archive::MoveWatch;
-use catalogue::text;
 use catalogue::archive::{ArchiveKey, Holdings};
 use catalogue::backend::read_catalogue;
+use catalogue::text;
 use ledger::{BuyerId, EventId};
 
 /// The index takes a moment to add an event.

@@ -1,6 +1,5 @@
 //! The feed of one shard, addressed by the numbers of its changes. [`crate::feed`] reads all shards with one cursor.
 
-
 use std::ops::Range;
 
 use api_types::history::{FeedQuery, FeedView};

@@ -1,6 +1,5 @@
 //! The caller's orders and tickets, from the read model and the archive.
 
-
 use std::collections::BTreeMap;
 
 use api_types::history::{ListQuery, OrderList, OrderSummary, TicketList, TicketSummary};
@@ -12,19 +11,19 @@ use base::halls::Places;
 use base::halls::seat_ids::seat_id;
 use base::identity::Caller;
 use base::read_model::{OrderLine, PageRequest, parse_limit};
-use catalogue::text;
 use catalogue::archive::HeldTicket;
+use catalogue::text;
 use cluster::route::Router;
-use ledger::{EventId, OrderId, TicketId};
 use ledger::outcome::OrderPhase;
 use ledger::seats::{Ticket, TicketState};
+use ledger::{EventId, OrderId, TicketId};
 use sale::orders::status;
 use sale::tickets::delivery::delivered_later;
 use sale::tickets::forms::code_forms;
 use sale::tickets::show::{PASSED_ON, ticket_status};
 
-use crate::holders::offers::handed_to;
 use super::archived::{Archived, past_events};
+use crate::holders::offers::handed_to;
 
 fn page_request<Id>(
     query: &ListQuery,

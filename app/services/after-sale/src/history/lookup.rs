@@ -1,6 +1,5 @@
 //! Lookups for histories. The index lags, so its lines are completed with the newest facts, or with the catalogue's audit log.
 
-
 use base::Context;
 use base::context::query::query;
 use base::read_model::subject_of;

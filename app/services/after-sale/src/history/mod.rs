@@ -4,4 +4,3 @@ mod archived;
 pub mod feed;
 pub mod lists;
 pub mod lookup;
-

@@ -1,7 +1,6 @@
 //! Access to answers after a transfer: the recipient reads and changes those of their own tickets, and the buyer can no longer
 //! change the names on them. Orders without transfers are left to the parent module.
 
-
 use std::sync::Arc;
 
 use api_types::orders::{AnswersRequest, AnswersView};
@@ -13,12 +12,12 @@ use catalogue::EventRecord;
 use ledger::BuyerId;
 use ledger::orders::Order;
 use sale::events::questions::id_text;
-use sale::orders::{Answered, FoundOrder, holder_answers};
-use sale::orders::answers::{StoredAnswers, answer_question, catch_up_with_people, seats, view};
 use sale::orders::answers::names::{Seat, holder_of};
 use sale::orders::answers::stored::{answers_of, save_answers};
+use sale::orders::answers::{StoredAnswers, answer_question, catch_up_with_people, seats, view};
 use sale::orders::corrections::report_correction;
 use sale::orders::held_tickets::find_with_tickets;
+use sale::orders::{Answered, FoundOrder, holder_answers};
 
 /// Questions and answers for the tickets of an order, as far as the caller may see them.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<AnswersView, Problem> {
@@ -54,13 +53,14 @@ pub async fn change(
         ));
     }
     shared.apply(request)?;
-    save_answers(context, 
-            &shared.record,
-            shared.caller,
-            shared.order.id,
-            &shared.answers,
-        )
-        .await?;
+    save_answers(
+        context,
+        &shared.record,
+        shared.caller,
+        shared.order.id,
+        &shared.answers,
+    )
+    .await?;
     report_correction(context, shared.order.id).await?;
     shared.view(context)
 }

@@ -12,7 +12,7 @@ use api_types::problem::Problem;
 use base::Context;
 use base::identity::Caller;
 use ledger::limits::SEATS_PER_ORDER_MAX;
-use sale::tickets::show::{VisibleTicket, self};
+use sale::tickets::show::{self, VisibleTicket};
 
 /// Refuses a list without tickets, or with more than an order can have.
 pub fn check_count(field: &str, count: usize) -> Result<(), Problem> {

@@ -3,7 +3,6 @@
 //! Its token is encrypted and authenticated, so nothing is stored and it cannot be guessed. It grants no right to accept, and shows
 //! nothing unless the sender has a pending transfer to the recipient for the event.
 
-
 use api_types::after_sale::OfferPreview;
 use api_types::problem::{Code, Problem};
 use base::Context;

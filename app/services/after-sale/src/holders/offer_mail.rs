@@ -1,6 +1,5 @@
 //! Emails about ticket transfers. Plain text: the tickets themselves are on the recipient's page.
 
-
 use locale::Language;
 use locale::format::fill;
 use mail::Message;

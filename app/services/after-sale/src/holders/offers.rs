@@ -3,39 +3,38 @@
 //! Until then the tickets stay with their holder, who can withdraw the offer. The ledger changes the holder and the code in one log
 //! entry.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::after_sale::{AcceptRequest, OfferList, OfferRequest, OfferView, OfferedTickets};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::halls::Places;
 use base::halls::seat_ids::seat_id;
 use base::identity::Caller;
 use base::people::profile::Profile;
 use base::text_fields::is_line;
+use base::{Context, rejections};
 use catalogue::text;
-use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
 use ledger::command::{Command, TicketOffer};
 use ledger::quota::Claimant;
 use ledger::seats::{Ownership, Ticket, TicketState};
+use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
 use locale::Language;
 use locale::format::LocalTime;
 use mail::Message;
 use people::PeopleCommand;
 use people::address::Address;
 use sale::events::questions::question_view;
-use sale::mails::seat_words;
 use sale::mails::outbox::{queue_mail, queue_tickets};
-use sale::orders::{Answered, holder_answers, save_holder_answers};
+use sale::mails::seat_words;
 use sale::orders::contact::{Contact, contact};
+use sale::orders::{Answered, holder_answers, save_holder_answers};
 use sale::tickets::show::ticket_type;
 use sale::tickets::words::dated_name;
 
-use super::{check_count, own_tickets};
 use super::offer_link::OfferLink;
-use super::offer_mail::{Facts, self};
+use super::offer_mail::{self, Facts};
 use super::renew::{TRANSFERRED_MAX, check_revision};
+use super::{check_count, own_tickets};
 
 /// How long an offer is good, if the event is not earlier.
 const OFFER_MS: u64 = 14 * 86_400_000;
@@ -148,7 +147,9 @@ pub async fn create(
     context.propose_people(command).await?;
     // A recipient who has an account keeps its language.
     let language = contact(context, recipient).map_or(language, |_| context.language_of(recipient));
-    let found = tickets.iter().map(|ticket| ticket_by_id(context, ticket.id()));
+    let found = tickets
+        .iter()
+        .map(|ticket| ticket_by_id(context, ticket.id()));
     let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);
     let page = context.config.shop.public_url.as_ref();
@@ -167,14 +168,15 @@ pub async fn create(
         &LocalTime::new(until, &record.details.time_zone).deadline(language),
         page.as_deref(),
     );
-    send_mail(context, 
-            record.plan.event,
-            recipient,
-            address.to_string(),
-            message,
-            until,
-        )
-        .await?;
+    send_mail(
+        context,
+        record.plan.event,
+        recipient,
+        address.to_string(),
+        message,
+        until,
+    )
+    .await?;
     Ok(())
 }
 
@@ -251,8 +253,7 @@ async fn send_end(
         false => offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts),
     };
     let until = context.backend.now().plus_ms(OFFER_MS);
-    send_mail(context, event, reader, to.email, message, until)
-        .await
+    send_mail(context, event, reader, to.email, message, until).await
 }
 
 /// Accepts tickets, all or none.
@@ -330,8 +331,7 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
         let facts = facts(&Places::of(context, &record)?, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = context.backend.now().plus_ms(OFFER_MS);
-        send_mail(context, event, giver, to.email, message, until)
-            .await?;
+        send_mail(context, event, giver, to.email, message, until).await?;
     }
     Ok(())
 }
@@ -405,7 +405,10 @@ pub async fn accept_offer(
 }
 
 /// Tickets that a person got from others or is offered, in all shards.
-pub(crate) fn handed_to(context: &Context, person: BuyerId) -> Result<Vec<(Ticket, Ownership)>, Problem> {
+pub(crate) fn handed_to(
+    context: &Context,
+    person: BuyerId,
+) -> Result<Vec<(Ticket, Ownership)>, Problem> {
     let mut found = Vec::new();
     for shard in context.router()?.shards() {
         let now = context.backend.now();

@@ -1,13 +1,12 @@
 //! Replacement of a ticket code that was copied or published.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::tickets::{RenewRequest, TicketView};
-use base::{Context, rejections};
 use base::auth::Task;
 use base::identity::{Caller, Role};
+use base::{Context, rejections};
 use ledger::{Command, Receipt, version};
-use sale::tickets::show::{REVISIONS_MAX, self};
+use sale::tickets::show::{self, REVISIONS_MAX};
 
 /// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.
 const RENEWED_BY_HOLDER_MAX: u16 = 20;

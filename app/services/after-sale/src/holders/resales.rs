@@ -1,20 +1,19 @@
 //! Resale listings. A ticket stays valid until a buyer has paid for its seat; then the seller is refunded to the original
 //! payment method.
 
-
 use std::collections::BTreeSet;
 
 use api_types::after_sale::{ResaleRequest, ResoldTickets};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::text;
-use ledger::{BuyerId, EventId, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version};
 use ledger::command::{Command, Resale};
 use ledger::seats::Ticket;
+use ledger::{BuyerId, EventId, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version};
 use sale::events::holder_rules::end_of_resale;
-use sale::orders::{companions, origin};
 use sale::orders::held_tickets::reserved_until;
+use sale::orders::{companions, origin};
 
 use super::own_tickets;
 
@@ -122,8 +121,7 @@ pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(),
             continue;
         };
         // A listing under earlier terms cannot be made again, so it stays unless it would end too late.
-        let has_terms =
-            (rules.resale).is_some_and(|terms| terms.kept_share == known.kept_share);
+        let has_terms = (rules.resale).is_some_and(|terms| terms.kept_share == known.kept_share);
         if !has_terms && known.until < until {
             continue;
         }

@@ -1,20 +1,19 @@
 //! Self-service returns under the event's rules, refunded to the original payment method or as store credit.
 
-
 use api_types::after_sale::ReturnRequest;
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::identity::Caller;
-use ledger::{BuyerId, IssuerId, OrderId, Rejection, TicketId, version};
+use base::{Context, rejections};
 use ledger::after_sale::Returned;
 use ledger::command::Command;
 use ledger::credit::Credit;
+use ledger::{BuyerId, IssuerId, OrderId, Rejection, TicketId, version};
 use sale::events::holder_rules::{have_returns_ended, stated_refund};
 use sale::orders::{companions, origin, status};
 
-use super::own_tickets;
 use super::offers::{announce_end, known_ticket};
+use super::own_tickets;
 use super::resales::resell;
 
 /// Returns tickets, and begins the refund to the payment of their order.

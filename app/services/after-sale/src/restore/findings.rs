@@ -1,13 +1,12 @@
 //! Texts of a repair's findings, for operators.
 
-
 use base::Context;
 use base::halls::seat_ids::seat_id;
-use catalogue::{repairs, text};
 use catalogue::backend::read_catalogue;
-use ledger::{EventId, OrderId, SectionKey};
+use catalogue::{repairs, text};
 use ledger::outcome::LegSeats;
 use ledger::repair::Finding;
+use ledger::{EventId, OrderId, SectionKey};
 
 /// `None` for a finding about an event that was deleted.
 pub(super) fn describe(context: &Context, finding: &Finding) -> Option<repairs::Finding> {

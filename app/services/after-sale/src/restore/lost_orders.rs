@@ -2,7 +2,6 @@
 //!
 //! The provider knows only the id of an order. So the buyer is known if the order was reserved before the cut.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use ledger::{BuyerId, EventId, OrderId};
@@ -12,8 +11,8 @@ use sale::mails::outbox::queue_mail;
 use sale::orders::recipient::recipient_of;
 use sale::tickets::words::{dated_name, order_name};
 
-use crate::texts::LostOrderTexts;
 use super::Returned;
+use crate::texts::LostOrderTexts;
 
 /// How long the email is worth sending.
 const MAIL_MS: u64 = 14 * 86_400_000;
@@ -69,7 +68,6 @@ impl LostOrder<'_> {
         };
         let mail = message.seal(&context.config.people, context.random_bytes());
         let until = context.backend.now().plus_ms(MAIL_MS);
-        queue_mail(context, self.event, self.buyer, mail, until)
-            .await
+        queue_mail(context, self.event, self.buyer, mail, until).await
     }
 }

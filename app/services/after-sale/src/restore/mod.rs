@@ -13,15 +13,17 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
-use catalogue::{Actor, AuditEntry, text};
 use catalogue::restores::{RECONCILE_ACTION, end_reconciliation};
-use ledger::{Command, OrderId, Rejection, Timestamp, version};
+use catalogue::{Actor, AuditEntry, text};
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptKey, DisputeStatus, ReturnedSum};
-use payments::{AttemptName, Dispute, DisputeNotice, ListedPayment, PaymentOrigin, PaymentPage, attempt_of_key};
+use ledger::{Command, OrderId, Rejection, Timestamp, version};
+use payments::{
+    AttemptName, Dispute, DisputeNotice, ListedPayment, PaymentOrigin, PaymentPage, attempt_of_key,
+};
 use sale::checkout::credit::gather_granted;
 use sale::orders::origin::{Loss, carried_money};
-use sale::payment_reports::{carry_losses, current_sum, recorded_dispute, report_unpaid_credit};
+use sale::payment_notices::{carry_losses, current_sum, recorded_dispute, report_unpaid_credit};
 
 pub use shard_repair::repair_shards;
 

@@ -1,6 +1,5 @@
 //! The rounds in which repaired shards are compared with the others and with the payment provider ([`ledger::repair`]).
 
-
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
@@ -9,11 +8,11 @@ use catalogue::CatalogueCommand;
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::repairs::Finding;
 use cluster::route::{own_shards, registrar};
-use ledger::{Command, Ledger, OrderId, ShardId, Timestamp};
 use ledger::command::RepairStep;
 use ledger::repair::{ProviderPayment, Round, next_round};
+use ledger::{Command, Ledger, OrderId, ShardId, Timestamp};
 use payments::ProviderState;
-use sale::payment_reports::current_sum;
+use sale::payment_notices::current_sum;
 
 use super::{Returned, findings, list_payments, record};
 

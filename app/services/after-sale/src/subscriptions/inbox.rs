@@ -6,7 +6,6 @@
 //!
 //! Invariant: every wanted fact from the worker's cursor up to `Inbox::scanned` is in `items` or being delivered.
 
-
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -16,8 +15,8 @@ use catalogue::subscriptions::{State, Subscription};
 use ledger::ShardId;
 use tokio::sync::Notify;
 
-use crate::feed::Cursor;
 use super::view::{cursor_of, position_of};
+use crate::feed::Cursor;
 
 /// Facts in memory for one receiver. The others wait in the feed.
 pub(super) const ITEMS_MAX: usize = 256;

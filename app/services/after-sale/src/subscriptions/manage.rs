@@ -1,23 +1,27 @@
 //! Creating, reading, changing and deleting the subscriptions of a house. All of it needs the right `house`.
 
-
 use std::sync::Arc;
 
 use api_types::problem::Problem;
-use api_types::subscriptions::{DeliveryLog, NewSubscription, SignatureScheme, SubscriptionChange, SubscriptionList, SubscriptionSecret, SubscriptionView};
-use base::{Context, rejections};
+use api_types::subscriptions::{
+    DeliveryLog, NewSubscription, SignatureScheme, SubscriptionChange, SubscriptionList,
+    SubscriptionSecret, SubscriptionView,
+};
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
 use base::input::id_of_key;
+use base::{Context, rejections};
 use bytes::Bytes;
-use catalogue::{CatalogueCommand, CatalogueRejection, text, version};
 use catalogue::backend::SYSTEM;
-use catalogue::subscriptions::{ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId, self};
+use catalogue::subscriptions::{
+    self, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId,
+};
+use catalogue::{CatalogueCommand, CatalogueRejection, text, version};
 
-use crate::feed::Cursor;
 use super::receiver;
 use super::settings::apply_change;
 use super::view::{attempt_view, position_of, secret_view, subscription_view};
+use crate::feed::Cursor;
 
 pub async fn list(
     context: &Context,

@@ -1,13 +1,12 @@
 //! Ids and bodies of the messages that receivers get.
 
-
 use api_types::problem::Problem;
 use api_types::subscriptions::TEST_TYPE;
 use base::Context;
 use base::input::id_of_key;
-use catalogue::text;
 use catalogue::feed::FeedLine;
 use catalogue::subscriptions::SubscriptionId;
+use catalogue::text;
 use ledger::ShardId;
 use serde::Serialize;
 use serde_json::json;

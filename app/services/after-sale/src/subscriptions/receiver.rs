@@ -3,15 +3,14 @@
 //! The receiver reads the house's facts on that admin's authority, so it gets nothing while they are no admin. This follows from the
 //! members at each moment, and no removal, change of role or erasure has to update subscriptions.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::rights::{is_admin, is_organizer};
 use base::identity::{Caller, Role};
 use bytes::Bytes;
-use catalogue::{CatalogueCommand, version};
 use catalogue::backend::read_people;
 use catalogue::subscriptions::{Admin, ReceiverUrl, Settings, Subscription};
+use catalogue::{CatalogueCommand, version};
 use people::secrets::Purpose;
 
 /// # Errors

@@ -1,22 +1,21 @@
 //! Messages on request: a replay of the feed, one fact again, and a test message.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::subscriptions::{QueuedMessage, ReplayRequest, ResendRequest, SubscriptionView};
 use base::Context;
 use base::auth::AuditContext;
 use base::identity::Caller;
-use catalogue::{CatalogueCommand, text};
 use catalogue::backend::SYSTEM;
 use catalogue::deliveries::{FactNumber, Message};
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::Subscription;
+use catalogue::{CatalogueCommand, text};
 use ledger::{ShardId, Timestamp};
 
-use crate::feed::{ClusterMark, Cursor, ReadError, ReadLimits, Scope, fact_type, self};
 use super::manage::{current, find, request_id, update};
 use super::message::test_id;
 use super::view::{position_of, subscription_view};
+use crate::feed::{self, ClusterMark, Cursor, ReadError, ReadLimits, Scope, fact_type};
 
 /// Moves the subscription's cursor. A disabled subscription stays disabled.
 pub async fn replay(

@@ -3,7 +3,6 @@
 //! The first pauses are short and grow by half, so that a receiver that fails at random delays its queue by milliseconds per
 //! message. With doubling pauses, the expected delay at a failure rate of 50 % would be bounded only by the longest pause.
 
-
 use ledger::Timestamp;
 
 use super::transport::WebhookAnswer;

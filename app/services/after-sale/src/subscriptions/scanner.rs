@@ -4,7 +4,6 @@
 //! fact. A round has at most two reads of bounded size: one for the subscription that is least behind, and one for the others in
 //! turn. Replays and slow receivers therefore neither delay the others nor occupy the node.
 
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -14,9 +13,9 @@ use catalogue::feed::FeedLine;
 use catalogue::subscriptions::SubscriptionId;
 use ledger::ShardId;
 
-use crate::feed::{Cursor, ReadError, ReadLimits, fact_type, owner, self};
 use super::inbox::{Channel, ITEMS_MAX, Item};
 use super::settings::accepts;
+use crate::feed::{self, Cursor, ReadError, ReadLimits, fact_type, owner};
 
 const SCANNED_PER_READ_MAX: usize = 10_000;
 

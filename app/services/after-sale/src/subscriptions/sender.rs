@@ -3,7 +3,6 @@
 //! Every entry of the system group costs the shards' leaders work. Progress of all subscriptions is therefore one command a second at
 //! most, and positions that have only skipped facts are committed rarely. A new leader repeats what was not committed.
 
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,8 +16,8 @@ use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
 
-use super::receiver;
 use super::inbox::Channel;
+use super::receiver;
 use super::scanner::Scanner;
 use super::transport::WebhookTransport;
 use super::worker::Worker;

@@ -1,14 +1,13 @@
 //! Validation of a subscription's settings, and the filter that they describe.
 
-
 use api_types::feed::FactType;
 use api_types::problem::{Code, Problem};
 use api_types::subscriptions::{DEFAULT_TYPES, SubscriptionChange};
 use base::Context;
 use base::identity::Caller;
 use base::input::at_most;
-use catalogue::text;
 use catalogue::subscriptions::{DESCRIPTION_CHARS_MAX, Settings, State, TYPES_MAX, URL_BYTES_MAX};
+use catalogue::text;
 use ledger::EventId;
 use people::HouseId;
 

@@ -1,10 +1,9 @@
 //! Secrets and signatures of Standard Webhooks. Secrets are derived when they are needed, and never stored.
 
-
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use catalogue::text;
 use catalogue::subscriptions::{Scheme, Subscription};
+use catalogue::text;
 use ed25519_dalek::{Signer, SigningKey};
 use hmac::{Hmac, KeyInit, Mac};
 use ledger::Timestamp;

@@ -1,6 +1,5 @@
 //! The port through which webhooks reach their receivers.
 
-
 use futures::future::BoxFuture;
 
 /// A signed `POST` with a JSON body. It has no `Debug`, because the URL can contain a token.

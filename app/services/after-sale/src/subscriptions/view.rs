@@ -1,16 +1,18 @@
 //! Subscriptions as the API shows them, and their positions as cursors.
 
-
 use api_types::problem::Problem;
-use api_types::subscriptions::{DeliveryAttempt, DeliveryOutcome, SignatureScheme, SubscriptionSecret, SubscriptionStatus, SubscriptionView};
+use api_types::subscriptions::{
+    DeliveryAttempt, DeliveryOutcome, SignatureScheme, SubscriptionSecret, SubscriptionStatus,
+    SubscriptionView,
+};
 use base::Context;
-use catalogue::text;
 use catalogue::deliveries::{Attempt, AttemptOutcome, FeedPosition};
 use catalogue::subscriptions::{Scheme, State, Subscription};
+use catalogue::text;
 
-use crate::feed::{ClusterMark, Cursor};
 use super::receiver;
 use super::signing::verification_key;
+use crate::feed::{ClusterMark, Cursor};
 
 pub(super) fn cursor_of(position: &FeedPosition) -> Cursor {
     Cursor {

@@ -1,26 +1,25 @@
 //! Delivery to one receiver: one request at a time, in the order of the inbox. A message that fails is repeated before any later one.
 
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
 use base::Context;
 use base::metrics::Kind;
-use catalogue::text;
 use catalogue::deliveries::{Attempt, AttemptOutcome, FactNumber, Message, Retry};
 use catalogue::subscriptions::{State, Subscription};
+use catalogue::text;
 use ledger::Timestamp;
 use tokio::time::{Instant, sleep_until, timeout};
 
-use crate::feed::{ClusterMark, Scope};
-use super::receiver;
 use super::inbox::{Channel, Item};
 use super::message::Payload;
+use super::receiver;
 use super::replay::read_fact;
 use super::retry::{RETRY_PERIOD_MS, pause_ms};
 use super::signing::signatures;
 use super::transport::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
+use crate::feed::{ClusterMark, Scope};
 
 /// Bounds the pause that an earlier leader has begun, whose clock may have been wrong.
 const INHERITED_PAUSE_MS_MAX: u64 = 3_600_000;

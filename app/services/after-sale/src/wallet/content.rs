@@ -1,6 +1,5 @@
 //! A ticket as wallets show it: the same facts as on the printed one.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
@@ -14,8 +13,8 @@ use locale::Language;
 use locale::format::{LocalTime, chair_name};
 use sale::events::about::place_line;
 use sale::mails::holder_rules;
-use sale::orders::type_label;
 use sale::orders::answers::stored::answers_of;
+use sale::orders::type_label;
 use sale::tickets::show::{FoundTicket, describe};
 use sale::tickets::words::{Words, order_name};
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};

@@ -1,13 +1,12 @@
 //! Signed passes for Apple Wallet, and links for Google Wallet.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use api_types::wallet::{BundleQuery, WalletLink};
-use base::{Context, blocking};
 use base::auth::Task;
 use base::identity::Caller;
+use base::{Context, blocking};
 use catalogue::{EventRecord, text};
 use ledger::outcome::OrderPhase;
 use locale::Language;
@@ -16,8 +15,8 @@ use sale::orders::held_tickets::{find_with_tickets, held_tickets};
 use sale::tickets::delivery::check_delivered;
 use sale::tickets::show::{FoundTicket, find_any, find_visible};
 use sha2::{Digest, Sha256};
+use wallets::apple::{self, BUNDLE_PASSES_MAX, UpdateService};
 use wallets::{Ticket, google};
-use wallets::apple::{BUNDLE_PASSES_MAX, UpdateService, self};
 
 use super::content::content;
 use super::pictures::WalletPictures;

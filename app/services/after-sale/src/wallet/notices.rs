@@ -4,7 +4,6 @@
 //! The people's store has a hash of what each phone shows. The leader of the system group compares it with what the ticket shows now,
 //! so no change can be forgotten, whoever made it and however often the leader changes.
 
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,12 +11,12 @@ use std::time::Duration;
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::backend::read_people;
-use futures::{StreamExt, stream};
 use futures::future::BoxFuture;
+use futures::{StreamExt, stream};
 use ledger::TicketId;
 use ledger::event::Sale;
-use people::{PassNotice, PeopleCommand, WalletDeviceId};
 use people::secrets::Purpose;
+use people::{PassNotice, PeopleCommand, WalletDeviceId};
 use sha2::{Digest, Sha256};
 
 /// Pause between two comparisons of all tickets.

@@ -1,6 +1,5 @@
 //! The pictures on tickets in Apple Wallet, prepared once for all tickets of a house.
 
-
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 

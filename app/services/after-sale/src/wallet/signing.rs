@@ -1,6 +1,5 @@
 //! Availability of the wallets: a key is configured and has not expired.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use wallets::apple::PassCertificate;

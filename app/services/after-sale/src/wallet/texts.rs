@@ -1,6 +1,5 @@
 //! The words on tickets in Apple Wallet. Google Wallet has its own.
 
-
 use locale::Language;
 use wallets::apple::Labels;
 

@@ -4,17 +4,16 @@
 //! The protocol lets a phone name a tag of what it has. The tag is a hash of everything that its tickets show, so the cluster has to
 //! remember no times of changes.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use api_types::wallet::{DeviceLog, UpdatedPasses, UpdatedSince};
 use base::Context;
-use catalogue::text;
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::text;
 use ledger::TicketId;
-use people::{PeopleCommand, WalletPass};
 use people::secrets::Purpose;
+use people::{PeopleCommand, WalletPass};
 use sale::tickets::show::{FoundTicket, find_any};
 use sha2::{Digest, Sha256};
 

@@ -4,7 +4,6 @@
 //! it has sent at that time. Any other date, such as one from another node, gets the whole pass. Dates increase with each
 //! change, so a proxy that compares them (RFC 9110, section 13.1.3) does not withhold one.
 
-
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 

@@ -3,4 +3,3 @@
 mod restore;
 mod seal;
 pub mod worker;
-

@@ -1,15 +1,14 @@
 //! The way back from the archive: each shard of the event gets its slice through its log, and then the catalogue makes the event live.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::archive::calculate;
 use base::caches::archives::OpenArchive;
 use base::metrics::Kind;
-use catalogue::text;
+use base::{Context, rejections};
 use catalogue::archive::{ArchiveCommand, ArchivedEvent};
+use catalogue::text;
 use futures::future::try_join_all;
 use ledger::{Command, Receipt, Rejection, ShardId};
 

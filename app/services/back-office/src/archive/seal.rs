@@ -3,24 +3,23 @@
 //! Safety: a shard accepts a seal only when its messages about the event are acknowledged, and a message that arrives breaks the seal.
 //! If all seals are intact after the last one was committed, no message is in flight, and the event cannot change any more.
 
-
 use std::time::Duration;
 
 use after_sale::gate::imported_details::open_details;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
-use base::archive::{calculate, unreadable};
 use base::archive::policy::check_settled;
+use base::archive::{calculate, unreadable};
 use base::metrics::Kind;
+use base::{Context, rejections};
 use bytes::Bytes;
-use catalogue::{CatalogueCommand, CatalogueReceipt, EventRecord, text, version};
-use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
 use catalogue::archive::file::EventFile;
+use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
+use catalogue::{CatalogueCommand, CatalogueReceipt, EventRecord, text, version};
 use futures::future::try_join_all;
-use ledger::{Command, EventId, Ledger, Outcome, Rejection};
 use ledger::archive::{ArchiveMark, MarkState};
+use ledger::{Command, EventId, Ledger, Outcome, Rejection};
 
 /// The limit of a log entry.
 const COMMAND_BYTES_MAX: usize = 1 << 20;

@@ -2,7 +2,6 @@
 //!
 //! It keeps nothing that a new leader would need. Commands of a former leader are refused by their seal.
 
-
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,9 +9,9 @@ use std::time::Duration;
 use api_types::problem::Problem;
 use base::Context;
 use base::metrics::Kind;
-use catalogue::{text, version};
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{read, read_catalogue};
+use catalogue::{text, version};
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;

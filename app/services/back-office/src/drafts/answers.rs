@@ -1,6 +1,5 @@
 //! Drafts as clients read them.
 
-
 use api_types::drafts::{DraftSummary, DraftView};
 use api_types::problem::{Code, Problem};
 use catalogue::{Draft, DraftId, text};

@@ -1,6 +1,5 @@
 //! What a draft contains: fields of the request that creates an event.
 
-
 use api_types::events::CreateRequest;
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Tax;

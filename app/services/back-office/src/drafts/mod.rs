@@ -12,18 +12,20 @@ use std::sync::Arc;
 
 use api_types::drafts::{DeleteQuery, DraftList, DraftView, NewDraft, SavedDraft};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, ChosenHouse, Rights, Task};
 use base::identity::Caller;
 use base::input::id_of_key;
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DRAFT_BYTES_MAX, Draft, DraftId, text};
+use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
+use catalogue::{
+    AuditEntry, CatalogueCommand, CatalogueReceipt, DRAFT_BYTES_MAX, Draft, DraftId, text,
+};
 use ledger::EventId;
 use people::HouseId;
 use serde_json::Value;
 
-use answers::{draft_summary, draft_view};
 use crate::tax::house_tax;
+use answers::{draft_summary, draft_view};
 
 /// A draft, and the fields around it.
 pub const REQUEST_BYTES_MAX: usize = DRAFT_BYTES_MAX + 1_024;
@@ -201,7 +203,11 @@ async fn catch_up_with_drafts(context: &Context) -> Result<(), Problem> {
 
 /// # Errors
 /// `DRAFT_UNKNOWN`, also for a draft of somebody else.
-async fn own_draft(context: &Context, caller: &Caller, id: &str) -> Result<(DraftId, Arc<Draft>), Problem> {
+async fn own_draft(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+) -> Result<(DraftId, Arc<Draft>), Problem> {
     caller.require_all_events()?;
     let unknown = || Problem::new(Code::DRAFT_UNKNOWN, "it may have been published or deleted");
     let id = text::parse_id(id).map(DraftId).ok_or_else(unknown)?;

@@ -3,18 +3,17 @@
 //! The event's id is derived from the draft's house and id. So a draft becomes at most one event, and a repeated request finds that
 //! event after the draft is gone.
 
-
 use api_types::drafts::{DeleteQuery, PublishRequest};
 use api_types::events::CreatedAnswer;
 use api_types::problem::{Code, Problem};
-use base::{Context, input, rejections};
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
+use base::{Context, input, rejections};
 use catalogue::{CatalogueRejection, DraftId, text};
 use people::HouseId;
 
-use crate::events::create::{Creation, create, created_answer, event_of_key};
 use super::own_draft;
+use crate::events::create::{Creation, create, created_answer, event_of_key};
 
 /// The `Idempotency-Key` from which the id of a draft's event is derived. It never changes.
 pub(super) fn publish_key(draft: DraftId) -> String {

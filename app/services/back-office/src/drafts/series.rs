@@ -3,7 +3,6 @@
 //! The id of each draft is derived from the series' key and the date, and the id of its event from the draft's. A repeated request
 //! therefore creates nothing twice.
 
-
 use api_types::batches::{DATES_MAX, DateResult, SeriesAnswer, SeriesRequest};
 use api_types::drafts::{NewDraft, PublishRequest};
 use api_types::problem::Problem;
@@ -15,11 +14,11 @@ use catalogue::{DraftId, EventDetails, EventRecord, text, version};
 use ledger::{EventId, Timestamp};
 use people::HouseId;
 
+use super::publish::{publish, publish_key};
+use super::{catch_up_with_drafts, draft_of_key, new_draft_content, store_new};
 use crate::batch::{TimeBudget, check_key, check_length};
 use crate::events::create::event_of_key;
 use crate::events::production::check_date;
-use super::{catch_up_with_drafts, draft_of_key, new_draft_content, store_new};
-use super::publish::{publish, publish_key};
 
 /// Copies an event to other dates. `key` is the request's `Idempotency-Key`.
 pub async fn create(

@@ -1,17 +1,16 @@
 //! Validation of an event's description.
 
-
 use after_sale::gate::door_rules;
 use api_types::events::About;
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use catalogue::{DocumentId, EventDetails, text};
-use ledger::{ShardId, Timestamp, version};
 use ledger::event::AfterSale;
+use ledger::{ShardId, Timestamp, version};
 
-use crate::tax::read_tax;
-use super::questions;
 use super::holder_rules::apply_rules;
+use super::questions;
+use crate::tax::read_tax;
 
 const LINE_CHARS_MAX: usize = 200;
 

@@ -1,10 +1,11 @@
 //! Archiving and restoring of events by organizers and operators, and the list of archived events. Nothing here loads a file.
 
-
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use api_types::events::{ArchiveState, ArchiveView, ArchivedList, ArchivedQuery, ArchivedSummary, ListQuery};
+use api_types::events::{
+    ArchiveState, ArchiveView, ArchivedList, ArchivedQuery, ArchivedSummary, ListQuery,
+};
 use api_types::problem::Problem;
 use base::Context;
 use base::archive::{AnyEvent, request_archive, request_restore};
@@ -12,11 +13,11 @@ use base::auth::{AuditContext, ChosenHouse, Task};
 use base::clients::Client;
 use base::events::{parse_event_id, unknown};
 use base::identity::Caller;
-use catalogue::{AuditEntry, text};
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{SYSTEM, read_catalogue};
-use ledger::{EventId, Timestamp};
+use catalogue::{AuditEntry, text};
 use ledger::event::Sale;
+use ledger::{EventId, Timestamp};
 use locale::format::known;
 use people::HouseId;
 use sale::events::filter::Filter;

@@ -3,27 +3,29 @@
 //! The hall never changes. When name, place or time change, people who have tickets get a mail. The start is fixed once the event has
 //! begun, and everything else once the event and its sale are over.
 
-
 use after_sale::holders::resales::reschedule_resales;
 use api_types::events::{ChangeAnswer, ChangeQuery, ChangeRequest};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent, EventRecord, ProductionId, text};
+use base::{Context, rejections};
 use catalogue::version::{PREVIOUS, PRODUCTIONS, RETURNS_END};
+use catalogue::{
+    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, ChangeDetails,
+    CorrectEvent, EventRecord, ProductionId, text,
+};
 use ledger::{EventId, Timestamp};
 use sale::events::about::place_line;
 use sale::receipts::facts;
 
-use crate::office::reservations::deadline::shorten_reservations;
-use crate::tax::check_rates;
-use super::{changing_codes, production, ticket_types};
 use super::about::apply_about;
 use super::correct::corrected_plan;
 use super::holder_rules::check_rules;
 use super::request::check_names;
 use super::reschedule::follow_start;
+use super::{changing_codes, production, ticket_types};
+use crate::office::reservations::deadline::shorten_reservations;
+use crate::tax::check_rates;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;

@@ -1,6 +1,5 @@
 //! The setting for rotating ticket codes. It is fixed once a ticket is sold, because buyers may have printed their codes.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;

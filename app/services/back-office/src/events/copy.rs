@@ -1,16 +1,17 @@
 //! An event as the request that creates another one like it.
 
-
 use std::collections::BTreeMap;
 
-use api_types::events::{Amount, CategoryPrice, CreateRequest, HeldBack, QueueRequest, SectionRequest, TicketTypeRequest};
+use api_types::events::{
+    Amount, CategoryPrice, CreateRequest, HeldBack, QueueRequest, SectionRequest, TicketTypeRequest,
+};
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::{EventRecord, TicketType, seat_ids, text};
 use charts::Hall;
-use ledger::{SeatNo, Timestamp};
 use ledger::event::{DrawRules, Grid, Layout, SectionPlan};
+use ledger::{SeatNo, Timestamp};
 use sale::events::about::about_view;
 
 use super::request::default_release_window_s;

@@ -2,7 +2,6 @@
 //!
 //! A corrected event is checked like a new one. Whoever has reserved seats pays what was shown, and tickets stay valid.
 
-
 use api_types::events::{ChangeRequest, CreateRequest, SectionCorrection, SectionRequest};
 use api_types::problem::{Code, Problem};
 use base::Context;

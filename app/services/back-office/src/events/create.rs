@@ -1,35 +1,34 @@
 //! Creation of an event, or a dry run of it. Its sections are assigned to shards, which never changes afterwards.
 
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api_types::events::{CreateRequest, CreatedAnswer, EventView, TicketTypeRequest};
 use api_types::problem::{Code, FieldCause, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::caches::halls::LoadedHall;
 use base::events::wait_until_installed;
 use base::halls::load_hall;
 use base::identity::Caller;
 use base::input::id_of_key;
-use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
+use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
 use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
-use ledger::{EventId, ShardId, version};
 use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
+use ledger::{EventId, ShardId, version};
 use sale::events::browse::EventSnapshot;
 use sale::receipts::facts;
 use sha2::{Digest, Sha256};
 
-use crate::tax::{check_rates, house_tax};
-use super::payment_rate;
 use super::about::apply_about;
 use super::holder_rules::check_rules;
+use super::payment_rate;
 use super::request::{ValidSection, validate_event};
+use crate::tax::{check_rates, house_tax};
 
 /// The result of [`create`].
 pub enum Creation {

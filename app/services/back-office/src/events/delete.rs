@@ -1,11 +1,10 @@
 //! Deletion of an event of which nothing was sold.
 
-
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord, text};
 
 /// Deletes an event.

@@ -1,6 +1,5 @@
 //! Validation of an event's rules for transfers, returns and resale.
 
-
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
 use base::Context;

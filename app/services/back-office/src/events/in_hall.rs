@@ -1,6 +1,5 @@
 //! The sections of an event in a hall with a plan.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::events::{CategoryPrice, HeldBack, PRICE_MAX};

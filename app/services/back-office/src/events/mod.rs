@@ -22,4 +22,3 @@ mod reschedule;
 pub mod sale;
 mod shift;
 pub(crate) mod ticket_types;
-

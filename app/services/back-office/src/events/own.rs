@@ -1,6 +1,5 @@
 //! The list of the events that the caller runs.
 
-
 use api_types::events::{EventList, ListQuery};
 use api_types::problem::Problem;
 use base::Context;

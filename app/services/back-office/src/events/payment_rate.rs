@@ -1,6 +1,5 @@
 //! Limit of a waiting room's admission rate: what the account at the payment provider can serve.
 
-
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use ledger::EventId;

@@ -2,16 +2,15 @@
 //!
 //! Requests name another event, never a production's id. So only events of the same house can share one.
 
-
 use std::sync::Arc;
 
 use api_types::problem::Problem;
 use api_types::productions::PRODUCTION_DATES_MAX;
-use base::{Context, rejections};
 use base::auth::Task;
 use base::identity::Caller;
-use catalogue::{CatalogueRejection, EventDetails, EventRecord, ProductionId, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::{CatalogueRejection, EventDetails, EventRecord, ProductionId, text};
 use ledger::EventId;
 
 use crate::vouchers::inherit::{copy_to, is_inherited};

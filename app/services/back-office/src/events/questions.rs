@@ -1,6 +1,5 @@
 //! Validation of the questions for ticket holders.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;

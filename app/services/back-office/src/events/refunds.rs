@@ -1,6 +1,5 @@
 //! Progress of an event's refunds, and the refunds that have failed.
 
-
 use std::collections::BTreeSet;
 
 use api_types::events::{FailedRefundView, RefundsAnswer};
@@ -8,9 +7,9 @@ use api_types::problem::Problem;
 use base::Context;
 use base::auth::Task;
 use base::identity::Caller;
-use ledger::{Ledger, OrderId};
 use ledger::outcome::OrderPhase;
 use ledger::payments::{Attempt, AttemptKey};
+use ledger::{Ledger, OrderId};
 use sale::orders::every::orders_of_event;
 
 use crate::office::cancelled::ended_reservations;

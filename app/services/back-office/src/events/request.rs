@@ -1,6 +1,5 @@
 //! Validation of the request that creates an event. Every refusal names the offending field.
 
-
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
@@ -9,9 +8,13 @@ use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::{seat_ids, text};
 use charts::Hall;
 use cluster::route::SHARDS_MAX;
-use ledger::{SeatNo, ShardId};
 use ledger::event::{AfterSale, DrawRules, EventRules, Grid, Layout, QueueRules, Sale};
-use ledger::limits::{HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORDER_MAX, SEATS_PER_SECTION_MAX, SECTIONS_PER_EVENT_MAX, STANDING_CAPACITY_MAX, TICKET_TYPES_MAX};
+use ledger::limits::{
+    HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX,
+    SEATS_PER_ORDER_MAX, SEATS_PER_SECTION_MAX, SECTIONS_PER_EVENT_MAX, STANDING_CAPACITY_MAX,
+    TICKET_TYPES_MAX,
+};
+use ledger::{SeatNo, ShardId};
 
 use super::in_hall;
 

@@ -2,7 +2,6 @@
 //!
 //! Whatever the rules are, nobody gets more for a ticket than was paid, and passing it on costs nothing.
 
-
 use api_types::problem::Problem;
 use catalogue::EventDetails;
 use ledger::Timestamp;

@@ -3,7 +3,6 @@
 //! The doors, the end of the event, the ends of its sale, of transfers and of returns, and the times of single doors keep their distance
 //! to the beginning. A delay within the day leaves them as they are, unless the beginning would pass one of them.
 
-
 use api_types::events::About;
 use catalogue::{EventDetails, text};
 use ledger::Timestamp;

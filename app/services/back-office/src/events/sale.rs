@@ -1,14 +1,15 @@
 //! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener, through
 //! [`change_sale`].
 
-
 use api_types::events::{SaleAnswer, SaleRequest};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::read_catalogue;
+use catalogue::{
+    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord, text,
+};
 use ledger::Timestamp;
 use ledger::event::{EventRules, Sale};
 use sale::events::sale_state::state;

@@ -1,6 +1,5 @@
 //! Shift of an event's times to another beginning, for copies and for postponed events.
 
-
 use catalogue::EventDetails;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;

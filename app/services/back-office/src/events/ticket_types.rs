@@ -3,7 +3,6 @@
 //! Orders store a type's number, so types are only appended, and retired instead of removed. Requests select them by name, because
 //! the numbers can differ between the dates of a production.
 
-
 use api_types::events::{PRICE_MAX, TicketTypeChange};
 use api_types::problem::Problem;
 use base::halls::Places;

@@ -1,17 +1,16 @@
 //! Listing and deletion of hall plans, and their summaries and faults in responses.
 
-
 use std::collections::BTreeSet;
 
 use api_types::halls::{ChartAnswer, ChartCategory, ChartList, ChartSummary, ListQuery};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::clients::Client;
 use base::collation::Collation;
 use base::identity::{Caller, Role};
-use catalogue::{CatalogueCommand, DocumentFormat, DocumentId, text, version};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::{CatalogueCommand, DocumentFormat, DocumentId, text, version};
 use charts::{Cause, Faults, Hall, Section};
 use people::HouseId;
 use serde_json::Value;

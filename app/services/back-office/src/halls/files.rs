@@ -1,13 +1,14 @@
 //! Descriptions of documents for the catalogue, and the conversion into files of those that an earlier release has stored.
 
-
 use api_types::problem::{Code, Problem};
-use base::{Context, blocking, rejections};
 use base::halls::image;
+use base::{Context, blocking, rejections};
 use bytes::Bytes;
-use catalogue::{CatalogueCommand, CatalogueRejection, DocumentFile, DocumentFormat, DocumentId, version};
 use catalogue::backend::read_catalogue;
 use catalogue::blobs::{BlobKind, Copies};
+use catalogue::{
+    CatalogueCommand, CatalogueRejection, DocumentFile, DocumentFormat, DocumentId, version,
+};
 use serde::Deserialize;
 
 /// The name of a hall plan; `None` for other documents.

@@ -1,6 +1,5 @@
 //! Import of a hall plan from an uploaded file.
 
-
 use api_types::halls::{ChartAnswer, UploadQuery};
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -11,8 +10,8 @@ use catalogue::{text, version};
 use charts::formats::{Draft, Format, Options, Side};
 use people::HouseId;
 
-use super::upload;
 use super::charts::{chart_answer, refusal, written};
+use super::upload;
 
 /// Validates a hall plan and stores it for `house`, which [`upload::authorize`] has returned.
 ///

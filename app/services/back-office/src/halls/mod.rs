@@ -6,4 +6,3 @@ pub mod import;
 pub mod pictures;
 mod scale;
 pub mod upload;
-

@@ -1,6 +1,5 @@
 //! Upload of the pictures of events and houses.
 
-
 use api_types::halls::PictureAnswer;
 use api_types::problem::{Code, Problem};
 use base::Context;

@@ -1,14 +1,13 @@
 //! Normalization of uploaded pictures: downscaling, rotation, and removal of metadata such as the location.
 
-
 use std::io::Cursor;
 
 use base::halls::Picture;
 use base::halls::image::recognise;
 use bytes::Bytes;
-use image::{DynamicImage, ImageDecoder, ImageReader, Limits, Rgba, RgbaImage};
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::FilterType;
+use image::{DynamicImage, ImageDecoder, ImageReader, Limits, Rgba, RgbaImage};
 
 /// Buyers load it on phones, and every node keeps it in memory.
 const STORED_BYTES_MAX: usize = 1 << 20;

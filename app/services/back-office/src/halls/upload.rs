@@ -1,15 +1,14 @@
 //! Upload of a document: as a file, or below cluster version 5 in pieces into the catalogue.
 
-
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{ChosenHouse, Task};
 use base::identity::Caller;
+use base::{Context, rejections};
 use bytes::Bytes;
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobKind, Copies};
 use catalogue::version::{DOCUMENT_FILES, DOCUMENT_OWNERS};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
 use people::HouseId;
 
 use super::files::describe;

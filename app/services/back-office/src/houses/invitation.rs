@@ -1,6 +1,5 @@
 //! The invitation email for a new member. It names the email address, because the invitation is bound to it.
 
-
 use base::Context;
 use bytes::Bytes;
 use catalogue::backend::read_people;
@@ -59,7 +58,9 @@ pub(super) fn invitation_mail(
     if !shop.sends_mail {
         return Bytes::new();
     }
-    let known = read_people(&*context.backend, |people, _| people.person(person).cloned());
+    let known = read_people(&*context.backend, |people, _| {
+        people.person(person).cloned()
+    });
     let profile = known.and_then(|known| context.open_profile(&known.profile).ok());
     let mail = Invited {
         to: address.to_string(),

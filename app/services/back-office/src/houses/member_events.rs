@@ -2,17 +2,16 @@
 //!
 //! A request with an empty list is refused, because its sender may have meant no event rather than all.
 
-
 use std::collections::BTreeSet;
 
 use api_types::houses::{InvitationRequest, MemberChange};
 use api_types::problem::Problem;
 use base::Context;
-use catalogue::text;
 use catalogue::backend::read_people;
+use catalogue::text;
 use ledger::{BuyerId, EventId};
-use people::{HouseId, HouseRole};
 use people::limits::EVENTS_PER_MEMBER_MAX;
+use people::{HouseId, HouseRole};
 
 pub(super) fn of_invitation(
     context: &Context,

@@ -1,17 +1,16 @@
 //! Members as other members see them: with the invited email address. An invitation must not reveal whether that address
 //! has an account, or its owner's name.
 
-
 use api_types::houses::MemberView;
 use base::Context;
 use base::auth::rights::role_name;
 use base::identity::{Caller, Role};
 use bytes::Bytes;
-use catalogue::text;
 use catalogue::backend::read_people;
+use catalogue::text;
 use ledger::{BuyerId, EventId};
-use people::{HouseId, HouseRole, Member};
 use people::secrets::Purpose;
+use people::{HouseId, HouseRole, Member};
 use serde::{Deserialize, Serialize};
 
 /// What other members know of one.
@@ -61,7 +60,11 @@ pub fn members_of(context: &Context, caller: &Caller, house: HouseId) -> Vec<Sto
     })
 }
 
-pub(super) fn view_of_member(context: &Context, caller: &Caller, found: &StoredMember) -> MemberView {
+pub(super) fn view_of_member(
+    context: &Context,
+    caller: &Caller,
+    found: &StoredMember,
+) -> MemberView {
     let is_you = found.person == caller.person;
     let Contact { email, name } = match is_you {
         true => invited_contact(context, caller),

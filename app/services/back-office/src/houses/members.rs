@@ -1,22 +1,23 @@
 //! Members of a house: invitations, roles and removal.
 
-
 use after_sale::gate::scanners::revoke_orphaned_scanners;
 use api_types::houses::{InvitationRequest, MemberChange, MemberList, MemberView};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
-use base::auth::{AuditContext, ChosenHouse, Task};
 use base::auth::rights::role_named;
+use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
-use catalogue::{AuditEntry, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{AuditEntry, text};
 use ledger::{BuyerId, EventId};
-use people::{HouseId, Invitation, PeopleCommand};
 use people::address::Address;
+use people::{HouseId, Invitation, PeopleCommand};
 
-use super::member_events;
 use super::invitation::invitation_mail;
-use super::member_view::{Contact, founder, invited_contact, members_of, seal_contact, view_of_member};
+use super::member_events;
+use super::member_view::{
+    Contact, founder, invited_contact, members_of, seal_contact, view_of_member,
+};
 use super::own::house_name;
 
 const ROLES: &str = "everything, sale, box_office, gate or numbers";
@@ -74,8 +75,13 @@ pub async fn invite(
     let about = audit_details((house, person), &request.role, &invitation.events);
     let entry = audit.entry(context, "house.invite", about);
     revoke_orphaned_scanners(context, &audit, house).await?;
-    change_members(context, house, entry, PeopleCommand::Invite(Box::new(invitation)))
-        .await?;
+    change_members(
+        context,
+        house,
+        entry,
+        PeopleCommand::Invite(Box::new(invitation)),
+    )
+    .await?;
     let member = member_of(context, &caller, house, person)?;
     Ok(member)
 }
@@ -171,7 +177,11 @@ fn member_revision(context: &Context, house: HouseId, person: BuyerId) -> u64 {
     })
 }
 
-async fn current_revision(context: &Context, house: HouseId, person: BuyerId) -> Result<u64, Problem> {
+async fn current_revision(
+    context: &Context,
+    house: HouseId,
+    person: BuyerId,
+) -> Result<u64, Problem> {
     catch_up_with_members(context).await?;
     Ok(member_revision(context, house, person))
 }
@@ -183,7 +193,9 @@ async fn change_members(
     entry: AuditEntry,
     command: PeopleCommand,
 ) -> Result<(), Problem> {
-    let outcome = context.propose_for(Some(house), Some(entry), command).await?;
+    let outcome = context
+        .propose_for(Some(house), Some(entry), command)
+        .await?;
     let refused = |rejection| rejections::people(rejection, context.backend.now());
     outcome.map_err(refused)?;
     catch_up_with_members(context).await

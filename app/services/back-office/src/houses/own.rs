@@ -1,21 +1,20 @@
 //! Reading and changing the caller's house.
 
-
 use api_types::houses::{Face, HouseChange, HouseSummary, HouseView, ShowQuery};
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Tax;
-use base::{Context, rejections};
-use base::auth::{AuditContext, ChosenHouse, Rights, Task};
 use base::auth::rights::role_name;
+use base::auth::{AuditContext, ChosenHouse, Rights, Task};
 use base::identity::{Caller, Role};
-use catalogue::{CatalogueCommand, EarlierLogo, HOUSE_BYTES_MAX, House, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::version::DOCUMENTS_FIXED;
-use people::{HouseId, HouseRole};
+use catalogue::{CatalogueCommand, EarlierLogo, HOUSE_BYTES_MAX, House, text};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
+use people::{HouseId, HouseRole};
 
-use crate::tax::read_house_tax;
 use super::profile::apply_change;
+use crate::tax::read_house_tax;
 
 /// Texts with many ends of lines and quotation marks are longer in JSON.
 pub const REQUEST_BYTES_MAX: usize = 2 * HOUSE_BYTES_MAX;

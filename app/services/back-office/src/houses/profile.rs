@@ -1,6 +1,5 @@
 //! Validation of changes to an organizer profile.
 
-
 use api_types::houses::Face;
 use api_types::problem::Problem;
 use base::Context;

@@ -2,14 +2,13 @@
 //!
 //! It reads only the local replica of the system group, so it never waits. It grants nothing: each route checks rights itself.
 
-
 use api_types::houses::HouseView;
 use base::Context;
 use base::archive::AnyEvent;
 use base::auth::{ChosenHouse, Rights, Task};
 use base::identity::Caller;
-use ledger::{EventId, Timestamp};
 use ledger::event::Layout;
+use ledger::{EventId, Timestamp};
 use people::HouseId;
 use sale::orders::contact::{Contact, contact};
 

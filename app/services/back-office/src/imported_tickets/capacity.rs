@@ -3,7 +3,6 @@
 //! The tickets are in all shards and the houses in the catalogue, so the node that takes an import decides, before it stores the first
 //! ticket. Imports at the same moment can exceed the cap by a list each.
 
-
 use std::collections::BTreeMap;
 
 use after_sale::gate::imported_details::{plain_details, ticket_id};

@@ -1,6 +1,5 @@
 //! Erasure of the names and seats of imported tickets at the end of their retention period.
 
-
 use after_sale::gate::imported::shard;
 use after_sale::gate::imported_details::open_details;
 use api_types::gate::{Details, PreviewTicket};

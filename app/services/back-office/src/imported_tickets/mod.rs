@@ -10,17 +10,17 @@ use after_sale::gate::imported_details::{open_details, seal_details, ticket_id};
 use api_types::gate::{Details, ImportAnswer, PreviewTicket};
 use api_types::imports::{ImportQuery, ListFinding};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::address_block::AddressBlock;
 use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
 use base::keys::code::ShortCode;
+use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::{EventRecord, text};
-use ledger::version;
 use ledger::command::{Command, ImportedTicket};
 use ledger::limits::IMPORTS_PER_COMMAND_MAX;
+use ledger::version;
 
 use crate::list_import::{Choices, ListKind, tickets};
 

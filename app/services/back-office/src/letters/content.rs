@@ -1,6 +1,5 @@
 //! Subject, body and audience of an announcement, stored encrypted like all emails.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::text_fields::{is_line, lines};

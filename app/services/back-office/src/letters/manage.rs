@@ -1,26 +1,25 @@
 //! Sending, previewing and listing announcements.
 
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api_types::letters::{LetterList, LetterView, LettersQuery, NewLetter};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::AuditContext;
 use base::identity::Caller;
 use base::input::id_of_key;
-use catalogue::{EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{EventRecord, text};
 use ledger::{BuyerId, EventId};
-use people::{HouseId, LetterId, LetterPart, PeopleCommand};
 use people::limits::PERSONS_PER_COMMAND_MAX;
+use people::{HouseId, LetterId, LetterPart, PeopleCommand};
 
-use crate::lists::access::{events_to_read, record_access};
-use crate::lists::query::parse_events;
 use super::content::Content;
 use super::recipients::recipients;
 use super::view::{StoredLetter, letter_view};
+use crate::lists::access::{events_to_read, record_access};
+use crate::lists::query::parse_events;
 
 /// A text of 10,000 characters, each of which takes up to 12 bytes.
 pub const REQUEST_BYTES_MAX: usize = 160 << 10;

@@ -1,6 +1,5 @@
 //! Recipients of an announcement: the holders of valid tickets that match its filter.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
@@ -9,13 +8,13 @@ use base::archive::OpenEvent;
 use base::halls::Places;
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
-use ledger::{BuyerId, EventId, OrderId};
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, EventId, OrderId};
 use sale::mails::holders::holder_at;
 use sale::orders::recipient::lacks_address;
 
-use crate::lists::source;
 use crate::lists::query::Chosen;
+use crate::lists::source;
 
 /// People with an address, each once: a person is the owner of an address.
 pub async fn recipients(

@@ -1,13 +1,12 @@
 //! The queue of announcement emails that are due, read from the people's store.
 
-
 use std::time::Duration;
 
 use api_types::problem::Problem;
 use base::Context;
 use base::people::profile::Profile;
-use catalogue::text;
 use catalogue::backend::{BackendError, SYSTEM, read_people, take_turns};
+use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::{BuyerId, EventId, OrderId};

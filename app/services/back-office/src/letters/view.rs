@@ -1,6 +1,5 @@
 //! Announcements in responses.
 
-
 use api_types::letters::{LetterView, WrittenView};
 use api_types::problem::{Code, Problem};
 use base::Context;

@@ -1,6 +1,5 @@
 //! The announcement email to one recipient: the organizer's text, the reason for receiving it, and the legal links.
 
-
 use std::fmt::Write as _;
 
 use base::Context;
@@ -10,8 +9,8 @@ use locale::format::fill;
 use mail::Message;
 use sale::mails::{FONT, escaped};
 
-use crate::texts::AnnouncementTexts;
 use super::content::Content;
+use crate::texts::AnnouncementTexts;
 
 /// Signs behind an address that belong to the sentence.
 const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];

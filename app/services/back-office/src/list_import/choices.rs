@@ -1,6 +1,5 @@
 //! The caller's corrections, parsed from the query.
 
-
 use std::collections::BTreeMap;
 
 use api_types::batches::TICKETS_PER_GUEST_MAX;

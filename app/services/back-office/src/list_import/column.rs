@@ -1,6 +1,5 @@
 //! One column: its heading, a sample of its cells, and tests of that sample.
 
-
 use std::collections::BTreeSet;
 
 use api_types::imports::ColumnMeaning;
@@ -12,7 +11,9 @@ use super::content::{count, has_digit, is_digits, is_listed, is_negative, tidy};
 use super::dates::{has_date, is_date, is_occasion, is_time, is_timestamp};
 use super::headings::Rating;
 use super::shape::GROUPS_MAX;
-use super::status_words::{AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no};
+use super::status_words::{
+    AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no,
+};
 use super::terms::{PRODUCT_WORDS, Term, Terms, names_detail};
 use super::validity::of_value;
 

@@ -1,11 +1,10 @@
 //! Assignment of one meaning to each column: by its heading and cells, and then by the caller's choice.
 
-
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, PreviewColumn};
 use api_types::imports::ColumnMeaning::*;
+use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, PreviewColumn};
 
 use super::choices::{Choices, ListKind};
 use super::column::{Column, RemarkTest};

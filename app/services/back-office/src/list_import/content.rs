@@ -1,6 +1,5 @@
 //! Tests and conversions of single cells.
 
-
 use charts::formats::{clean, label};
 
 /// No cell that is used is longer, so the rest of one is not examined.

@@ -1,6 +1,5 @@
 //! Recognition of dates in subheadings and cells. Dates are only told apart, never parsed.
 
-
 use charts::formats::words;
 
 use super::content::{has_digit, is_digits, is_listed};

@@ -3,7 +3,6 @@
 //! No doubt decides. Each becomes a status of its column in the preview, which the caller lists as valid or void. Until then, a
 //! blocking one is a fault, and any other is a question beside which the row counts as valid (ADR 0125).
 
-
 use api_types::imports::{FindingCode, ListPreview, PreviewStatus};
 use spreadsheets::Row;
 

@@ -1,6 +1,5 @@
 //! Notes, questions and faults of a list, with their English sentences.
 
-
 use api_types::batches::TICKETS_PER_GUEST_MAX;
 use api_types::imports::{FindingCode, ListFinding};
 use charts::Cause;

@@ -1,6 +1,5 @@
 //! Parser of a guest's line, such as `Noor Haddad +1, noor@example.org`.
 
-
 use charts::formats::words;
 
 use super::content::{is_digits, is_listed};

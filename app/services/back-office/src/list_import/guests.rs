@@ -1,6 +1,5 @@
 //! Guests from the rows of a table, or from lines such as `Noor Haddad +1, noor@example.org`.
 
-
 use api_types::batches::{GUESTS_MAX, GuestRequest, TICKETS_PER_GUEST_MAX};
 use api_types::imports::{ColumnMeaning, FindingCode, GuestListPreview, PreviewParty};
 use base::text_fields::is_line;
@@ -14,7 +13,7 @@ use super::guest_line::Line;
 use super::parties::{Habits, may_be_party};
 use super::shape::is_full_name;
 use super::status_words::{exact_key, status_key, yes_or_no};
-use super::table::{Table, self};
+use super::table::{self, Table};
 use super::terms::Term;
 use super::validity::{Record, STATUSES_MAX};
 

@@ -2,13 +2,12 @@
 //!
 //! Most rules list all terms that may occur, so `Seat ID`, `Event name` and `Code of conduct` match none.
 
-
 use api_types::imports::ColumnMeaning as Meaning;
 
 use super::choices::ListKind;
 use super::content::{has_digit, is_listed};
-use super::terms::Terms;
 use super::terms::Term::*;
+use super::terms::Terms;
 
 /// Among columns with the same meaning, the highest rating wins.
 pub type Rating = u8;

@@ -1,6 +1,5 @@
 //! Detection of a list's header, and of its titles and totals.
 
-
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 

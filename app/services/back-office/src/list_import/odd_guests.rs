@@ -1,6 +1,5 @@
 //! Lines of a guest list that are unlike their neighbours, and may be titles, totals or remarks.
 
-
 use std::collections::BTreeMap;
 
 use api_types::imports::{ColumnMeaning, FindingCode};

@@ -1,6 +1,5 @@
 //! Names that may stand for several people, such as `Ada and Ben Quill`. The caller gives their number of tickets.
 
-
 use std::collections::BTreeSet;
 
 use api_types::batches::TICKETS_PER_GUEST_MAX;

@@ -2,11 +2,9 @@
 //!
 //! Each step looks at the rows that the earlier ones have left, so that no cancelled ticket and no other date raises a question.
 
-
 use api_types::imports::{FindingCode, PreviewStatus};
 use spreadsheets::{Row, Sheet};
 
-use super::{repeats, unclear_columns};
 use super::choices::ListKind;
 use super::columns::Columns;
 use super::content::tidy;
@@ -18,6 +16,7 @@ use super::odd_tickets::TicketPattern;
 use super::status_words::status_key;
 use super::subheadings::Subheadings;
 use super::validity::{Record, of_value};
+use super::{repeats, unclear_columns};
 
 /// The status of all struck-through cells.
 const STRUCK: &str = "struck";

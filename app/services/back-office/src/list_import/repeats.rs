@@ -1,11 +1,10 @@
 //! Seats and guests that a list has more than once.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use api_types::imports::{ColumnMeaning, FindingCode};
 use api_types::imports::ColumnMeaning::*;
+use api_types::imports::{ColumnMeaning, FindingCode};
 use spreadsheets::Row;
 
 use super::columns::Columns;

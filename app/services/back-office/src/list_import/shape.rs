@@ -1,6 +1,5 @@
 //! Comparison of cells and rows by their form, in any language.
 
-
 use std::collections::BTreeSet;
 
 use spreadsheets::Row;

@@ -1,6 +1,5 @@
 //! Choice of the sheet that has the list.
 
-
 use std::cmp::Reverse;
 
 use api_types::imports::{FindingCode, ListPreview};

@@ -1,6 +1,5 @@
 //! Conversion of a workbook, delimited text, typed lines or JSON into one sheet.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::imports::{FindingCode, ListPreview};

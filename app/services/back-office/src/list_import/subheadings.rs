@@ -1,6 +1,5 @@
 //! Skipped lines that divide a list into groups of rows. Each applies until the next of its kind.
 
-
 use std::collections::BTreeSet;
 
 use api_types::imports::{ColumnMeaning, FindingCode};

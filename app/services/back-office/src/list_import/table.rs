@@ -1,23 +1,22 @@
 //! The steps that ticket lists and guest lists share, from a file to rows whose cells have meanings.
 
-
 use std::collections::BTreeMap;
 
 use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, ListPreview};
 use ledger::limits::IMPORTED_PER_EVENT_MAX;
 use spreadsheets::{Row, Sheet, at_most, check_grid};
 
-use super::questions;
 use super::choices::{Choices, ListKind};
 use super::columns::{Columns, title};
 use super::content::tidy;
 use super::doubts::Inquiry;
 use super::findings::{Fault, NAMED_MAX, fault, listing, on_line, unreadable};
 use super::layout::{COLUMNS_MAX, Layout};
+use super::questions;
 use super::source::open;
 use super::terms::Terms;
 use super::titles::{announces_more, is_ticket, remove_rows_without_code, skip_guest_headings};
-use super::validity::{Record, Verdict, self};
+use super::validity::{self, Record, Verdict};
 
 /// Lines of a guest list, including those that get no ticket.
 const GUEST_LINES_MAX: usize = 10_000;

@@ -1,6 +1,5 @@
 //! Vocabulary of column headings. Words are in lower case and without accents. Those for seats are shared with hall plans.
 
-
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

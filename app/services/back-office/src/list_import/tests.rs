@@ -4,11 +4,10 @@
 //! guest, a fault, or a question that does not stop the import (with a `?`), and `! ` is a part of a note. Tickets and guests can be
 //! given as a count. Each list is also read as Windows and Excel save it.
 
-
 use api_types::imports::{ImportQuery, ListFinding, ListPreview};
 
-use super::{guests, tickets};
 use super::choices::{Choices, ListKind};
+use super::{guests, tickets};
 
 fn read(kind: ListKind, query: &ImportQuery, file: &[u8]) -> (Vec<String>, ListPreview) {
     let choices = Choices::parse(kind, query).expect("a valid query");

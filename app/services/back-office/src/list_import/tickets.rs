@@ -1,6 +1,5 @@
 //! Tickets from the rows of another system's export.
 
-
 use std::collections::HashMap;
 
 use api_types::gate::{Details, PreviewTicket};
@@ -13,7 +12,7 @@ use spreadsheets::Row;
 use super::choices::Choices;
 use super::content::{count, is_digits, shortened};
 use super::findings::{Fault, fault, finding};
-use super::table::{Table, self};
+use super::table::{self, Table};
 use super::validity::Record;
 
 const CODE_CHARS_MAX: usize = 200;

@@ -1,6 +1,5 @@
 //! Removal of the titles, subheadings and footers among the rows of a list.
 
-
 use api_types::imports::ColumnMeaning::{Email, FirstName, LastName, Name, Seat};
 use charts::formats::{SeatColumn, words};
 use spreadsheets::Row;

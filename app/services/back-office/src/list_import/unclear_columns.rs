@@ -3,12 +3,11 @@
 //! The cells raise a question, and a known heading can only spare it. So a list in an unknown language gets more questions, and no
 //! more mistakes.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::batches::TICKETS_PER_GUEST_MAX;
-use api_types::imports::FindingCode;
 use api_types::imports::ColumnMeaning::*;
+use api_types::imports::FindingCode;
 use charts::formats::words;
 use spreadsheets::Row;
 

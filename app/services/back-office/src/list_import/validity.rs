@@ -1,6 +1,5 @@
 //! Validity of each distinct value in the columns that decide it.
 
-
 use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, PreviewColumn, PreviewStatus};
 use spreadsheets::Row;
 
@@ -8,7 +7,9 @@ use super::choices::Choices;
 use super::columns::{Columns, EXAMPLE_CHARS_MAX, title};
 use super::content::{shortened, tidy};
 use super::findings::{Fault, fault, listing};
-use super::status_words::{DATE, exact_key, is_valid, mentions_cancellation, status_key, yes_or_no};
+use super::status_words::{
+    DATE, exact_key, is_valid, mentions_cancellation, status_key, yes_or_no,
+};
 use super::terms::{Term, Terms};
 
 /// Distinct values of all columns together. The preview has a field for each.

@@ -1,6 +1,5 @@
 //! Authorization and audit entries for lists and announcements.
 
-
 use std::sync::Arc;
 
 use api_types::problem::Problem;

@@ -1,6 +1,5 @@
 //! The attendee list, and the list of answers to questions.
 
-
 use std::collections::BTreeSet;
 
 use after_sale::gate::{DoorNames, KnownTicket, Opener};
@@ -16,10 +15,10 @@ use sale::tickets::scans::use_of;
 use sale::tickets::words::order_name;
 use spreadsheets::Cell;
 
-use crate::texts::ColumnTexts;
 use super::columns::{Questions, email, label, time};
 use super::people::People;
 use super::query::{Filter, block};
+use crate::texts::ColumnTexts;
 
 /// What the lines of a few tickets are made from.
 pub struct Tickets<'a> {

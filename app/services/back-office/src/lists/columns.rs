@@ -1,6 +1,5 @@
 //! The columns of a list, and its cells in JSON.
 
-
 use api_types::lists::Column;
 use catalogue::{EventRecord, QuestionKind};
 use ledger::Timestamp;
@@ -9,8 +8,8 @@ use sale::events::questions::id_text;
 use serde_json::Value;
 use spreadsheets::Cell;
 
-use crate::texts::ColumnTexts;
 use super::query::Filter;
+use crate::texts::ColumnTexts;
 
 pub fn spreadsheet_column(column: &Column) -> spreadsheets::Column {
     spreadsheets::Column {

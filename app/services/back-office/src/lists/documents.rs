@@ -1,13 +1,12 @@
 //! The documents of an order and their amounts by tax rate, for the journal list and the monthly statement.
 
-
 use api_types::problem::Problem;
 use base::halls::Places;
 use catalogue::TaxRate;
 use ledger::orders::Order;
 use locale::Language;
+use sale::receipts::content::{self, Content};
 use sale::receipts::facts;
-use sale::receipts::content::{Content, self};
 
 use super::money::whole;
 

@@ -1,6 +1,5 @@
 //! Output of a list: its first lines as JSON, or a file that is streamed while it is written.
 
-
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 

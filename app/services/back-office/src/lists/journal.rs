@@ -1,6 +1,5 @@
 //! The journal for the accountant: every receipt and every correction in the order of their time, with a line for each rate of tax.
 
-
 use std::collections::BTreeMap;
 
 use api_types::lists::Column;
@@ -12,13 +11,13 @@ use locale::format::decimals;
 use sale::receipts;
 use spreadsheets::Cell;
 
-use crate::texts::ColumnTexts;
-use super::source;
 use super::attendees::order_cell;
 use super::columns::time;
-use super::documents::{Amounts, self};
+use super::documents::{self, Amounts};
 use super::orders::payment_methods;
 use super::query::Filter;
+use super::source;
+use crate::texts::ColumnTexts;
 
 /// Sums by currency and rate.
 #[derive(Clone, Debug, Default)]

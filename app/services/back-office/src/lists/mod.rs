@@ -26,4 +26,3 @@ pub(crate) mod query;
 mod reader;
 mod sales;
 pub(crate) mod source;
-

@@ -4,11 +4,10 @@
 //! its posting, so past days do not change. Tickets that change without a posting take the time of their document. Free tickets have
 //! neither, and keep the time of their sale.
 
-
-use ledger::{SectionNo, Timestamp};
 use ledger::invoices::Invoice;
 use ledger::journal::{Posting, PostingKind};
 use ledger::orders::Order;
+use ledger::{SectionNo, Timestamp};
 
 /// A seat or a standing place of an order. Amounts are in minor units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,5 @@
 //! The order list, with buyers, payments and refunds.
 
-
 use std::collections::BTreeMap;
 
 use api_types::lists::Column;
@@ -8,21 +7,21 @@ use api_types::orders::currency;
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
-use ledger::{OrderId, Timestamp};
 use ledger::journal::{Account, Posting, PostingKind};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::{OrderId, Timestamp};
 use locale::format::decimals;
 use spreadsheets::Cell;
 
-use crate::texts::ColumnTexts;
 use super::attendees::order_cell;
 use super::columns::{email, time};
-use super::money::{EntryKind, Seat, self};
+use super::money::{self, EntryKind, Seat};
 use super::people::People;
 use super::query::Filter;
-use super::source::{PaidOrder, self};
+use super::source::{self, PaidOrder};
+use crate::texts::ColumnTexts;
 
 /// Tickets, full prices, reductions, prices, refunds, the income, chargebacks, and failed payments.
 type Amounts = [i64; 8];

@@ -1,13 +1,12 @@
 //! Names and email addresses for lists, decrypted for a few lines at a time.
 
-
 use std::collections::HashMap;
 
 use base::Context;
 use ledger::{BuyerId, OrderId};
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::answers_of;
-use sale::orders::contact::{Contact, self};
+use sale::orders::contact::{self, Contact};
 
 pub struct People<'a> {
     context: &'a Context,

@@ -1,14 +1,13 @@
 //! Validated filters and format of a list.
 
-
 use api_types::lists::ListQuery;
 use api_types::problem::{Code, Problem};
 use base::halls::Places;
 use catalogue::text;
 use charts::formats::words;
 use jiff::civil::Date;
-use ledger::{EventId, SectionNo, Timestamp};
 use ledger::outcome::OrderPhase;
+use ledger::{EventId, SectionNo, Timestamp};
 use locale::Language;
 use locale::format::LocalTime;
 use sale::orders::type_name;

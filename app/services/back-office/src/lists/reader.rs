@@ -1,6 +1,5 @@
 //! A list in slices of some hundred lines. Only ids of tickets and orders are kept between them.
 
-
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::vec::IntoIter;
@@ -16,13 +15,13 @@ use catalogue::EventRecord;
 use ledger::{EventId, OrderId, TicketId};
 use spreadsheets::Cell;
 
-use crate::texts::ColumnTexts;
-use super::{journal, sales, source};
-use super::attendees::{Attendee, Tickets, self};
-use super::columns::{Questions, self};
-use super::orders::{Orders, self};
+use super::attendees::{self, Attendee, Tickets};
+use super::columns::{self, Questions};
+use super::orders::{self, Orders};
 use super::people::People;
 use super::query::Filter;
+use super::{journal, sales, source};
+use crate::texts::ColumnTexts;
 
 /// Tickets or orders of a slice. Reading them takes a few milliseconds.
 const SLICE: usize = 500;

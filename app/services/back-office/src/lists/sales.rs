@@ -1,6 +1,5 @@
 //! Sales by day, category and ticket type, with moves, refunds and chargebacks in lines of their own.
 
-
 use std::collections::BTreeMap;
 
 use api_types::lists::Column;
@@ -12,10 +11,10 @@ use locale::format::{LocalTime, decimals};
 use sale::orders::type_name;
 use spreadsheets::Cell;
 
-use crate::texts::ColumnTexts;
-use super::money::{EntryKind, self};
+use super::money::{self, EntryKind};
 use super::query::{Filter, category};
-use super::source::{PaidOrder, self};
+use super::source::{self, PaidOrder};
+use crate::texts::ColumnTexts;
 
 const MS_PER_DAY: u64 = 24 * 3_600_000;
 

@@ -1,14 +1,13 @@
 //! The orders and tickets of an event, read one after the other, so that the ledgers never wait for a list.
 
-
 use after_sale::gate::DoorNames;
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
-use ledger::{OrderId, TicketId, Timestamp};
 use ledger::journal::Posting;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::{OrderId, TicketId, Timestamp};
 use sale::orders::every::orders_of_event;
 
 /// An order with its postings.

@@ -1,11 +1,10 @@
 //! Alerts for the organizer during a sale.
 
-
 use api_types::live::{AttentionKind, AttentionView};
 use base::Context;
 use catalogue::text;
-use ledger::{BuyerId, EventId, Ledger, OrderId, Timestamp};
 use ledger::queue::beacon::Beacon;
+use ledger::{BuyerId, EventId, Ledger, OrderId, Timestamp};
 use sale::orders::recipient::lacks_address;
 
 /// A beacon's value usually arrives within seconds.

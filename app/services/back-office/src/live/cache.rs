@@ -1,6 +1,5 @@
 //! Short-lived cache of the dashboard's figures, by event.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;

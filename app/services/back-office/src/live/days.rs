@@ -1,6 +1,5 @@
 //! Tickets sold by day and by minute.
 
-
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;

@@ -1,6 +1,5 @@
 //! Figures of a running sale. Only a few numbers are copied under the ledgers' locks.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::events::CountsView;
@@ -10,16 +9,16 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, text};
-use ledger::{Ledger, SectionNo, Timestamp};
 use ledger::event::{Layout, SectionPlan};
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::reports::Sold;
+use ledger::{Ledger, SectionNo, Timestamp};
 use sale::events::browse::{counts_by_section, sale_state};
 use sale::queue::state_name;
 
 use super::attention::Attention;
 use super::days::SoldOverTime;
-use super::forecast::{Span, self};
+use super::forecast::{self, Span};
 
 /// Time over which the speed of the waiting room is measured.
 const ADMISSION_MS: u64 = 300_000;

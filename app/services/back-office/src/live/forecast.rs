@@ -1,6 +1,5 @@
 //! Estimated time ranges until an event is sold out and its waiting room is empty.
 
-
 use ledger::Timestamp;
 
 const MINUTE_MS: f64 = 60_000.0;

@@ -2,7 +2,6 @@
 //!
 //! Unlike holders, staff can do so after the event has begun, and can leave required answers open.
 
-
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
@@ -16,11 +15,13 @@ use catalogue::{EventRecord, text};
 use ledger::BuyerId;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use sale::orders::find_visible;
-use sale::orders::answers::{StoredAnswers, apply_answers, catch_up_with_people, open_order, seats, view};
 use sale::orders::answers::names::{holder_of, of_holders};
 use sale::orders::answers::stored::{answers_of, save_answers};
+use sale::orders::answers::{
+    StoredAnswers, apply_answers, catch_up_with_people, open_order, seats, view,
+};
 use sale::orders::corrections::report_correction;
+use sale::orders::find_visible;
 use sale::orders::own_sale::may_hand_out;
 
 /// Changes the answers of a reserved or paid order. A change gets a line in the order's history.
@@ -110,8 +111,7 @@ impl Change {
         order: &Order,
     ) -> Result<(), Problem> {
         for (holder, answers) in &self.by_holder {
-            save_answers(context, record, *holder, order.id, answers)
-                .await?;
+            save_answers(context, record, *holder, order.id, answers).await?;
         }
         Ok(())
     }

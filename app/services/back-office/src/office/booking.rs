@@ -1,21 +1,20 @@
 //! Commands of clerks that move money: their request ids, and the parts of a refund that their postings amount to.
 
-
 use std::collections::BTreeMap;
 
 use api_types::orders::{ExpectedPrice, Price, RefundAnswer, RefundPart, currency};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::idempotency::RequestKey;
 use base::identity::Caller;
 use base::input::id_of_key;
+use base::{Context, rejections};
 use catalogue::EventRecord;
-use ledger::{Ledger, OrderId};
 use ledger::command::Command;
 use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::Receipt;
+use ledger::{Ledger, OrderId};
 use sale::orders::status;
 
 /// Debts in minor units, by the way in which the money was paid; `None` stands for the payment provider.

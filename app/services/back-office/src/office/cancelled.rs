@@ -4,30 +4,29 @@
 //! order under an id that follows from the event. It has no names: these are read from the customers' own data, which can be erased. A
 //! leader that stops between the email and the note makes its successor send the email again.
 
-
 use api_types::office::EndedReservation;
 use api_types::problem::Problem;
-use base::{Context, rejections};
 use base::halls::Places;
 use base::input::id_of_key;
-use catalogue::{EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{BuyerId, EventId, OrderId, Timestamp};
+use catalogue::{EventRecord, text};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use locale::format::fill;
-use people::{Note, PeopleCommand, PeopleRejection};
 use people::secrets::Purpose;
+use people::{Note, PeopleCommand, PeopleRejection};
 use sale::mails::notice;
-use sale::orders::answers_kept_until;
 use sale::orders::answers::stored::answers_of;
+use sale::orders::answers_kept_until;
 use sale::orders::contact::order_contact;
 use sale::orders::recipient::recipient_of;
 use sale::tickets::words::{Words, order_name};
 
-use crate::texts::CancelledReservationTexts;
 use super::find::seat_names;
 use super::order_file::open_note;
+use crate::texts::CancelledReservationTexts;
 
 /// How long the email is worth sending.
 const MAIL_MS: u64 = 14 * 86_400_000;
@@ -47,8 +46,7 @@ fn list_of(event: EventId) -> BuyerId {
 /// The people's store is not available, or its outbox is full. The order must stay open until a later call succeeds.
 pub async fn record_cancelled_reservation(context: &Context, id: OrderId) -> Result<(), Problem> {
     let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
-    let is_reservation =
-        |order: &Order| order.is_by_office() && order.phase() == OrderPhase::Held;
+    let is_reservation = |order: &Order| order.is_by_office() && order.phase() == OrderPhase::Held;
     let Some(order) = order.filter(is_reservation) else {
         return Ok(());
     };
@@ -85,7 +83,11 @@ pub async fn record_cancelled_reservation(context: &Context, id: OrderId) -> Res
     Ok(())
 }
 
-async fn mail_cancellation(context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
+async fn mail_cancellation(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+) -> Result<(), Problem> {
     let profile = recipient_of(context, order.buyer, order.id)?;
     let Some(profile) = profile.filter(|_| context.config.shop.sends_mail) else {
         return Ok(());

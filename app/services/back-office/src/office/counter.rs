@@ -1,6 +1,5 @@
 //! Box office reservations for customers at the counter or on the phone, independent of the state of the online sale.
 
-
 use api_types::office::OfficeRequest;
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
@@ -11,11 +10,11 @@ use base::idempotency::RequestKey;
 use base::identity::Caller;
 use base::text_fields::is_line;
 use catalogue::text;
-use ledger::version;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
-use sale::orders::{FoundOrder, set_names, wait_until_held};
+use ledger::version;
 use sale::orders::view::order_view;
+use sale::orders::{FoundOrder, set_names, wait_until_held};
 use sale::reserve::{OfficeWish, has_order, reserve_at_office};
 
 use super::customer::{Customer, NAME_CHARS_MAX};

@@ -1,6 +1,5 @@
 //! The person whom the box office serves, as the clerk has typed name and address.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::input::id_of_key;

@@ -1,6 +1,5 @@
 //! The list of debts: refunds that the box office has to pay out.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::debts::{DebtList, DebtView};
@@ -10,8 +9,8 @@ use base::Context;
 use base::auth::{ChosenHouse, Task};
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
-use ledger::{BuyerId, Ledger, OrderId, ShardId, Timestamp};
 use ledger::office::OfficeWay;
+use ledger::{BuyerId, Ledger, OrderId, ShardId, Timestamp};
 use sale::orders::contact::{Contact, order_contact};
 
 use super::booking::method_name;

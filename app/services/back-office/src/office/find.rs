@@ -1,6 +1,5 @@
 //! Order search for the box office, fast enough to run while the clerk types.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -12,21 +11,21 @@ use base::archive::{AnyEvent, MoveWatch};
 use base::auth::{ChosenHouse, Task};
 use base::halls::Places;
 use base::identity::Caller;
-use catalogue::{EventRecord, text};
 use catalogue::archive::ArchiveKey;
+use catalogue::{EventRecord, text};
 use charts::formats::words;
-use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use ledger::command::CloseReason;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
-use sale::orders::{reservation, status};
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use sale::orders::answers::stored::answers_of;
 use sale::orders::contact::{Contact, order_contact};
 use sale::orders::every::every_order;
+use sale::orders::{reservation, status};
 use sale::tickets::words::order_name;
 
 use super::find_archived::Candidates;
-use super::named::{SeatName, self};
+use super::named::{self, SeatName};
 use super::people_index::PeopleIndex;
 use super::people_search::{FoundPeople, find_people, update_index};
 

@@ -1,6 +1,5 @@
 //! The archived events that an order search opens.
 
-
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -5,12 +5,14 @@
 //! The key of each order is derived from the caller, the list's key and the order's part of the list, and is the same at every
 //! cluster version. A repeated request therefore finds the orders of the first one, and finishes those that are only reserved.
 
-
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use api_types::batches::{GUESTS_MAX, GuestListAnswer, GuestListRequest, GuestOrderResult, GuestRequest, TICKETS_PER_GUEST_MAX};
+use api_types::batches::{
+    GUESTS_MAX, GuestListAnswer, GuestListRequest, GuestOrderResult, GuestRequest,
+    TICKETS_PER_GUEST_MAX,
+};
 use api_types::imports::{GuestListPreview, ImportQuery};
 use api_types::office::{OfficePayRequest, OfficeRequest};
 use api_types::orders::{OrderState, OrderView};
@@ -21,16 +23,16 @@ use base::auth::{AuditContext, Task};
 use base::clients::Client;
 use base::events::parse_event_id;
 use base::halls::Places;
-use base::idempotency::{RequestKey, self};
+use base::idempotency::{self, RequestKey};
 use base::identity::Caller;
 use base::input::{at_most, id_of_key};
 use base::text_fields::is_line;
 use bytes::Bytes;
-use catalogue::{EventRecord, KeyBinding, text};
 use catalogue::version::IDEMPOTENCY_KEYS;
-use ledger::{SectionNo, version};
+use catalogue::{EventRecord, KeyBinding, text};
 use ledger::event::Layout;
 use ledger::limits::{SEATS_PER_LEG_MAX, SECTIONS_PER_EVENT_MAX};
+use ledger::{SectionNo, version};
 use people::address::Address;
 use sale::checkout::pay::PayOutcome;
 use sale::events::browse::counts_by_section;
@@ -39,10 +41,10 @@ use sale::orders::view::order_view;
 use sale::reserve::named_seat;
 use serde_json::json;
 
+use super::customer::NAME_CHARS_MAX;
+use super::{counter, pay};
 use crate::batch::{TimeBudget, check_key, check_length};
 use crate::list_import::{Choices, ListKind, guests};
-use super::{counter, pay};
-use super::customer::NAME_CHARS_MAX;
 
 /// 200 guests and the names of 2,000 sections, in any script.
 pub const REQUEST_BYTES_MAX: usize = 1 << 20;

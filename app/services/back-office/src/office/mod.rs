@@ -2,7 +2,7 @@
 
 pub mod answers;
 pub(crate) mod booking;
-pub(crate) mod cancelled;
+pub mod cancelled;
 pub mod closings;
 pub mod counter;
 mod customer;
@@ -27,6 +27,6 @@ mod sums;
 pub mod takings;
 pub mod ticket_history;
 
+pub(crate) use find::seat_names;
 pub use people_index::PeopleIndex;
 pub use reminders::ReminderMails;
-pub(crate) use find::seat_names;

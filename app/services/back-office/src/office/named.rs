@@ -1,14 +1,13 @@
 //! Order lookup by order number, ticket code or seat.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use base::keys::code::ShortCode;
 use base::keys::code_reader::Code;
 use base::keys::one_time::typed_with_digits;
-use catalogue::{EventRecord, text};
 use catalogue::archive::ArchiveKey;
+use catalogue::{EventRecord, text};
 use charts::formats::words;
 use ledger::{OrderId, SectionKey, ShardId, TicketId};
 use sale::orders::every::every_order;

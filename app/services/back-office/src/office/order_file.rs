@@ -2,7 +2,6 @@
 //!
 //! Both are personal data, so they are in the people's store, encrypted (ADR 0056).
 
-
 use api_types::office::{MailToRequest, MailToView, NoteRequest, NoteView};
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -12,16 +11,18 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::text_fields::lines;
 use bytes::Bytes;
-use catalogue::{text, version};
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{text, version};
 use ledger::Timestamp;
 use locale::Language;
-use people::{Note, OrderFile, PeopleCommand};
 use people::address::Address;
 use people::secrets::Purpose;
-use sale::orders::{FoundOrder, answers_kept_until, find_visible};
+use people::{Note, OrderFile, PeopleCommand};
 use sale::orders::corrections::report_correction;
-use sale::orders::recipient::{MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable};
+use sale::orders::recipient::{
+    MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable,
+};
+use sale::orders::{FoundOrder, answers_kept_until, find_visible};
 
 const NOTE_CHARS_MAX: usize = 2_000;
 
@@ -115,8 +116,7 @@ pub async fn set_mail_to(
         }
     };
     let email = typed.as_ref().map(Address::to_string);
-    let address = seal_mail_to(context, &found, typed.as_ref(), request.language)
-        .await?;
+    let address = seal_mail_to(context, &found, typed.as_ref(), request.language).await?;
     let command = PeopleCommand::SetMailTo {
         person: buyer,
         order,
@@ -139,9 +139,7 @@ async fn seal_mail_to(
     language: Language,
 ) -> Result<Bytes, Problem> {
     let until = match found {
-        FoundOrder::Open(order) if order.invoice().is_some() => {
-            Some(context.finish_second().await)
-        }
+        FoundOrder::Open(order) if order.invoice().is_some() => Some(context.finish_second().await),
         _ => None,
     };
     let file = order_file_of(context, found.buyer(), found.id()).await?;

@@ -1,15 +1,14 @@
 //! Payment at the box office: cash, a card terminal, a bank transfer, or complimentary tickets.
 
-
 use api_types::office::OfficePayRequest;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::text;
-use ledger::version;
 use ledger::command::{Command, VoucherCode};
 use ledger::office::OfficeWay;
+use ledger::version;
 use sale::checkout::pay::{PayOutcome, pay_at_office, refuse_other_payment};
 use sale::orders::{FoundOrder, find_visible};
 

@@ -1,17 +1,16 @@
 //! Payout of an order's debts. It counts in the till of the clerk who records it.
 
-
 use api_types::debts::PayoutRequest;
 use api_types::orders::{Price, RefundAnswer};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::idempotency::RequestKey;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{OrderId, Rejection, version};
 use ledger::command::{Command, PayOut};
 use ledger::office::OfficeWay;
+use ledger::{OrderId, Rejection, version};
 use sale::orders::find_visible;
 use sale::orders::origin::disputed_origin;
 use serde_json::json;

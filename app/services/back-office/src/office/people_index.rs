@@ -4,10 +4,9 @@
 //! long for somebody who types, and happens after the answer. The words of all people are one text, which is searched as a whole.
 //! When nobody has searched for a while, the index is forgotten.
 
-
 use std::ops::Range;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use bytes::Bytes;

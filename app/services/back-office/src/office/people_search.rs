@@ -1,19 +1,18 @@
 //! Reading and decryption of people for the [`PeopleIndex`].
 
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use base::{Context, blocking};
 use base::people::profile::Profile;
+use base::{Context, blocking};
 use bytes::Bytes;
 use catalogue::backend::{read_catalogue, read_people};
 use charts::formats::words;
 use ledger::{BuyerId, OrderId};
 use people::address::Address;
 use sale::events::questions::id_text;
-use sale::orders::answers::{GIVEN_NAME, StoredAnswers};
 use sale::orders::answers::stored::open_answers;
+use sale::orders::answers::{GIVEN_NAME, StoredAnswers};
 use sale::orders::recipient::open_mail_to;
 
 use super::people_index::{PeopleIndex, Source, Stored};

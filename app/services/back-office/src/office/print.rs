@@ -2,20 +2,19 @@
 //!
 //! They get a new code, so that phones have none any more. The paper has digits that never change.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::tickets::PrintRequest;
-use base::{Context, rejections};
 use base::auth::AuditContext;
 use base::identity::Caller;
-use catalogue::text;
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{Command, Receipt, TicketId, version};
+use catalogue::text;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::OrderPhase;
+use ledger::{Command, Receipt, TicketId, version};
 use people::{PeopleCommand, PrintedTicket};
-use sale::orders::{FoundOrder, answers_kept_until};
 use sale::orders::held_tickets::find_to_hand_out;
+use sale::orders::{FoundOrder, answers_kept_until};
 
 /// Prepares tickets with codes that change for people without a phone: from now on `tickets.pdf` has codes for them that
 /// stay as they are, and nothing else admits.

@@ -1,19 +1,18 @@
 //! Refunds by the organizer: of an order, of single tickets, of an amount, or of credit. The log entry that starts the refund of
 //! tickets also releases their seats. If a refund has failed, the same request tries it again at once.
 
-
 use api_types::orders::{CreditAction, RefundAnswer, RefundQuery, RefundRequest};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::idempotency::RequestKey;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{Rejection, TicketId, version};
 use ledger::command::{Command, OfficeRefund, RefundScope};
 use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::{OrderPhase, Receipt};
+use ledger::{Rejection, TicketId, version};
 use sale::checkout::credit::gather_granted;
 use sale::orders::{FoundOrder, find_visible, status};
 

@@ -1,11 +1,10 @@
 //! Cancellation of an unpaid box office reservation.
 
-
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::text;
 use ledger::Rejection;
 use ledger::command::{CloseReason, Command};

@@ -3,14 +3,13 @@
 //!
 //! The mail is written when it is due, from what the order is then. So somebody who has paid or given the seats back gets none.
 
-
 use std::time::Duration;
 
 use api_types::problem::Problem;
-use base::{Context, blocking};
 use base::halls::Places;
-use catalogue::{EventRecord, text};
+use base::{Context, blocking};
 use catalogue::backend::{BackendError, SYSTEM, read_people, take_turns};
+use catalogue::{EventRecord, text};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::tz::TimeZone;
@@ -75,7 +74,10 @@ pub(super) async fn remind_of(
         person: order.buyer,
         order: order.id,
     });
-    context.store_for(order.event, None, command).await.map(drop)
+    context
+        .store_for(order.event, None, command)
+        .await
+        .map(drop)
 }
 
 pub struct ReminderMails {

@@ -3,35 +3,34 @@
 //! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
 //! the order.
 
-
 use std::collections::BTreeSet;
 
 use after_sale::holders::check_count;
 use api_types::office::SplitRequest;
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::halls::Places;
 use base::idempotency::RequestKey;
 use base::identity::Caller;
 use base::input::id_of_key;
-use catalogue::{EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
-use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
+use catalogue::{EventRecord, text};
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quota::Claimant;
 use ledger::scan::Movement;
+use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
 use people::PeopleCommand;
 use sale::mails::outbox::queue_tickets;
-use sale::orders::{FoundOrder, find_visible, set_names, split_answers, write_names};
 use sale::orders::answers::are_answered;
 use sale::orders::corrections::report_correction;
 use sale::orders::held_tickets::held_tickets;
 use sale::orders::own_sale::may_hand_out;
 use sale::orders::view::order_view;
+use sale::orders::{FoundOrder, find_visible, set_names, split_answers, write_names};
 
 use super::customer::Customer;
 use super::reminders::remind_of;

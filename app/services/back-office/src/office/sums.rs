@@ -1,6 +1,5 @@
 //! Takings and payouts by clerk and payment method, from the postings of all shards and of the archive.
 
-
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -9,9 +8,9 @@ use api_types::problem::Problem;
 use base::Context;
 use base::archive::{AnyEvent, MoveWatch};
 use catalogue::archive::{ArchivedEvent, TillSum};
-use ledger::{BuyerId, EventId, Ledger, OrderId, Timestamp};
 use ledger::journal::Totals;
 use ledger::office::OfficeWay;
+use ledger::{BuyerId, EventId, Ledger, OrderId, Timestamp};
 
 /// Till movements that are read under one lock of a replica.
 const MOVEMENTS_PER_READ: usize = 500;

@@ -1,6 +1,5 @@
 //! Report of each clerk's takings in a period, to compare with the till.
 
-
 use api_types::office::{Taken, Takings, TakingsQuery};
 use api_types::problem::{Code, Problem};
 use base::Context;

@@ -1,6 +1,5 @@
 //! The loop over the dates of a production.
 
-
 use std::sync::Arc;
 
 use api_types::batches::ItemStatus;

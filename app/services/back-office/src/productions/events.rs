@@ -1,6 +1,5 @@
 //! Changes of texts, prices, ticket types and questions, for one date or for all.
 
-
 use std::sync::Arc;
 
 use api_types::after_sale::AfterSaleRules;
@@ -11,8 +10,8 @@ use base::auth::AuditContext;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
 
-use crate::events::change::change as change_one;
 use super::each_date::{change_others, origin, require_same_currency};
+use crate::events::change::change as change_one;
 
 /// Changes an event, and with `all_dates` the other dates of its production.
 pub async fn change(

@@ -6,4 +6,3 @@
 mod each_date;
 pub mod events;
 pub mod vouchers;
-

@@ -1,6 +1,5 @@
 //! Creation and changes of vouchers, for one date or for all.
 
-
 use std::sync::Arc;
 
 use api_types::problem::Problem;
@@ -14,10 +13,10 @@ use ledger::Timestamp;
 use ledger::vouchers::{Voucher, VoucherCodes};
 use sale::vouchers::text::letters;
 
-use crate::vouchers::manage;
+use super::each_date::{change_others, origin, require_same_currency};
 use crate::vouchers::change::change_vouchers;
 use crate::vouchers::inherit::{copy_to, end_for, is_inherited};
-use super::each_date::{change_others, origin, require_same_currency};
+use crate::vouchers::manage;
 
 /// Creates a voucher for an event, and with `all_dates` for the other dates of its production.
 pub async fn create(

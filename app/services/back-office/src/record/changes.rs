@@ -1,7 +1,6 @@
 //! The keys that have changed after a cursor.
 
-
-use after_sale::feed::{Cursor, ReadLimits, self};
+use after_sale::feed::{self, Cursor, ReadLimits};
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::backend::SYSTEM;

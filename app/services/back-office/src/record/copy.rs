@@ -4,7 +4,6 @@
 //! The state changes during a copy. Its cursor is taken before it, so the facts after the cursor correct every row that has changed.
 //! Archiving and restoring have no facts. An event that is not in the last group when it is reached was live during all earlier parts.
 
-
 use std::fmt;
 
 use after_sale::feed::Cursor;
@@ -13,8 +12,8 @@ use api_types::record::{CopyView, StartView};
 use base::Context;
 use base::archive::OpenEvent;
 use catalogue::backend::{SYSTEM, read_catalogue};
-use ledger::{EventId, OrderId, ShardId, TicketId};
 use ledger::event::Layout;
+use ledger::{EventId, OrderId, ShardId, TicketId};
 use sale::orders::every::orders_of_event;
 
 use super::keys::Keys;

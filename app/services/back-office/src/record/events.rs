@@ -1,6 +1,5 @@
 //! Rows of events, their sections and their seats.
 
-
 use after_sale::feed::sale_name;
 use api_types::orders::currency;
 use api_types::problem::Problem;
@@ -9,14 +8,14 @@ use base::Context;
 use base::archive::OpenEvent;
 use base::halls::Places;
 use catalogue::{EventRecord, seat_ids, text};
-use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};
 use ledger::event::Layout;
 use ledger::seats::SeatStatus;
 use ledger::table::fingerprint_of;
+use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};
 use locale::format::decimals;
 
-use crate::lists::money::whole;
 use super::reader::Reader;
+use crate::lists::money::whole;
 
 /// A page ends with the section in which it has reached this number of seats.
 const PAGE_SEATS: usize = 10_000;

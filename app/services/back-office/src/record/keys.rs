@@ -1,6 +1,5 @@
 //! Keys of the rows that a page contains.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -9,16 +8,16 @@ use api_types::record::Page;
 use base::Context;
 use base::archive::{AnyEvent, MoveWatch};
 use base::halls::Places;
-use catalogue::{EventRecord, text};
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::read_catalogue;
 use catalogue::feed::{Fact, FeedLine};
-use ledger::{Change, EventId, OrderId, SeatNo, SectionNo, TicketId};
+use catalogue::{EventRecord, text};
 use ledger::change::SeatChange;
 use ledger::outcome::LegSeats;
+use ledger::{Change, EventId, OrderId, SeatNo, SectionNo, TicketId};
 
-use super::{events, orders, tickets};
 use super::reader::Reader;
+use super::{events, orders, tickets};
 
 #[derive(Debug, Default)]
 pub struct Keys(BTreeMap<EventId, EventKeys>);

@@ -1,6 +1,5 @@
 //! Rows of a paid order: its items, payments, postings and receipts.
 
-
 use after_sale::feed::booking_view;
 use api_types::orders::currency;
 use api_types::problem::Problem;
@@ -8,10 +7,10 @@ use api_types::record::{OrderItemRow, OrderRow, PaymentRow, PostingRow, ReceiptR
 use base::Context;
 use base::halls::Places;
 use catalogue::text;
-use ledger::{Ledger, OrderId, TicketId};
 use ledger::journal::{Booking, Totals};
 use ledger::orders::Order;
 use ledger::payments::AttemptState;
+use ledger::{Ledger, OrderId, TicketId};
 use locale::Language;
 use sale::orders::status;
 use sale::tickets::words::order_name;

@@ -1,17 +1,16 @@
 //! Names and email addresses. The feed has no facts about accounts, so the exporter compares fingerprints of buckets of them. That finds
 //! every change and erasure, however long the exporter was stopped.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::{Code, Problem};
 use api_types::record::{Bucket, CustomerRow, OrderContactRow, PeopleView};
 use bytes::Bytes;
-use catalogue::text;
 use catalogue::archive::ArchiveKey;
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{BuyerId, EventId, OrderId, Timestamp};
+use catalogue::text;
 use ledger::table::fingerprint_of;
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use sale::orders::answers::stored::open_answers;
 use sale::orders::recipient::corrected_address;
 

@@ -1,6 +1,5 @@
 //! The thread on which rows are made. There is one per node, so any number of exporters takes at most one core from the sale.
 
-
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 

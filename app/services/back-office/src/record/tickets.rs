@@ -1,13 +1,12 @@
 //! Rows of a ticket and its scans.
 
-
 use api_types::problem::Problem;
 use api_types::record::{Rows, ScanRow, TicketRow};
 use base::Context;
 use catalogue::text;
-use ledger::{EventId, Ledger, TicketId};
 use ledger::scan::{Movement, RecordedScan};
 use ledger::seats::TicketState;
+use ledger::{EventId, Ledger, TicketId};
 
 /// `false` for a ticket whose order is not paid. Seats are sold before the payment is captured, which can still fail.
 pub(super) fn is_recorded(context: &Context, id: TicketId) -> Result<bool, Problem> {

@@ -2,12 +2,14 @@
 //!
 //! The ledger recognizes a repeated move, so the request needs no idempotency key.
 
-
 use std::collections::BTreeSet;
 
 use after_sale::holders::check_count;
 use api_types::after_sale::{MoveQuery, MoveRequest, MovedTicket};
-use api_types::batches::{MOVED_ORDERS_MAX, OrderMove, OrderMoveResult, ReseatingApplyAnswer, ReseatingApplyRequest, TicketMove};
+use api_types::batches::{
+    MOVED_ORDERS_MAX, OrderMove, OrderMoveResult, ReseatingApplyAnswer, ReseatingApplyRequest,
+    TicketMove,
+};
 use api_types::office::BlockingRequest;
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -17,15 +19,15 @@ use base::identity::Caller;
 use base::input::at_most;
 use catalogue::{EventRecord, text};
 use futures::StreamExt;
-use ledger::{EventId, version};
 use ledger::limits::SEATS_PER_LEG_MAX;
+use ledger::{EventId, version};
 use sale::orders::{FoundOrder, find_visible, unknown_order};
 use sale::reserve::named_seat;
 
+use super::sitting::Seat;
+use super::{moves, unused_seats};
 use crate::batch::TimeBudget;
 use crate::events::blocking;
-use super::{moves, unused_seats};
-use super::sitting::Seat;
 
 /// 5,000 seats, and a move for each.
 pub const REQUEST_BYTES_MAX: usize = 2 << 20;

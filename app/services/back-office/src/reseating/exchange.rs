@@ -3,33 +3,32 @@
 //! The new order's id follows from the clerk and the request, so a repetition finds it. Personal data is copied before the command,
 //! so that no order exists without it.
 
-
 use std::sync::Arc;
 
 use api_types::after_sale::{MoveAnswer, MoveRequest};
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::input::id_of_key;
-use catalogue::{EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{Command, OrderId, Rejection, ShardId, TicketId, version};
+use catalogue::{EventRecord, text};
 use ledger::event::Sale;
 use ledger::exchanges::{ExchangeTickets, TicketValue};
 use ledger::orders::Order;
 use ledger::quota::Claimant;
+use ledger::{Command, OrderId, Rejection, ShardId, TicketId, version};
 use people::PeopleCommand;
-use sale::orders::{answers_kept_until, companions, origin};
 use sale::orders::answers::exchanged;
 use sale::orders::own_sale::may_hand_out;
+use sale::orders::{answers_kept_until, companions, origin};
 use sale::receipts::address;
 use sale::tickets::delivery::{delivered_later, tickets_later};
 use serde_json::json;
 
-use crate::office::booking::amount_in;
 use super::new_seats::{NewSeats, check_in_shards, invalid_method};
+use crate::office::booking::amount_in;
 
 pub struct Exchange<'a> {
     context: &'a Context,
@@ -80,9 +79,7 @@ impl<'a> Exchange<'a> {
     pub async fn answer(&self, audit: &AuditContext, check: bool) -> Result<MoveAnswer, Problem> {
         let (context, caller) = (self.context, &self.caller);
         // The caller becomes the seller of the new order, and gets its codes and names.
-        if !may_hand_out(context, caller, Task::People, self.record, self.order.id)
-            .await?
-        {
+        if !may_hand_out(context, caller, Task::People, self.record, self.order.id).await? {
             context.require(caller, Task::People, self.record)?;
         }
         let (after, order) = match check {

@@ -13,7 +13,9 @@ mod sitting;
 
 use std::collections::BTreeSet;
 
-use api_types::after_sale::{KeptOrder, ReseatedOrder, ReseatedTicket, ReseatingRequest, ReseatingView};
+use api_types::after_sale::{
+    KeptOrder, ReseatedOrder, ReseatedTicket, ReseatingRequest, ReseatingView,
+};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;

@@ -1,18 +1,17 @@
 //! Changes of seats and ticket types by the box office for tickets of a paid order.
 
-
 use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest};
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{TicketId, version};
 use ledger::command::{Command, MoveTickets, MovedPrice};
 use ledger::limits::{SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
+use ledger::{TicketId, version};
 use sale::orders::{FoundOrder, companions, find_visible, move_answers};
 
 use super::exchange::Exchange;

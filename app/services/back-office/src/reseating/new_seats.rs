@@ -1,6 +1,5 @@
 //! The tickets of a move or an exchange with their new seats and types, as the ledger names them.
 
-
 use std::collections::BTreeSet;
 
 use after_sale::holders::check_count;
@@ -8,14 +7,14 @@ use api_types::after_sale::{MoveRequest, MovedTicket};
 use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{Ledger, Rejection, SeatNo, SectionNo, ShardId, TicketId};
 use ledger::command::LegWant;
 use ledger::event::Layout;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
-use sale::orders::type_name;
+use ledger::{Ledger, Rejection, SeatNo, SectionNo, ShardId, TicketId};
 use sale::orders::companions::TypedSeat;
 use sale::orders::ticket_types::on_sale;
+use sale::orders::type_name;
 use sale::reserve::{group_legs, named_seat};
 
 pub struct NewSeats {

@@ -8,12 +8,11 @@
 //! Orders that are hard to place come first: those with wheelchair places, then the largest. If somebody finds no place, or not beside
 //! their friends, everything is tried once more without gaps between the orders.
 
-
 use std::cmp::Reverse;
 
 use charts::Point;
-use ledger::{SeatNo, SectionNo};
 use ledger::limits::SEATS_PER_LEG_MAX;
+use ledger::{SeatNo, SectionNo};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chair {

@@ -1,6 +1,5 @@
 //! Occupancy of the seats that are no longer used, and the available seats.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::Problem;
@@ -8,10 +7,10 @@ use base::Context;
 use base::halls::Places;
 use catalogue::seat_ids::row_and_number;
 use charts::Point;
-use ledger::{BuyerId, Ledger, OrderId, SeatNo, SectionKey, SectionNo, ShardId, TicketId};
 use ledger::event::Layout;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{LegState, SeatStatus};
+use ledger::{BuyerId, Ledger, OrderId, SeatNo, SectionKey, SectionNo, ShardId, TicketId};
 use sale::tickets::scans::use_of;
 
 use super::placing::Chair;

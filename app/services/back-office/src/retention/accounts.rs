@@ -1,6 +1,5 @@
 //! Erasure of expired accounts, in batches.
 
-
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -10,8 +9,8 @@ use base::Context;
 use base::rejections::unexpected_receipt;
 use catalogue::backend::read_people;
 use ledger::BuyerId;
-use people::{AccountPeriods, PeopleCommand, PeopleReceipt};
 use people::limits::ERASED_PER_COMMAND_MAX;
+use people::{AccountPeriods, PeopleCommand, PeopleReceipt};
 
 use super::{Erased, claims};
 

@@ -1,17 +1,16 @@
 //! Erasure of the details of imported tickets, in live and in archived events.
 
-
 use std::sync::Arc;
 
 use api_types::problem::Problem;
 use base::Context;
-use catalogue::text;
 use catalogue::archive::ArchivedEvent;
 use catalogue::backend::read_catalogue;
+use catalogue::text;
 use ledger::Timestamp;
 
-use crate::imported_tickets::erase_details;
 use super::{Erased, report_failure};
+use crate::imported_tickets::erase_details;
 
 /// Events that one pass restores. Each counts towards the caps until it is archived again.
 const RESTORES_PER_PASS_MAX: usize = 2;

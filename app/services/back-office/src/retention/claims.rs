@@ -2,18 +2,17 @@
 //!
 //! Archived events have none of these, because an event is archived only when it is over and settled.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
 use catalogue::backend::catch_up_all;
-use ledger::{BuyerId, EventId, Ledger, ShardId, Timestamp};
 use ledger::event::Sale;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::seats::TicketState;
+use ledger::{BuyerId, EventId, Ledger, ShardId, Timestamp};
 use people::HouseId;
 
 /// People whose transfers and credit are read under one lock.

@@ -1,7 +1,5 @@
 //! The parts of an email address that reveal how it was made: the name, a number, and the owner of the domain.
 
-
-
 /// Providers with many customers, by the name before the ending, so that `yahoo` stands for all its countries. `example` has the
 /// domains for documentation. Other large providers are recognized by how their customers buy.
 const PROVIDERS: &str = "126 163 a1 aim alice aol arcor att bbox bell bellsouth bigpond bk bluewin bol btinternet centrum charter \

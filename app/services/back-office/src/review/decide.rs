@@ -1,18 +1,17 @@
 //! Decisions on reviewed orders: delayed delivery or release. Refunds use the ordinary refund route.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::review::{ReviewAnswer, ReviewDecision, ReviewRequest};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
-use catalogue::{EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{Timestamp, version};
+use catalogue::{EventRecord, text};
 use ledger::command::Command;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::{Timestamp, version};
 use people::PeopleCommand;
 use sale::orders::{FoundOrder, answers_kept_until, find_visible, unknown_order};
 use sale::tickets::delivery::{delivered_later, delivery_time};

@@ -2,8 +2,6 @@
 //!
 //! Households share cards, domains and evenings, so up to their size sharing means nothing. Beyond it, the strength grows evenly.
 
-
-
 /// The strength at which a signal has its weight.
 pub const FULL: u32 = 100;
 

@@ -1,6 +1,5 @@
 //! The list of suspicious orders of an event, with their risk signals.
 
-
 use api_types::problem::Problem;
 use api_types::review::{OrderReviews, ReviewQuery};
 use base::Context;
@@ -8,8 +7,8 @@ use base::auth::Task;
 use base::events::parse_event_id;
 use base::halls::Places;
 use base::identity::Caller;
-use catalogue::text;
 use catalogue::backend::SYSTEM;
+use catalogue::text;
 use sale::orders::contact::contact;
 use sale::tickets::delivery::delivery_time;
 

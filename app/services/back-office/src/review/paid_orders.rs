@@ -1,6 +1,5 @@
 //! Snapshot of a house's paid orders for a review.
 
-
 use ledger::{BuyerId, Instrument, OrderId, Timestamp};
 
 /// An event with what its orders are measured by.

@@ -1,18 +1,17 @@
 //! Reading the orders of an event and of the same house's other events. Each ledger lock is held briefly, so that a sale
 //! does not wait.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::Problem;
 use base::Context;
 use base::archive::{AnyEvent, OpenEvent, unknown_event};
 use catalogue::EventRecord;
-use ledger::{BuyerId, EventId, OrderId, ShardId};
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
 use ledger::seats::TicketUse;
+use ledger::{BuyerId, EventId, OrderId, ShardId};
 use sale::orders::every::orders_of_event;
 
 use super::paid_orders::{KnownEvent, PaidOrder, PaidOrders};

@@ -1,14 +1,15 @@
 //! A house's signal weights and threshold: reading and changing them.
 
-
 use api_types::problem::Problem;
 use api_types::review::{ReviewRulesChange, ReviewRulesView, ReviewSignPoints, ReviewSignView};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
-use catalogue::{CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight, text};
+use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
+use catalogue::{
+    CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight, text,
+};
 use people::HouseId;
 
 use super::weights::{SCORE_MAX, defaults, name};

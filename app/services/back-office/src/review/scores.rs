@@ -1,6 +1,5 @@
 //! The groups of an event's orders with their signals, and those with the highest scores.
 
-
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -3,7 +3,6 @@
 //! A sign is seldom a proof: families share a card, and fans come to many evenings. So a signal is weak or absent where honest buyers
 //! are, and grows from there (`growth`). `trial` shows how many of those who showed a sign have come to the event.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalogue::ReviewSign;

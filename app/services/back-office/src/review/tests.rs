@@ -2,7 +2,6 @@
 //! Method: all of them buy at one event with a limit of four tickets, among ordinary buyers. Rings take their time, and households pay
 //! at once and within seconds, so that no case is decided by its speed.
 
-
 use std::collections::BTreeMap;
 
 use ledger::{BuyerId, Instrument, Timestamp};

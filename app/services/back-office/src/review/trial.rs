@@ -2,7 +2,6 @@
 //!
 //! Somebody who has come to the event was no reseller. So a rule that would have hit many of them is a bad one.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;

@@ -1,6 +1,5 @@
 //! Reviewed orders in responses.
 
-
 use std::collections::BTreeSet;
 
 use api_types::orders::Price;
@@ -8,19 +7,19 @@ use api_types::problem::Problem;
 use api_types::review::{ReviewReason, ReviewedGroup, ReviewedOrder};
 use base::Context;
 use base::halls::Places;
-use catalogue::{ReviewRules, text};
 use catalogue::backend::read_people;
-use ledger::{BuyerId, Timestamp};
+use catalogue::{ReviewRules, text};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, Timestamp};
 use people::OrderReview;
 use sale::orders::contact::contact;
 use sale::tickets::words::order_name;
 
-use crate::office::seat_names;
 use super::paid_orders::PaidOrder;
 use super::scores::{ORDERS_PER_GROUP_MAX, Scored};
 use super::weights::{name, points};
+use crate::office::seat_names;
 
 /// An order with the decision about it, if there is one.
 type Decided = (Order, Option<OrderReview>);

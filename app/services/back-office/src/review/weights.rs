@@ -1,6 +1,5 @@
 //! Weights of signals, and the score that follows from them.
 
-
 use catalogue::{ReviewRules, ReviewSign, ReviewWeight};
 
 use super::growth::FULL;

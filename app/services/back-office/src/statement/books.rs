@@ -1,17 +1,16 @@
 //! The sums of a month in one currency.
 
-
 use std::collections::BTreeMap;
 
 use api_types::statement::{AccountBalance, CurrencyStatement, TaxSum};
-use catalogue::text;
 use catalogue::archive::AccountSum;
-use ledger::{BuyerId, Timestamp};
+use catalogue::text;
 use ledger::journal::{Account, Posting, Totals};
 use ledger::office::{OfficeWay, Till};
+use ledger::{BuyerId, Timestamp};
 use sale::receipts::content::Content;
 
-use crate::lists::documents::{Amounts, self};
+use crate::lists::documents::{self, Amounts};
 use crate::lists::money::whole;
 
 #[derive(Default)]

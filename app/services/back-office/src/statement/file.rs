@@ -1,6 +1,5 @@
 //! The statement for spreadsheets: one table, whose first column names the section of each line.
 
-
 use api_types::orders::currency;
 use api_types::statement::{AccountBalance, StatementView, TaxSum};
 use catalogue::TaxRate;

@@ -1,6 +1,5 @@
 //! The month of a statement, in the time zone of a house.
 
-
 use std::ops::Range;
 
 use api_types::problem::{Code, Problem};

@@ -1,6 +1,5 @@
 //! The orders of an event, added up in slices. Only sums, and the debts for a file, are kept between them.
 
-
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -11,15 +10,15 @@ use base::archive::OpenEvent;
 use base::halls::Places;
 use catalogue::EventRecord;
 use catalogue::archive::ArchivedEvent;
-use ledger::{OrderId, Timestamp};
 use ledger::journal::{Account, Totals};
 use ledger::orders::Order;
+use ledger::{OrderId, Timestamp};
 use locale::Language;
 
+use super::books::Books;
 use crate::lists::documents;
 use crate::lists::money::whole;
-use crate::lists::source::{PaidOrder, self};
-use super::books::Books;
+use crate::lists::source::{self, PaidOrder};
 
 /// Orders of a slice.
 const SLICE: usize = 2_000;

@@ -1,17 +1,16 @@
 //! Replacement of an event's vouchers in the log.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::Task;
 use base::events::wait_until_installed;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord};
-use ledger::{EventId, version};
 use ledger::event::EventRules;
 use ledger::vouchers::Voucher;
+use ledger::{EventId, version};
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;

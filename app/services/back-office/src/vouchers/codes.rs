@@ -1,6 +1,5 @@
 //! The single codes of a voucher, to print or to send.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;

@@ -1,6 +1,5 @@
 //! Copies of vouchers for other dates of a production.
 
-
 use catalogue::EventRecord;
 use ledger::Timestamp;
 use ledger::event::Layout;

@@ -1,6 +1,5 @@
 //! Listing, creation and changes of vouchers by the organizer.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::{VoucherChange, VoucherList, VoucherRequest, VoucherView};
 use base::Context;
@@ -12,11 +11,13 @@ use base::identity::Caller;
 use base::input::at_most;
 use base::text_fields::is_line;
 use catalogue::{EventRecord, seat_ids, text};
-use ledger::{SectionNo, Timestamp};
 use ledger::event::Layout;
-use ledger::limits::{SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHERS_PER_EVENT_MAX, VOUCHER_SEATS_MAX};
+use ledger::limits::{
+    SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX,
+};
 use ledger::quota::Counter;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
+use ledger::{SectionNo, Timestamp};
 use sale::vouchers::text::letters;
 
 use super::change::change_vouchers;

@@ -5,4 +5,3 @@ pub mod codes;
 pub(crate) mod inherit;
 pub mod manage;
 mod view;
-

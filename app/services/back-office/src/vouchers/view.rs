@@ -1,6 +1,5 @@
 //! Vouchers in JSON.
 
-
 use api_types::vouchers::{DiscountView, VoucherView};
 use base::halls::Places;
 use base::halls::seat_ids::seat_id;

@@ -1,17 +1,16 @@
 //! Events that may be live or archived, as far as the catalogue describes them. Nothing here loads orders.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
-use catalogue::archive::{ArchivedEvent, Holdings};
 use catalogue::archive::file::read_holdings;
+use catalogue::archive::{ArchivedEvent, Holdings};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use ledger::{BuyerId, EventId, Timestamp};
 
-use crate::Context;
 use super::{in_file, unreadable};
+use crate::Context;
 
 #[derive(Clone)]
 pub enum AnyEvent {
@@ -129,10 +128,7 @@ impl Context {
     }
 
     /// [`Self::whole_record`] of [`Self::any_event`].
-    pub async fn any_record(
-        &self,
-        event: EventId,
-    ) -> Result<Option<Arc<EventRecord>>, Problem> {
+    pub async fn any_record(&self, event: EventId) -> Result<Option<Arc<EventRecord>>, Problem> {
         match self.any_event(event) {
             Some(event) => self.whole_record(&event).await.map(Some),
             None => Ok(None),
@@ -149,7 +145,6 @@ impl Context {
         holdings.map_err(|error| in_file(archived, &unreadable(error)))
     }
 }
-
 
 pub fn unknown_event() -> Problem {
     Problem::new(Code::EVENT_UNKNOWN, "no such event")

@@ -1,6 +1,5 @@
 //! Loading of archived events into the cache. One file is loaded at a time, so the archive takes at most one core from a sale.
 
-
 use std::pin::pin;
 use std::sync::Arc;
 
@@ -11,10 +10,10 @@ use catalogue::archive::file::{EventFile, read_record};
 use catalogue::blobs::BlobKey;
 use people::HouseId;
 
+use super::{calculate, in_file, in_path, unreadable};
 use crate::Context;
 use crate::caches::archives::OpenArchive;
 use crate::pools::Tenant;
-use super::{calculate, in_file, in_path, unreadable};
 
 impl Context {
     /// The load counts for the event's house, in which visitors who have not signed in are one caller.

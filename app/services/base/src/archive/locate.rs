@@ -1,6 +1,5 @@
 //! The context in which an event, an order or a ticket is found. `None` stands for the live state, which also answers for unknown ids.
 
-
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,11 +7,11 @@ use api_types::problem::{Code, Problem};
 use catalogue::archive::{ArchiveKey, ArchivedEvent};
 use catalogue::backend::{SYSTEM, catch_up_all, read_catalogue};
 use futures::future::BoxFuture;
-use ledger::{EventId, Ledger, OrderId, ShardId, TicketId};
 use ledger::archive::MarkState;
+use ledger::{EventId, Ledger, OrderId, ShardId, TicketId};
 
-use crate::Context;
 use super::view::ArchiveView;
+use crate::Context;
 
 type Located<'a> = BoxFuture<'a, Result<Option<Context>, Problem>>;
 

@@ -9,9 +9,9 @@ mod request;
 mod view;
 
 use api_types::problem::{Code, Problem};
-use catalogue::text;
 use catalogue::archive::ArchivedEvent;
 use catalogue::archive::file::FileError;
+use catalogue::text;
 
 pub use any_event::{AnyEvent, unknown_event};
 pub use moves::{MoveWatch, OpenEvent};

@@ -3,18 +3,17 @@
 //! An event that the local catalogue shows as archived is read from its file, which never changes. A live one is read from the shards,
 //! whose replicas may have dropped it already, or not have restored it yet. Such a read is watched, and repeated if it has moved.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use catalogue::backend::catch_up_all;
 use futures::future::BoxFuture;
-use ledger::{EventId, Ledger, ShardId};
 use ledger::archive::{ArchiveMark, MarkState};
+use ledger::{EventId, Ledger, ShardId};
 
-use crate::Context;
 use super::any_event::AnyEvent;
+use crate::Context;
 
 const ATTEMPTS_MAX: usize = 5;
 
@@ -102,10 +101,7 @@ impl Context {
     }
 
     /// Loads the file of an archived event. `None` if there is no such event.
-    pub fn open_event(
-        &self,
-        event: EventId,
-    ) -> BoxFuture<'_, Result<Option<OpenEvent>, Problem>> {
+    pub fn open_event(&self, event: EventId) -> BoxFuture<'_, Result<Option<OpenEvent>, Problem>> {
         Box::pin(self.until_unmoved(move || async move {
             let (context, watch) = match self.any_event(event) {
                 None => return Ok(Some(None)),
@@ -148,7 +144,6 @@ impl Context {
         Err(moving())
     }
 }
-
 
 fn moving() -> Problem {
     let detail = "an event is being archived or restored; try again in a moment";

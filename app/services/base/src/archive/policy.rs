@@ -1,13 +1,12 @@
 //! Conditions under which an event can be archived, and the period after which it is.
 
-
 use api_types::events::ArchiveObstacle;
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use catalogue::archive::Archive;
-use ledger::{EventId, Timestamp};
 use ledger::archive::Obstacle;
 use ledger::event::Sale;
+use ledger::{EventId, Timestamp};
 
 use crate::Context;
 use crate::config::ArchivePolicy;

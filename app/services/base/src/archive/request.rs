@@ -1,17 +1,16 @@
 //! Archiving and restoring on request. A request only records the first step, and waits for the worker. Callers authorize it.
 
-
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection, version};
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{Backend, BackendError, SYSTEM, catch_up_all, read_catalogue};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection, version};
 use ledger::EventId;
 use tokio::time::{Instant, sleep};
 
-use crate::{Context, rejections};
 use super::policy::{check_finished, check_settled};
+use crate::{Context, rejections};
 
 /// Pause between two looks at an event that is being archived or restored.
 const POLL: Duration = Duration::from_millis(10);
@@ -91,7 +90,6 @@ impl Context {
         Ok(self.backend.catch_up(SYSTEM, deadline).await?)
     }
 }
-
 
 pub(super) enum RestoreCause {
     Request(AuditEntry),

@@ -2,26 +2,31 @@
 //!
 //! A command that would change the event has it restored first. From then on the view is the live state.
 
-
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use catalogue::{AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId, KeyRecord, Restore};
 use catalogue::archive::{ArchiveKey, ArchivedEvent, Found};
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards, catch_up_all, read};
+use catalogue::backend::{
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards,
+    catch_up_all, read,
+};
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
+use catalogue::{
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
+    EventRecord, House, KeyId, KeyRecord, Restore,
+};
 use cluster::route::Router;
 use futures::future::BoxFuture;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 
+use super::request::{RestoreCause, bring_back};
 use crate::blocking;
 use crate::caches::archives::OpenArchive;
-use super::request::{RestoreCause, bring_back};
 
 type Proposal<'a, T> = BoxFuture<'a, Result<Committed<T>, BackendError>>;
 

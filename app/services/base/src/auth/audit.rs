@@ -1,12 +1,11 @@
 //! Audit log entries for what organizers and operators change through the HTTP API.
 
-
 use api_types::problem::Problem;
 use catalogue::{Actor, AuditEntry, AuditRecord, CatalogueCommand, CatalogueRejection, text};
 
-use crate::{Context, rejections};
 use crate::context::query::query;
 use crate::identity::Caller;
+use crate::{Context, rejections};
 
 /// The request's id. The middleware adds it to requests of all roles but buyers.
 #[derive(Clone)]
@@ -62,7 +61,6 @@ impl Context {
         }
     }
 }
-
 
 /// The audit records whose details contain an id, oldest first. With `action`, only those of that kind. A node without a read model
 /// has only the newest records.

@@ -4,7 +4,6 @@
 //! A member can be limited to certain events. Their role then applies at those events and not in the house as a whole, so a
 //! service that names no event refuses them, unless it uses [`Rights::house_of_member`].
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::{Code, Problem};
@@ -255,7 +254,6 @@ impl Context {
         self.rights(caller).require(task, event)
     }
 }
-
 
 /// Whether a person runs the doors of an event now. The scanners that they have set up depend on it.
 pub fn runs_doors(people: &People, house: HouseId, event: EventId, person: BuyerId) -> bool {

@@ -1,6 +1,5 @@
 //! Cache of archived events that were read recently.
 
-
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

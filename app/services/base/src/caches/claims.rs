@@ -1,13 +1,12 @@
 //! The claims that wait for their batch, and the homes that this node has learned lately.
 
-
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use api_types::problem::{Code, Problem};
-use ledger::{EventId, ShardId};
 use ledger::limits::CLAIMS_PER_COMMAND_MAX;
 use ledger::quota::Claimant;
+use ledger::{EventId, ShardId};
 use tokio::sync::oneshot;
 
 /// For each of the cache's two generations, which then take 9 MB each.

@@ -1,6 +1,5 @@
 //! The bytes of hall plans and pictures in memory: those that are pinned, and a few that were read last.
 
-
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 

@@ -1,6 +1,5 @@
 //! Halls with all of their chairs, calculated when they are first needed.
 
-
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -9,9 +8,9 @@ use catalogue::{DocumentId, seat_ids};
 use charts::{Chair, Hall, Point, Section};
 use flate2::Compression;
 
+use super::documents::DocumentCache;
 use crate::gzip::gzip;
 use crate::pools::SharedResults;
-use super::documents::DocumentCache;
 
 /// Plans by the number of their format, with what it cannot express.
 pub type ExportedPlans = SharedResults<(DocumentId, u8), (Bytes, Arc<str>)>;

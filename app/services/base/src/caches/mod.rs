@@ -5,4 +5,3 @@ pub(crate) mod claims;
 pub mod documents;
 pub mod halls;
 pub(crate) mod paper_logos;
-

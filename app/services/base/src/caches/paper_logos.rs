@@ -1,14 +1,13 @@
 //! Logos of houses as printed tickets and receipts need them, prepared once for each house.
 
-
 use std::collections::HashMap;
 use std::io::Cursor;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
 use catalogue::DocumentId;
-use image::{DynamicImage, ImageReader};
 use image::imageops::FilterType;
+use image::{DynamicImage, ImageReader};
 use ticket_files::Logo;
 
 /// They take 300 kB each.

@@ -8,7 +8,6 @@
 //! These limits protect the node. They are kept in its memory, and each node has its own. Limits that protect the promises
 //! to buyers are decided in the log.
 
-
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 

@@ -1,6 +1,5 @@
 //! The addresses to which webhooks may be sent. Organizers choose the URLs, so they must not reach the operator's network.
 
-
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::LazyLock;
 use std::time::Duration;

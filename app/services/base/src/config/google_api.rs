@@ -1,6 +1,5 @@
 //! Storage of passes through Google Wallet's REST API, which keeps links short.
 
-
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
 //! Settings and port of a CAPTCHA service.
 
-
 use futures::future::BoxFuture;
 use serde::Serialize;
 

@@ -1,6 +1,5 @@
 //! Signing keys for wallet passes.
 
-
 use wallets::apple::PassCertificate;
 use wallets::google::ServiceAccount;
 

@@ -7,8 +7,8 @@ pub mod replicas;
 use std::ops::Deref;
 use std::sync::Arc;
 
-use catalogue::{KeyId, SCANNERS_MAX};
 use catalogue::backend::{Backend, NoReplica, SYSTEM, SaleBackend};
+use catalogue::{KeyId, SCANNERS_MAX};
 use payments::PaymentGateway;
 use tokio::time::Instant;
 
@@ -19,8 +19,8 @@ use crate::caches::paper_logos::PaperLogos;
 use crate::clients::RequestRates;
 use crate::config::ApiConfig;
 use crate::identity::{Identities, SessionTokens};
-use crate::keys::{PassTokens, QueueTokens, TicketKeys};
 use crate::keys::code_id::CodeIds;
+use crate::keys::{PassTokens, QueueTokens, TicketKeys};
 use crate::metrics::Metrics;
 use crate::pools::{Calculations, Pools, Tenant};
 use crate::read_model::HistorySlot;
@@ -159,7 +159,11 @@ impl SaleContext {
         gateway: Arc<dyn PaymentGateway>,
     ) -> Result<Self, String> {
         let resources = Resources::new(config, gateway)?;
-        Ok(Self(Arc::new(Scope::new(resources, backend, Tenant::default()))))
+        Ok(Self(Arc::new(Scope::new(
+            resources,
+            backend,
+            Tenant::default(),
+        ))))
     }
 
     /// The whole context.

@@ -1,10 +1,9 @@
 //! Queries of the node's read model.
 
-
 use api_types::problem::{Code, Problem};
 
-use crate::{Context, blocking};
 use crate::read_model::{History, HistoryError};
+use crate::{Context, blocking};
 
 /// Runs a query of the read model on a thread for blocking calls, with a deadline, because its disk may hang.
 pub async fn query<T: Send + 'static>(

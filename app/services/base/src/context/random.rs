@@ -1,6 +1,5 @@
 //! Random bytes and ids.
 
-
 use crate::Context;
 
 impl Context {

@@ -1,18 +1,17 @@
 //! Reads of the node's local replicas, with problems as errors.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
+use catalogue::backend::{self, Freshness, NoReplica, SYSTEM, read_catalogue};
 use catalogue::{CatalogueRejection, EventRecord};
-use catalogue::backend::{Freshness, NoReplica, SYSTEM, read_catalogue, self};
 use cluster::route::Router;
-use ledger::{EventId, Ledger, ShardId};
 use ledger::queue::RoomView;
 use ledger::seats::SeatsView;
+use ledger::{EventId, Ledger, ShardId};
 
-use crate::{Context, SaleContext, rejections};
 use crate::clients::Client;
+use crate::{Context, SaleContext, rejections};
 
 /// Replicas that may be older are not shown to buyers as the current state. Healthy ones are younger than 2 s; an
 /// election takes up to 5 s.
@@ -205,7 +204,6 @@ impl Context {
             })
     }
 }
-
 
 /// Parses the query parameter `consistency`: whether the answer must include everything that any node
 /// acknowledged before the request.

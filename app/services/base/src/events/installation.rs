@@ -1,6 +1,5 @@
 //! Waiting for the shards to install an event.
 
-
 use std::time::Duration;
 
 use ledger::EventId;

@@ -3,15 +3,14 @@
 //! Files are read asynchronously. Code that cannot wait uses `Context::loaded_document`, and relies on pins: every node pins
 //! [`Catalogue::resident_documents`](catalogue::Catalogue::resident_documents), and an open archive pins its hall plan.
 
-
 use api_types::problem::Problem;
 use bytes::Bytes;
-use catalogue::{DocumentId, EventRecord};
 use catalogue::backend::read_catalogue;
 use catalogue::blobs::BlobKey;
+use catalogue::{DocumentId, EventRecord};
 
-use crate::{Context, SaleContext};
 use crate::caches::documents::{DocumentPin, DocumentPins};
+use crate::{Context, SaleContext};
 
 impl SaleContext {
     /// A document that is in memory. `None` says nothing about whether it exists.

@@ -1,16 +1,15 @@
 //! Halls and pictures by their id.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use catalogue::{DocumentId, EventRecord, text};
 use catalogue::backend::read_catalogue;
+use catalogue::{DocumentId, EventRecord, text};
 
-use crate::{Context, SaleContext};
+use super::image::{Picture, recognise};
 use crate::address_block::AddressBlock;
 use crate::caches::halls::LoadedHall;
-use super::image::{Picture, recognise};
+use crate::{Context, SaleContext};
 
 pub fn unknown() -> Problem {
     Problem::new(Code::DOCUMENT_UNKNOWN, "no such hall plan or picture")
@@ -57,7 +56,6 @@ impl Context {
         })
     }
 }
-
 
 /// The hall with the id `id`, for requests that anybody can send.
 pub async fn hall(

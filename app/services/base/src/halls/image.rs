@@ -1,6 +1,5 @@
 //! Detection of a picture's format and size from its header. Nothing is decoded here.
 
-
 use catalogue::{DocumentFile, DocumentFormat};
 use imagesize::ImageType;
 

@@ -1,6 +1,5 @@
 //! Seat labels as they are signposted in the hall.
 
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -8,8 +7,8 @@ use api_types::halls::PlaceView;
 use api_types::problem::Problem;
 use catalogue::{EventRecord, seat_ids};
 use charts::{Chair, Feature, GridRow, Hall, Point, Section};
-use ledger::{SeatNo, SectionNo};
 use ledger::event::Layout;
+use ledger::{SeatNo, SectionNo};
 
 use crate::SaleContext;
 use crate::caches::halls::LoadedHall;

@@ -1,9 +1,8 @@
 //! Seat ids as the API writes them.
 
-
 use catalogue::{EventRecord, seat_ids};
-use ledger::{SeatNo, SectionNo};
 use ledger::event::Layout;
+use ledger::{SeatNo, SectionNo};
 
 /// `<section>-<row>-<number>`; `None` in a standing section.
 pub fn seat_id(record: &EventRecord, section: SectionNo, seat: SeatNo) -> Option<String> {

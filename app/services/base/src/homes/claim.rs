@@ -1,20 +1,19 @@
 //! Finding and claiming homes.
 
-
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use catalogue::Lookup;
 use catalogue::backend::{BackendError, read};
 use cluster::route::{fixed_home, registrar};
-use ledger::{BuyerId, Command, EventId, Receipt, Rejection, ShardId, version};
 use ledger::event::EventPlan;
 use ledger::quota::{Claimant, Counter};
+use ledger::{BuyerId, Command, EventId, Receipt, Rejection, ShardId, version};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout};
 
-use crate::{Context, SaleContext, rejections};
 use crate::caches::claims::{Claim, Lane};
+use crate::{SaleContext, rejections};
 
 /// A node claims cards at most this often. A payment takes longer than that anyway.
 const CARD_INTERVAL: Duration = Duration::from_millis(100);
@@ -104,9 +103,7 @@ impl SaleContext {
             .into()),
         }
     }
-}
 
-impl Context {
     /// As [`Self::require_version`] for a feature of an event, which may have to reach across its shards.
     pub fn require_feature(&self, plan: &EventPlan, version: u16) -> Result<(), Problem> {
         let version = match plan.is_spread() {

@@ -1,7 +1,6 @@
 //! The colour of a house. It fills surfaces with text on them, and never colours text or a button, so that no colour can make a
 //! page unreadable, in light or dark.
 
-
 use std::fmt;
 
 /// Red, green and blue.

@@ -2,4 +2,3 @@
 
 pub mod colour;
 pub mod public;
-

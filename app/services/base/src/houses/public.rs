@@ -1,6 +1,5 @@
 //! The public organizer profile of an event. Missing values fall back to those of the shop.
 
-
 use std::sync::Arc;
 
 use api_types::houses::{HouseTexts, PublicHouse};
@@ -13,8 +12,8 @@ use locale::format::known;
 use people::HouseId;
 use ticket_files::Logo;
 
-use crate::{Context, SaleContext};
 use crate::legal::{Legal, LegalPage, Statement};
+use crate::{Context, SaleContext};
 
 impl SaleContext {
     /// What the house that runs an event says about itself, if it does.
@@ -61,7 +60,6 @@ impl Context {
         seller.unwrap_or_else(|| self.config.shop.name.clone())
     }
 }
-
 
 /// Name and legal texts of the house that runs an event.
 pub fn legal_texts(context: &Context, event_id: &str) -> Result<HouseTexts, Problem> {

@@ -1,7 +1,6 @@
 //! A bounded cache of verified tokens of identity providers and programs. A buyer sends the same token with every request, and
 //! verifying its signature each time would be most of the request's cost.
 
-
 use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 use std::sync::{Mutex, PoisonError};

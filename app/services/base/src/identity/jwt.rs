@@ -1,7 +1,6 @@
 //! Verification of JSON Web Tokens (RFC 7519) signed with HS256 or EdDSA. The configuration fixes the
 //! algorithm of each key; a token whose `alg` differs is refused (RFC 8725 §3.1).
 
-
 use std::borrow::Cow;
 
 use base64::Engine;
@@ -13,9 +12,9 @@ use people::SessionId;
 use serde::Deserialize;
 use sha2::Sha256;
 
-use crate::config::{Issuer, IssuerKey};
-use super::{Caller, Role, person_id};
 use super::session_token::SESSION_ISSUER;
+use super::{Caller, Role, person_id};
+use crate::config::{Issuer, IssuerKey};
 
 const TOKEN_BYTES_MAX: usize = 4_096;
 

@@ -5,7 +5,6 @@
 //! Requests with invalid keys are answered with status 429 above [`WRONG_PER_S_MAX`]. The limit does not
 //! apply to valid keys, so an attacker cannot lock their holders out.
 
-
 use std::sync::{Mutex, PoisonError};
 
 use catalogue::{KeyId, KeyRole, text};

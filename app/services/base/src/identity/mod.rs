@@ -13,8 +13,8 @@ use std::sync::Arc;
 use api_types::problem::{Code, Problem};
 use catalogue::{KeyId, text};
 use ledger::{BuyerId, EventId, Timestamp};
-use people::{SessionId, StaffRole};
 use people::secrets::PeopleSecrets;
+use people::{SessionId, StaffRole};
 use sha2::{Digest, Sha256};
 
 use crate::config::ApiConfig;

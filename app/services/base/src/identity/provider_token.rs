@@ -1,6 +1,5 @@
 //! Tokens of identity providers (OpenID Connect) at the API, for example those of an organizer's own app.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};

@@ -3,7 +3,6 @@
 //! They are signed with HS256, because a sale has more people than a cache of verified tokens can hold (ADR 0102). Below cluster
 //! version [`SESSION_MACS`] they are signed with EdDSA (RFC 8037). Both kinds are accepted at every version.
 
-
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::version::SESSION_MACS;
@@ -12,8 +11,8 @@ use ledger::{BuyerId, Timestamp};
 use people::SessionId;
 use serde_json::json;
 
-use crate::config::{ApiConfig, Issuer, IssuerKey};
 use super::{Role, jwt};
+use crate::config::{ApiConfig, Issuer, IssuerKey};
 
 /// The `iss` of these tokens.
 pub const SESSION_ISSUER: &str = "usher/sessions";

@@ -3,7 +3,6 @@
 //! Its layout is documented for makers of scanners in `docs/integrators/ticket-codes.md`. Codes of earlier releases ([`super::verify`]) are read
 //! as well, and a code can be typed ([`ShortCode`]).
 
-
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use ledger::{EventId, SeatNo, SectionNo, TicketId};
 use sha2::{Digest, Sha256};

@@ -6,7 +6,6 @@
 //! The cipher is a Feistel network over the 110 free bits of the UUID. The shard stays readable, and the UUID's version tells a code
 //! id (4) from a ticket id (8).
 
-
 use ledger::TicketId;
 use sha2::{Digest, Sha256};
 

@@ -1,6 +1,5 @@
 //! Parser for ticket codes in every form: the compact one, that of earlier releases, and typed ones.
 
-
 use api_types::tickets::TicketKeySet;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -8,7 +7,7 @@ use catalogue::text;
 use ed25519_dalek::VerifyingKey;
 use ledger::TicketId;
 
-use super::code::{ShortCode, event_half, self};
+use super::code::{self, ShortCode, event_half};
 use super::tickets::verify;
 
 /// What a code says.

@@ -4,7 +4,6 @@
 //! The secret of a ticket follows from the key of its event and from its short code, and so changes with every new code. Servers,
 //! relays and the phones of stewards have the key, so they need no list to check the digits. `docs/integrators/ticket-codes.md` describes all of it.
 
-
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::Timestamp;

@@ -3,7 +3,6 @@
 //! The token belongs to a revision of the ticket's code. When the ticket gets another code, because the old one was copied, phones with
 //! the old token learn that, and never the new code.
 
-
 use api_types::problem::{Code, Problem};
 use catalogue::text;
 use hmac::{Hmac, Mac};
@@ -11,9 +10,9 @@ use ledger::{EventId, TicketId};
 use people::WalletDeviceId;
 use sha2::Sha256;
 
-use crate::identity::hmac;
 use super::code_id::CodeIds;
 use super::one_time::CodeKey;
+use crate::identity::hmac;
 
 /// Makes and verifies the tokens of all tickets.
 pub struct PassTokens(Hmac<Sha256>);

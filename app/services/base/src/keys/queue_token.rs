@@ -4,7 +4,6 @@
 //! HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another buyer cannot
 //! reserve with it.
 
-
 use api_types::problem::{Code, Problem};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

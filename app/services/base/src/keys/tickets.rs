@@ -4,7 +4,6 @@
 //! the first part. The payload names the key; the public keys are at `/.well-known/usher-ticket-keys.json`.
 //! QR codes contain a shorter form ([`code`]).
 
-
 use std::sync::Arc;
 
 use api_types::tickets::{PublishedKey, TicketKeySet};
@@ -16,9 +15,9 @@ use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use ledger::{EventId, OrderId, TicketId};
 use serde::{Deserialize, Serialize};
 
-use crate::config::TicketKey;
-use super::code::{CodeFacts, self};
+use super::code::{self, CodeFacts};
 use super::code_reader::CodeReader;
+use crate::config::TicketKey;
 
 /// The content of a ticket's token. Gates depend on the field names: they never change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,4 +4,3 @@ pub mod profile;
 mod shares;
 mod store;
 pub mod superseded;
-

@@ -1,6 +1,5 @@
 //! Personal data as it is stored: encrypted, so that the cluster's logs and backups do not contain it in readable form.
 
-
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
 use catalogue::backend::read_people;
@@ -9,8 +8,8 @@ use locale::Language;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
-use crate::Context;
 use super::superseded::{PRESENT, Superseded};
+use crate::Context;
 
 /// Without `Debug`, so that it does not get into logs.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,18 +1,17 @@
 //! The house towards whose share a request, a stored record or a queued job counts.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
-use catalogue::{AuditEntry, version};
 use catalogue::backend::{BackendError, read_catalogue, take_turns};
+use catalogue::{AuditEntry, version};
 use ledger::{BuyerId, EventId, OrderId};
 use people::{HouseId, PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
-use crate::{Context, rejections};
 use crate::auth::ChosenHouse;
 use crate::identity::{Caller, Role};
 use crate::pools::{Member, Tenant};
+use crate::{Context, rejections};
 
 impl Context {
     /// The house of a live or archived event.

@@ -1,6 +1,5 @@
 //! Changes of the people's store, and the caller's record in it.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
@@ -8,8 +7,8 @@ use catalogue::backend::{SYSTEM, read_people};
 use ledger::BuyerId;
 use people::{PeopleCommand, PeopleReceipt, Person};
 
-use crate::{Context, rejections};
 use crate::context::replicas::CURRENT_MS_MAX;
+use crate::{Context, rejections};
 
 impl Context {
     /// Proposes a command to the people's store. A rejection becomes a problem.

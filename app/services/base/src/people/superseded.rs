@@ -6,7 +6,6 @@
 //! - A document is written only after its second is over, so no later change can count as earlier.
 //! - A change waits for the end of its second, so documents from before it do not count as later.
 
-
 use std::time::Duration;
 
 use api_types::problem::Problem;
@@ -83,7 +82,6 @@ impl Context {
         Ok(())
     }
 }
-
 
 #[cfg(test)]
 mod tests {

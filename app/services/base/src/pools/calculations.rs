@@ -3,13 +3,12 @@
 //! They run on threads of their own, a few at a time, so that the rest of the machine is left for reserving and paying. Their pool
 //! lets houses and callers take turns, so one that asks for many does not keep the others out.
 
-
 use api_types::problem::{Code, Problem};
 
-use crate::blocking;
-use crate::address_block::AddressBlock;
 use super::pool::Pool;
 use super::tenant::Tenant;
+use crate::address_block::AddressBlock;
+use crate::blocking;
 
 /// A pool of threads, as one tenant uses it.
 pub struct Calculations {

@@ -1,11 +1,10 @@
 //! The pools of a node. `docs/reference/limits.md` lists them.
 
-
 use people::shares::Usage;
 
+use super::pool::{Pool, PoolSize};
 use crate::config::Limits;
 use crate::metrics::Metrics;
-use super::pool::{Pool, PoolSize};
 
 /// Of the machine's cores, one in this number calculates, but at least one.
 const CORES_PER_CALCULATION: usize = 4;

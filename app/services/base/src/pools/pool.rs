@@ -4,7 +4,6 @@
 //! their house's share. The same rule divides the places of those who wait. The next to be served is the house that holds least, and
 //! among equals the one that has waited longest; within the house, callers take turns in the same way.
 
-
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -13,8 +12,8 @@ use people::HouseId;
 use people::shares::Usage;
 use tokio::sync::oneshot;
 
-use crate::metrics::{Metrics, PoolSeries};
 use super::tenant::{Member, Tenant};
+use crate::metrics::{Metrics, PoolSeries};
 
 /// So few units have no eighth, and one tenant can take all of them.
 const INDIVISIBLE_MAX: usize = 7;

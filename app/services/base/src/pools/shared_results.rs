@@ -1,6 +1,5 @@
 //! Cache of calculations that many clients request at the same time: each is calculated once and reused briefly.
 
-
 use std::collections::HashMap;
 use std::hash::Hash;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -8,8 +7,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use api_types::problem::{Code, Problem};
 use ledger::Timestamp;
 
-use crate::address_block::AddressBlock;
 use super::calculations::Calculations;
+use crate::address_block::AddressBlock;
 
 /// While too many calculations wait, an older result is better than a refusal.
 const OLD_MS_MAX: u64 = 60_000;

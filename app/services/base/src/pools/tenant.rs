@@ -1,6 +1,5 @@
 //! The key by which a [`Pool`](super::Pool) is divided: first by house, and within a house by caller.
 
-
 use ledger::BuyerId;
 use people::HouseId;
 

@@ -2,7 +2,6 @@
 //!
 //! A refusal would let one person use up what another needs: the codes of an address, or those of a network that many share.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::backend::read_people;

@@ -4,7 +4,6 @@
 //! belong to the sender. A browser that has not asked for the code therefore shows whose account it is. The address is
 //! encrypted together with the sign-in, so that it cannot be replaced.
 
-
 use base::Context;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -1,6 +1,5 @@
 //! The email with a sign-in code. Plain text without pictures: mail servers deliver it fastest.
 
-
 use locale::Language;
 use locale::format::fill;
 use mail::Message;

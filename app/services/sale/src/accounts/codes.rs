@@ -1,26 +1,28 @@
 //! Issuing sign-in codes by email.
 
-
 use api_types::accounts::{CodeAnswer, CodeRequest};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::address_block::AddressBlock;
 use base::metrics::Kind;
 use base::people::profile::Profile;
-use catalogue::text;
+use base::{Context, rejections};
 use catalogue::backend::read_people;
+use catalogue::text;
 use catalogue::version::CODES_BY_NETWORK;
 use ledger::BuyerId;
-use people::{PeopleCommand, PeopleReceipt, Roles, SignIn, SignInId};
 use people::address::Address;
-use people::limits::{CODES_PER_PERSON_MAX, CODES_WINDOW_MS, CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, STAFF_CODE_DIGITS, WRONG_CODES_USUAL};
+use people::limits::{
+    CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
+    STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
+};
+use people::{PeopleCommand, PeopleReceipt, Roles, SignIn, SignInId};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 
-use crate::queue::{ChallengeResponse, Challenges};
 use super::code_demand;
 use super::code_link::seal_link;
 use super::code_mail::CodeMail;
+use crate::queue::{ChallengeResponse, Challenges};
 
 const RETURN_TO_BYTES_MAX: usize = 1_000;
 
@@ -158,7 +160,11 @@ pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
 
 /// What the store keeps about a new code: who asks for it, and its number of digits. Both are 0 until every node can read
 /// them.
-fn network_and_digits(context: &Context, person: BuyerId, client: Option<AddressBlock>) -> (u64, u8) {
+fn network_and_digits(
+    context: &Context,
+    person: BuyerId,
+    client: Option<AddressBlock>,
+) -> (u64, u8) {
     if context.backend.version() < CODES_BY_NETWORK {
         return (0, 0);
     }

@@ -1,13 +1,12 @@
 //! The caller's own account: profile and sign-out.
 
-
 use api_types::accounts::{MeView, ProfileChange};
 use api_types::problem::Problem;
 use base::Context;
 use base::identity::{Caller, Role};
 use base::people::profile::Profile;
-use catalogue::text;
 use catalogue::backend::read_people;
+use catalogue::text;
 use ledger::{BuyerId, Timestamp};
 use people::{PeopleCommand, Person, StaffRole};
 
@@ -29,7 +28,9 @@ pub async fn change(
     change: ProfileChange,
 ) -> Result<MeView, Problem> {
     let now = context.backend.now();
-    let changed = change_profile(context, caller.person, |profile| apply(&change, now, profile));
+    let changed = change_profile(context, caller.person, |profile| {
+        apply(&change, now, profile)
+    });
     let changed = changed.await?;
     me_view(context, caller.person, &changed)
 }

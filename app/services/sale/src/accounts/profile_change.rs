@@ -1,13 +1,12 @@
 //! Changes of a stored profile. Issued documents keep the name and the language that a change replaces (ADR 0123).
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::people::profile::Profile;
 use catalogue::backend::{SYSTEM, read_people};
 use ledger::BuyerId;
-use people::{AccountKind, PeopleCommand, Person};
 use people::limits::changed_profile_bytes_max;
+use people::{AccountKind, PeopleCommand, Person};
 
 /// Changes a profile, and returns the person afterwards. `change` can be called twice. A change of the language or of an existing
 /// name takes up to a second.

@@ -1,17 +1,16 @@
 //! Sessions of people who have signed in at an identity provider.
 
-
 use api_types::accounts::StartedSession;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::identity::Role;
 use base::people::profile::Profile;
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
 use locale::Language;
 use oidc::Identity;
-use people::{NewSession, PeopleCommand, PeopleRejection, StaffRole};
 use people::address::Address;
 use people::secrets::session_id;
+use people::{NewSession, PeopleCommand, PeopleRejection, StaffRole};
 
 use super::profile_change::adopt_language;
 use super::sessions::started_session;

@@ -1,21 +1,23 @@
 //! Starting a session with a code, and renewing it.
 
-
 use api_types::accounts::{RenewalRequest, SignInRequest, StartedSession};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base::context::replicas::CURRENT_MS_MAX;
 use base::identity::{Role, SessionClaims};
 use base::metrics::Kind;
 use base::people::profile::Profile;
 use base::rejections::{self, unexpected_receipt};
-use catalogue::text;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::text;
 use ledger::{BuyerId, Timestamp};
-use people::{NewSession, PeopleCommand, PeopleReceipt, PeopleRejection, SessionId, SignIn, SignInId, StaffRole};
 use people::secrets::session_id;
+use people::{
+    NewSession, PeopleCommand, PeopleReceipt, PeopleRejection, SessionId, SignIn, SignInId,
+    StaffRole,
+};
 use subtle::ConstantTimeEq;
 
 use super::codes::known_sign_in;
@@ -175,7 +177,12 @@ pub fn started_session(
         role,
         until,
     };
-    Ok(issue_session(context, session, &context.open_profile(&profile)?, &secret))
+    Ok(issue_session(
+        context,
+        session,
+        &context.open_profile(&profile)?,
+        &secret,
+    ))
 }
 
 fn issue_session(
@@ -195,7 +202,9 @@ fn issue_session(
         until: expires_at,
     };
     StartedSession {
-        token: context.session_tokens.sign(&claims, context.backend.version()),
+        token: context
+            .session_tokens
+            .sign(&claims, context.backend.version()),
         expires_at: text::time(expires_at),
         renewal_token: URL_SAFE_NO_PAD.encode(secret),
         session_until: text::time(session.until),

@@ -1,26 +1,25 @@
 //! Store credit for returned tickets, and payment with it (ADR 0069).
 
-
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use api_types::after_sale::{CreditList, CreditRequest, CreditView};
 use api_types::orders::{OrderView, Price};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::halls::Places;
 use base::identity::{Caller, Role};
+use base::{Context, rejections};
 use catalogue::text;
-use ledger::{IssuerId, OrderId, version};
 use ledger::command::Command;
 use ledger::credit::Account;
 use ledger::orders::Order;
+use ledger::{IssuerId, OrderId, version};
 use tokio::time::Instant;
 
 use crate::events::organizer_name::organizer_name;
-use crate::orders::find_visible;
 use crate::orders::find::find_to_price;
+use crate::orders::find_visible;
 use crate::orders::view::order_view;
 
 /// Between two looks at credit that is on its way to another shard.

@@ -1,12 +1,11 @@
 //! The price that a buyer expects when they pay. The ticket types of an order, and with them its price, can change between the
 //! moment at which the buyer saw it and the payment.
 
-
 use api_types::orders::{ExpectedPrice, Price};
 use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
-use ledger::{OrderId, Rejection, version};
 use ledger::outcome::OrderPhase;
+use ledger::{OrderId, Rejection, version};
 use serde_json::json;
 
 use crate::orders::{FoundOrder, find};

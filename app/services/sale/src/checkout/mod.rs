@@ -5,4 +5,3 @@ mod expected_price;
 pub mod pay;
 mod payable;
 pub mod use_code;
-

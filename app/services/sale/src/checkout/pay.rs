@@ -3,16 +3,14 @@
 //! The leader of the order's home shard talks to the payment provider. A request only watches the local
 //! replica for the result; it holds no lock and no log slot meanwhile. Repeating the request is safe.
 
-
 use std::time::Duration;
 
 use api_types::orders::{BuyerActionView, ExpectedPrice, PayRequest, Price, ResumeRequest};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::Task;
 use base::identity::{Caller, hmac};
+use base::{Context, rejections};
 use hmac::Mac;
-use ledger::{Instrument, Ledger, OrderId, Rejection, version};
 use ledger::command::Command;
 use ledger::limits::PAYMENT_METHOD_BYTES_MAX;
 use ledger::office::is_office_method;
@@ -20,13 +18,14 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
 use ledger::quota::Claimant;
+use ledger::{Instrument, Ledger, OrderId, Rejection, version};
 use tokio::time::{Instant, sleep_until, timeout};
 
-use crate::orders::{FoundOrder, answers, find, self};
-use crate::orders::view::buyer_action_view;
-use crate::receipts::address;
+use super::expected_price::{self, check_expected_price};
 use super::payable;
-use super::expected_price::{check_expected_price, self};
+use crate::orders::view::buyer_action_view;
+use crate::orders::{self, FoundOrder, answers, find};
+use crate::receipts::address;
 
 /// A busy shard applies thousands of entries a second. The order is not read after each of them.
 const READ_INTERVAL: Duration = Duration::from_millis(5);
@@ -142,11 +141,7 @@ pub async fn pay_at_office(
 
 /// # Errors
 /// `ORDER_IN_PAYMENT` if the order is paid or being paid with another method than `method`, which names the clerk too.
-pub fn refuse_other_payment(
-    ledger: &Ledger,
-    id: OrderId,
-    method: &str,
-) -> Result<(), Problem> {
+pub fn refuse_other_payment(ledger: &Ledger, id: OrderId, method: &str) -> Result<(), Problem> {
     let has_payment = |order: &&Order| match order.phase() {
         OrderPhase::Paying
         | OrderPhase::InDoubt
@@ -241,8 +236,11 @@ async fn wait_for_outcome(
             return Ok(PayOutcome::Processing);
         };
         if index >= started
-            && let Some(outcome) =
-                final_outcome(context, &found.ok_or_else(orders::unknown_order)?, when_held)
+            && let Some(outcome) = final_outcome(
+                context,
+                &found.ok_or_else(orders::unknown_order)?,
+                when_held,
+            )
         {
             return outcome;
         }

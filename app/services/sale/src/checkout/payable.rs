@@ -1,6 +1,5 @@
 //! Check that the provider can charge an order's price, before the payment begins.
 
-
 use std::time::Duration;
 
 use api_types::orders::currency;

@@ -1,18 +1,17 @@
 //! Application of a promo code to a held order, by the buyer or the box office.
 
-
 use api_types::orders::OrderView;
 use api_types::problem::Problem;
 use api_types::vouchers::VoucherCodeRequest;
-use base::{Context, rejections};
 use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
-use ledger::{Rejection, version};
+use base::{Context, rejections};
 use ledger::command::{Command, VoucherCode};
+use ledger::{Rejection, version};
 
-use crate::orders::find_visible;
 use crate::orders::find::find_to_price;
+use crate::orders::find_visible;
 use crate::orders::view::order_view;
 use crate::vouchers::tries::CodeTries;
 

@@ -1,6 +1,5 @@
 //! The view of an event's description.
 
-
 use api_types::after_sale::AfterSaleRules;
 use api_types::events::{About, DoorRules};
 use api_types::questions::Question;

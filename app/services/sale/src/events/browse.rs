@@ -1,18 +1,19 @@
 //! Views of events with the number of seats in each state, read from the local replicas.
 
-
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use api_types::events::{About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView};
+use api_types::events::{
+    About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView,
+};
 use api_types::orders::currency;
 use api_types::problem::Problem;
 use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;
 use catalogue::{EventRecord, House, TicketType, seat_ids, text};
-use ledger::{EventId, SectionNo, ShardId, Timestamp};
 use ledger::event::{Layout, SectionPlan};
+use ledger::{EventId, SectionNo, ShardId, Timestamp};
 use locale::format::known;
 
 use super::about::about_view;
@@ -292,11 +293,7 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
 }
 
 /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
-pub fn sale_state(
-    record: &EventRecord,
-    now: Timestamp,
-    counts: &CountsView,
-) -> &'static str {
+pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> &'static str {
     // Seats that are offered to people on the standby list can be reserved for half a day.
     let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
     let sold_out = counts.available == 0 && is_settled && counts.sold > 0;

@@ -1,6 +1,5 @@
 //! Filter, order and pagination of the list of events.
 
-
 use std::sync::Arc;
 
 use api_types::events::ListQuery;

@@ -1,6 +1,5 @@
 //! Hall plan exports, the document of the shop's seat map, and the path to a seat.
 
-
 use std::sync::Arc;
 
 use api_types::halls::PlanQuery;
@@ -8,11 +7,11 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::address_block::AddressBlock;
 use base::caches::halls::ExportedPlans;
-use base::halls::load_hall as hall;
 use base::halls::find::{parse_document, unknown};
+use base::halls::load_hall as hall;
 use bytes::Bytes;
+use charts::formats::{self, Format};
 use charts::{Chart, Point};
-use charts::formats::{Format, self};
 
 /// A hall plan in one of the supported formats.
 pub struct ExportedPlan {

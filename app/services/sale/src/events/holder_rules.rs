@@ -1,12 +1,11 @@
 //! What an event's rules for returns and resale allow at a given time.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::{EventDetails, EventRecord};
-use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 use ledger::after_sale::Returned;
 use ledger::event::Sale;
+use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
 /// Resales end before the doors open, so that stewards without a connection know every ticket.
 pub const RESALE_BEFORE_DOORS_MS: u64 = 3_600_000;

@@ -10,4 +10,3 @@ pub mod pictures;
 pub mod questions;
 pub mod sale_state;
 pub mod seat_map;
-

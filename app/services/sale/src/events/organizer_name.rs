@@ -1,6 +1,5 @@
 //! The public name of an event's organizer.
 
-
 use catalogue::{EventRecord, text};
 use sha2::{Digest, Sha256};
 

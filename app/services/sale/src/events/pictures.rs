@@ -1,6 +1,5 @@
 //! Download of the pictures of events and houses.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::find::{parse_document, unknown};

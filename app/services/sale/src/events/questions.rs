@@ -1,6 +1,5 @@
 //! Views and ids of the questions for ticket holders.
 
-
 use api_types::questions::Question;
 use catalogue::QuestionKind;
 

@@ -1,6 +1,5 @@
 //! The state of a sale: not yet open, running or over.
 
-
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use ledger::Timestamp;

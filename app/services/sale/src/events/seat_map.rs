@@ -2,13 +2,12 @@
 //!
 //! No decision depends on a map: reserving checks the seats again.
 
-
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use base::context::replicas::linearizable;
 use catalogue::{EventRecord, text};
-use ledger::{SeatNo, SectionNo};
 use ledger::seats::{Counts, SeatStatus, SeatsView, Section, Shape};
+use ledger::{SeatNo, SectionNo};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 

@@ -1,6 +1,5 @@
 //! The outbox of a development node. Without a mail server, emails stay there until they expire.
 
-
 use api_types::accounts::{MailList, MailView};
 use api_types::problem::Problem;
 use base::Context;

@@ -1,24 +1,23 @@
 //! Downloads for an order: its tickets as a PDF, and its event as a calendar file.
 
-
 use api_types::problem::{Code, Problem};
-use base::{Context, blocking};
 use base::halls::Places;
 use base::identity::{Caller, Role};
 use base::people::profile::Profile;
+use base::{Context, blocking};
 use catalogue::EventRecord;
 use ledger::event::Sale;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use locale::Language;
 
+use super::order_mail::{calendar_file, tickets_pdf};
+use super::tickets::pages;
 use crate::orders::FoundOrder;
 use crate::orders::held_tickets::find_with_tickets;
 use crate::orders::recipient::recipient_of;
 use crate::tickets::delivery::check_delivered;
 use crate::tickets::words::{Words, order_page};
-use super::order_mail::{calendar_file, tickets_pdf};
-use super::tickets::pages;
 
 /// The caller's valid tickets of a paid order as a PDF.
 pub async fn tickets(context: &Context, caller: &Caller, id: &str) -> Result<Vec<u8>, Problem> {

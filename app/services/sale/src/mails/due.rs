@@ -2,28 +2,27 @@
 //!
 //! Before a mail counts as finished, those to other holders of the order's tickets are in the outbox (`holders`).
 
-
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use api_types::problem::Problem;
-use base::{Context, blocking};
 use base::halls::Places;
-use catalogue::text;
+use base::{Context, blocking};
 use catalogue::backend::{BackendError, SYSTEM, take_turns};
+use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use ledger::command::Command;
 use ledger::mail::{MailNumber, MailReason, MailResult, OrderMail};
 use ledger::orders::Order;
+use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{PeopleCommand, PeopleRejection};
 
+use super::outbox::TICKETS_MS;
+use super::{holders, order_mail};
 use crate::orders::recipient::{is_walk_in, recipient_of};
 use crate::tickets::words::{Words, order_page};
-use super::{holders, order_mail};
-use super::outbox::TICKETS_MS;
 
 /// Tickets are drawn on a few of the machine's cores, beside a sale that may be running.
 const CONCURRENT_MAX: usize = 2;
@@ -68,11 +67,7 @@ pub(super) fn not_now(problem: Problem) -> NoMessage {
 }
 
 /// `Never` and `NotWanted` are only certain if the local replica of the people's store is up to date.
-pub fn message(
-    context: &Context,
-    order: &Order,
-    reason: MailReason,
-) -> Result<Message, NoMessage> {
+pub fn message(context: &Context, order: &Order, reason: MailReason) -> Result<Message, NoMessage> {
     if is_walk_in(context, order) {
         return Err(NoMessage::NotWanted);
     }

@@ -2,7 +2,6 @@
 //!
 //! They describe what is possible when they are written. Returns follow the terms of the order's purchase.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use ledger::Timestamp;

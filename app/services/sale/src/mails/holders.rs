@@ -3,25 +3,24 @@
 //! The order only knows about mails to its buyer. So whoever else is concerned follows from the reason for that mail, and their mails are
 //! in the outbox before the buyer's counts as finished: a new leader forgets none, and may repeat one.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
-use ledger::{BuyerId, TicketId};
 use ledger::mail::MailReason;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, TicketId};
 use locale::format::fill;
 use mail::{Message, NoMessage, Queued};
 
-use crate::orders::held_tickets::{held_tickets, holder_and_revision};
-use crate::tickets::words::Words;
-use super::{order_mail, passed_on};
 use super::due::{not_now, with_words};
 use super::latest_return::LatestReturn;
 use super::refund::MailMoney;
+use super::{order_mail, passed_on};
+use crate::orders::held_tickets::{held_tickets, holder_and_revision};
+use crate::tickets::words::Words;
 
 /// What somebody hears about tickets that they got from others.
 pub enum HolderNews {

@@ -1,7 +1,6 @@
 //! HTML layout of emails. Email clients support little: one table, the system's font, and attached pictures. It requests
 //! light colours, because scanners need a light background around the codes.
 
-
 use std::fmt::Write as _;
 
 use super::letter::Letter;

@@ -3,7 +3,6 @@
 //! The order does not record which returns an email was about. One email can stand for several that follow each other, for example if
 //! a buyer takes two resale seats. So all returns of the last minutes count as one.
 
-
 use ledger::Timestamp;
 use ledger::journal::{Account, Posting, PostingKind, Totals, unsigned};
 use ledger::orders::Order;

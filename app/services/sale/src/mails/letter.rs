@@ -1,6 +1,5 @@
 //! Content of an email about an order, independent of its layout.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::houses::colour::Colour;
@@ -11,14 +10,14 @@ use ledger::outcome::OrderPhase;
 use locale::format::{LocalTime, fill};
 use ticket_files::Page;
 
+use super::holder_rules;
+use super::refund::MailMoney;
+use super::tickets::pages;
 use crate::orders::held_tickets::held_tickets;
 use crate::orders::refund_notice::paragraph;
 use crate::texts::ReservationTexts;
 use crate::tickets::delivery::delivered_later;
 use crate::tickets::words::Words;
-use super::holder_rules;
-use super::refund::MailMoney;
-use super::tickets::pages;
 
 pub struct Letter {
     pub language: &'static str,

@@ -1,6 +1,5 @@
 //! A mail about an order with its files.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use ledger::mail::MailReason;
@@ -8,11 +7,11 @@ use locale::format::{calendar_time, fill};
 use mail::{Attachment, Message};
 use ticket_files::{Document, Page, calendar, code_png, pdf};
 
-use crate::orders::held_tickets::held_tickets;
-use crate::tickets::words::Words;
 use super::html;
 use super::letter::Letter;
 use super::tickets::{pages, uid};
+use crate::orders::held_tickets::held_tickets;
+use crate::tickets::words::Words;
 
 /// The tickets of an order as a PDF; `None` without valid tickets.
 ///

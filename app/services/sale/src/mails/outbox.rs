@@ -1,6 +1,5 @@
 //! Queueing of emails in the outbox of the people's store, from which the leader of the system group sends them.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;

@@ -1,20 +1,19 @@
 //! The email with transferred tickets, to the recipient who has accepted them.
 
-
 use std::collections::BTreeSet;
 
 use base::{Context, blocking};
 use catalogue::backend::SYSTEM;
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use ledger::{BuyerId, OrderId, ShardId};
 use ledger::mail::MailReason;
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, OrderId, ShardId};
 use mail::{Message, NoMessage, TicketWriter};
 
-use crate::orders::held_tickets::held_tickets;
-use super::order_mail;
 use super::due::{not_now, with_words};
+use super::order_mail;
+use crate::orders::held_tickets::held_tickets;
 
 /// Writes them from what the tickets are when the mail is sent.
 pub struct HolderMails {

@@ -1,15 +1,14 @@
 //! Previous and current details of a changed event, which buyers compare with their calendars and printed tickets.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use ledger::after_sale::Move;
 use ledger::outcome::LegSeats;
 use locale::format::{LocalTime, fill, list};
 
+use super::holders::holder_at;
 use crate::orders::type_name;
 use crate::tickets::words::Words;
-use super::holders::holder_at;
 
 impl Words<'_> {
     fn instead_of(&self, now: String, before: &str) -> String {

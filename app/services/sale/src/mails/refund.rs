@@ -1,6 +1,5 @@
 //! Subjects and sentences of emails about returned tickets, refunds and failed payments. All amounts are sums of postings.
 
-
 use api_types::orders::currency;
 use api_types::problem::Problem;
 use base::Context;
@@ -8,9 +7,9 @@ use ledger::mail::MailReason;
 use locale::Message;
 use locale::format::fill;
 
+use super::latest_return::{LatestRefund, LatestReturn};
 use crate::orders::refund_notice::{RefundNotice, paragraph};
 use crate::tickets::words::{Words, dated_name};
-use super::latest_return::{LatestRefund, LatestReturn};
 
 /// The money of the order that an email is about.
 pub struct MailMoney<'a> {

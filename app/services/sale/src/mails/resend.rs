@@ -1,19 +1,18 @@
 //! Resending the email with the tickets of an order.
 
-
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::AuditContext;
 use base::identity::{Caller, Role};
+use base::{Context, rejections};
 use catalogue::text;
-use ledger::version;
 use ledger::command::Command;
 use ledger::outcome::OrderPhase;
+use ledger::version;
 
-use crate::orders::status;
-use crate::orders::held_tickets::find_with_tickets;
 use super::outbox::queue_tickets;
+use crate::orders::held_tickets::find_with_tickets;
+use crate::orders::status;
 
 /// Queues the email for the buyer, or for the caller who holds transferred tickets of the order. Requests of staff are audited.
 pub async fn resend_tickets(

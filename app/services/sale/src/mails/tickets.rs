@@ -1,6 +1,5 @@
 //! The tickets of an order, with everything that is written on them.
 
-
 use api_types::halls::PlaceView;
 use api_types::problem::Problem;
 use base::Context;
@@ -9,22 +8,22 @@ use base::halls::seat_ids::seat_id;
 use base::keys::TicketFacts;
 use catalogue::text;
 use charts::{Hall, MarkKind, Point, Section};
-use ledger::{SeatNo, SectionNo};
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
+use ledger::{SeatNo, SectionNo};
 use locale::Language;
 use locale::format::{chair_name, fill, has_number};
 use ticket_files::{Drawing, Page};
 
-use crate::orders::{is_complimentary, type_label, type_name};
+use super::holder_rules;
 use crate::orders::answers::stored::answers_of;
 use crate::orders::contact::{Contact, order_contact};
 use crate::orders::held_tickets::holder_and_revision;
+use crate::orders::{is_complimentary, type_label, type_name};
 use crate::texts::OrderMailTexts;
 use crate::tickets::show::ticket_label;
 use crate::tickets::shown_code::{CodedTicket, ShownCode, shown_code_of};
 use crate::tickets::words::Words;
-use super::holder_rules;
 
 /// Ground and text of each price zone, as in the shop's stylesheet.
 const COLOURS: [[[u8; 3]; 2]; 8] = [

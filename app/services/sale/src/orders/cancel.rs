@@ -1,10 +1,9 @@
 //! Release of the seats of an unpaid order by its buyer.
 
-
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::Problem;
-use base::{SaleContext, rejections};
 use base::identity::Caller;
+use base::{SaleContext, rejections};
 use catalogue::Lookup;
 use ledger::Rejection;
 use ledger::command::{CloseReason, Command};

@@ -1,13 +1,12 @@
 //! The rule for companion tickets: at most one for each wheelchair space, in an order with an accompanied person.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
-use ledger::{OrderId, SeatNo, SectionNo, TicketId};
 use ledger::event::Layout;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
+use ledger::{OrderId, SeatNo, SectionNo, TicketId};
 
 /// A section, the seat unless it is a standing one, and a ticket type.
 pub type TypedSeat = ((SectionNo, Option<SeatNo>), u8);

@@ -1,6 +1,5 @@
 //! The name and the email address that a house may see of a person.
 
-
 use base::Context;
 use base::people::profile::Profile;
 use catalogue::backend::read_people;

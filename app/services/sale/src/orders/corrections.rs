@@ -1,6 +1,5 @@
 //! The fact that follows a change of an order's names, answers or email address (P12).
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use ledger::{Command, OrderId, Rejection, version};
@@ -18,7 +17,10 @@ pub async fn report_correction(context: &Context, order: OrderId) -> Result<(), 
         Command::ReportCorrection { order },
         context.config.limits.deadline,
     );
-    let committed = context.backend.propose(order.home(), command, deadline).await;
+    let committed = context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await;
     match committed.map(|it| it.outcome) {
         // An order that has ended unpaid has no further facts.
         Ok(Ok(_) | Err(Rejection::OrderUnknown)) => Ok(()),

@@ -1,10 +1,9 @@
 //! Scans of the orders of a shard or of an event that do not block the sale.
 
-
 use api_types::problem::Problem;
 use base::Context;
-use ledger::{EventId, ShardId};
 use ledger::orders::Order;
+use ledger::{EventId, ShardId};
 
 /// Shows the orders that are not closed, in no particular order. Commands are applied in between, so an order that is opened or ends
 /// meanwhile may be missing.

@@ -2,20 +2,19 @@
 //! replica that does not have the order yet, because it was created through another node, catches up first
 //! (ReadIndex).
 
-
 use std::sync::Arc;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
-use base::{Context, SaleContext, rejections};
 use base::auth::Task;
 use base::identity::{Caller, Role};
+use base::{Context, SaleContext, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
 use ledger::command::CloseReason;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use ledger::orders::{ClosedOrder, Order};
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
 use tokio::time::Instant;
 
 use super::reservation;

@@ -1,6 +1,5 @@
 //! Current holders of an order's tickets, some of which the buyer may have transferred.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
@@ -8,9 +7,9 @@ use base::Context;
 use base::auth::Task;
 use base::identity::{Caller, Role};
 use catalogue::EventRecord;
-use ledger::{BuyerId, TicketId, Timestamp};
 use ledger::orders::Order;
 use ledger::seats::Ticket;
+use ledger::{BuyerId, TicketId, Timestamp};
 
 use super::find::{FoundOrder, find_with_event, unknown as unknown_order};
 use super::own_sale::may_hand_out;
@@ -41,7 +40,11 @@ pub(crate) fn holder_and_revision(
 }
 
 /// The valid tickets of an order that are a person's, as far as this node knows.
-pub fn held_tickets(context: &Context, order: &Order, person: BuyerId) -> Result<Vec<TicketId>, Problem> {
+pub fn held_tickets(
+    context: &Context,
+    order: &Order,
+    person: BuyerId,
+) -> Result<Vec<TicketId>, Problem> {
     let mut held = Vec::new();
     for ticket in order.tickets() {
         if holder_and_revision(context, order, ticket)?.0 == person {
@@ -58,9 +61,7 @@ pub async fn find_to_hand_out(
     caller: &Caller,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     let (found, record) = find_with_event(context, id).await?;
-    match may_hand_out(context, caller, Task::People, &record, found.id())
-        .await?
-    {
+    match may_hand_out(context, caller, Task::People, &record, found.id()).await? {
         true => Ok((found, record)),
         false => Err(unknown_order()),
     }

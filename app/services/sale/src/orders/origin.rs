@@ -4,13 +4,12 @@
 //! recorded below cluster version 6, whatever returns carried money asks the earlier ones first. The provider names no tickets, so the same
 //! holds while other valid tickets bear a loss that may have been meant for these.
 
-
 use api_types::problem::Problem;
 use base::{Context, rejections};
 use futures::future::BoxFuture;
-use ledger::{EventId, Ledger, OrderId, Rejection, version};
 use ledger::exchanges::{CarriedMoney, ExchangeLink};
 use ledger::orders::Order;
+use ledger::{EventId, Ledger, OrderId, Rejection, version};
 
 /// Exchanges of one ticket in a row. Bounds the walk along them, in which each step can open an archived event.
 const ORIGINS_MAX: usize = 16;

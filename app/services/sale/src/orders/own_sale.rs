@@ -1,6 +1,5 @@
 //! Exception for the counter: a member who may sell, but not read tickets, hands out the tickets and receipts of their own sales.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::{Task, audit};

@@ -1,14 +1,13 @@
 //! The email address to which an order's mails go: the buyer's, or one that the box office has entered.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::people::profile::Profile;
 use base::people::superseded::{PRESENT, Superseded};
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{BuyerId, OrderId, Timestamp};
 use ledger::command::CloseReason;
 use ledger::orders::Order;
+use ledger::{BuyerId, OrderId, Timestamp};
 use locale::Language;
 use people::OrderFile;
 use people::secrets::Purpose;
@@ -81,7 +80,9 @@ pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
     if let FoundOrder::Closed(closed) = found
         && matches!(closed.why, CloseReason::Cancelled | CloseReason::Refused)
     {
-        read_people(&*context.backend, |it, _| it.customer(buyer, order).map(drop))?;
+        read_people(&*context.backend, |it, _| {
+            it.customer(buyer, order).map(drop)
+        })?;
     }
     order_contact(context, buyer, order).map(|own| own.email)
 }

@@ -2,10 +2,9 @@
 //!
 //! While the buyer's bank has money of the order, no refund by the provider is promised: the provider may refuse it.
 
-
 use ledger::journal::OrderMoney;
-use locale::{Language, Message};
 use locale::format::{fill, price};
+use locale::{Language, Message};
 
 use crate::texts::NoticeTexts;
 

@@ -1,6 +1,5 @@
 //! Distinction of box office reservations from other orders.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::backend::read_people;

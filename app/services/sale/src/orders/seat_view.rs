@@ -1,6 +1,5 @@
 //! The seats of an order in JSON.
 
-
 use api_types::orders::{NumberedSeat, SeatView, StandingPlaces};
 use base::halls::Places;
 use base::halls::seat_ids::seats_per_row;

@@ -1,6 +1,5 @@
 //! An order with its payments and refunds, for its buyer and for staff.
 
-
 use std::collections::BTreeSet;
 
 use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery};
@@ -14,7 +13,7 @@ use catalogue::{EventRecord, text};
 use ledger::journal::OrderMoney;
 use ledger::payments::{Dispute, DisputeStatus};
 
-use super::find::{FoundOrder, self};
+use super::find::{self, FoundOrder};
 use super::reservation::is_by_clerk;
 use super::view::order_view;
 

@@ -1,19 +1,18 @@
 //! Choice of a ticket type for each seat of a held order, by the buyer or the box office.
 
-
 use api_types::orders::{OrderView, TicketTypesRequest};
 use api_types::problem::Problem;
-use base::{Context, rejections};
 use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::EventRecord;
-use ledger::version;
 use ledger::command::Command;
 use ledger::outcome::LegSeats;
+use ledger::version;
 
-use super::find;
 use super::companions::Party;
+use super::find;
 use super::view::order_view;
 
 /// Sets the ticket type of each seat, and with it the price.

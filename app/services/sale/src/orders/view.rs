@@ -1,6 +1,5 @@
 //! Orders in JSON.
 
-
 use api_types::orders::{BuyerActionView, OrderCreditView, OrderView, OrderVoucher, Price};
 use base::halls::Places;
 use catalogue::{EventRecord, text};
@@ -9,9 +8,9 @@ use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 
-use crate::vouchers::text::code_of;
 use super::find::FoundOrder;
 use super::seat_view::order_seat_views;
+use crate::vouchers::text::code_of;
 
 fn voucher_view(record: &EventRecord, order: &Order) -> Option<OrderVoucher> {
     let code = order.voucher()?.code;

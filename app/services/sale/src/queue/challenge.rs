@@ -8,15 +8,17 @@
 //! Whoever cannot compute, because the browser runs no scripts, can wait instead: the same challenge is accepted without a
 //! solution some time after it was issued.
 
-
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-use altcha::{Challenge, ChallengeParameters, HmacAlgorithm, Payload, Solution, SolveChallengeOptions, VerifySolutionOptions, sign_challenge, solve_challenge, verify_solution};
+use altcha::{
+    Challenge, ChallengeParameters, HmacAlgorithm, Payload, Solution, SolveChallengeOptions,
+    VerifySolutionOptions, sign_challenge, solve_challenge, verify_solution,
+};
 use api_types::problem::{Code, Problem};
+use base::config::ChallengeMode;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use base::config::ChallengeMode;
 use catalogue::text;
 use ledger::{BuyerId, EventId, Timestamp};
 use serde_json::{Value, json};

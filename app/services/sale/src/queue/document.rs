@@ -1,7 +1,6 @@
 //! The public state of a waiting room. It is the same for all clients and cacheable for a second, so that a CDN can answer most
 //! polls and pages can compute the buyer's position themselves.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::queue::QueueDocument;
 use base::SaleContext;

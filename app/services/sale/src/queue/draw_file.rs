@@ -3,15 +3,14 @@
 //! The first line is a JSON object ([`DrawFileHead`]). Each further line is the pseudonym of one person, in the order of
 //! the roster. A file for two million people has 66 MB, so it is sent in parts that are read when the client is ready.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::queue::DrawView;
 use base::{Context, events};
 use bytes::{BufMut, Bytes, BytesMut};
-use catalogue::text;
 use catalogue::backend::{Backend, read};
-use ledger::{BuyerId, EventId, ShardId};
+use catalogue::text;
 use ledger::queue::pseudonym;
+use ledger::{BuyerId, EventId, ShardId};
 
 use super::published::{DRAW_FILE_FORMAT, DrawFileHead};
 

@@ -1,7 +1,6 @@
 //! The check that a buyer may reserve: the queue token must be theirs, and its position admitted according to
 //! the local replica.
 
-
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use catalogue::{EventRecord, text};

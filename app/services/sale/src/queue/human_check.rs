@@ -3,7 +3,6 @@
 //! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. Whoever cannot pass the
 //! service's check can wait instead, as with proof of work.
 
-
 use api_types::problem::{Code, Problem};
 use base::config::human_check::{Attempt, HumanCheck};
 use catalogue::text;

@@ -4,7 +4,6 @@
 //! arrived while its previous proposal was in flight. A single join is proposed at once, and batches grow with
 //! the load.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
@@ -14,15 +13,15 @@ use base::identity::Caller;
 use base::keys::queue_token::QueueTicket;
 use base::rejections::{self, unexpected_receipt};
 use catalogue::{EventRecord, Lookup, text};
-use ledger::{BuyerId, EventId, Rejection};
 use ledger::command::Command;
 use ledger::outcome::Receipt;
+use ledger::{BuyerId, EventId, Rejection};
 
-use crate::events::sale_state::check_end;
-use super::human_check;
 use super::challenge::{ChallengeResponse, Challenges, Subject};
+use super::human_check;
 use super::joins::{JoinResult, Joins};
 use super::position::Position;
+use crate::events::sale_state::check_end;
 
 /// Adds the caller to an event's waiting room. Joining again gives the same position.
 pub async fn join(

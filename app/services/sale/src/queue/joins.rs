@@ -1,13 +1,12 @@
 //! The joins that wait for the next batch.
 
-
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
-use ledger::{BuyerId, EventId};
 use ledger::limits::JOINS_PER_COMMAND_MAX;
+use ledger::{BuyerId, EventId};
 use tokio::sync::oneshot;
 use tokio::time::timeout;
 

@@ -19,5 +19,5 @@ pub mod submit_value;
 
 pub use challenge::{ChallengeResponse, Challenges, HEADER as CHALLENGE_HEADER, Subject};
 pub use document::state_name;
-pub use joins::Joins;
 pub(crate) use gate::check_pass;
+pub use joins::Joins;

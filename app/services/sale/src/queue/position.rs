@@ -1,7 +1,6 @@
 //! A buyer's position in a waiting room, computed from a replica. Positions are not stored: the draw
 //! determines them.
 
-
 use ledger::Timestamp;
 use ledger::event::EventRules;
 use ledger::limits::PASS_DURATION_MS;

@@ -1,6 +1,5 @@
 //! The proof of a buyer's position in the draw.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::queue::{BeaconProof, DrawView, ProofAnswer, ProofDocument, SecretProof};
 use base::Context;

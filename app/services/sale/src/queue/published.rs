@@ -1,7 +1,6 @@
 //! The published data of a draw, with which anyone can repeat it. `usher verify-draw` reads it, so its fields are a format
 //! (docs/internals/draw-algorithm.md).
 
-
 use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use catalogue::text;
 use ledger::event::{DrawRules, EventRules};

@@ -1,14 +1,13 @@
 //! A buyer's status in the waiting room, read from the memory of the local replica.
 
-
 use api_types::problem::Problem;
 use api_types::queue::QueueStatusAnswer;
 use base::SaleContext;
 use base::keys::queue_token::QueueTicket;
 use catalogue::{EventRecord, Lookup, text};
 use ledger::Timestamp;
-use ledger::queue::{RoomView, WaitingRoomState};
 use ledger::queue::beacon::Beacon;
+use ledger::queue::{RoomView, WaitingRoomState};
 
 use super::document::shown_state;
 use super::position::{Position, Turn};

@@ -3,11 +3,10 @@
 //! Nodes fetch the value themselves. If they cannot reach the beacon, or an operator keeps them from it, anyone can submit
 //! it: a round has exactly one valid value.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::queue::{BeaconValue, DrawView};
-use base::{Context, rejections};
 use base::clients::Client;
+use base::{Context, rejections};
 use catalogue::text;
 use ledger::Command;
 use ledger::queue::beacon::{SIGNATURE_BYTES, randomness};

@@ -10,29 +10,28 @@
 //! stored recipient of a replacement is never overwritten, because its second step may still be in flight. The next request completes
 //! that step before its own change. So each number has one recipient.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::identity::{Caller, Role};
+use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::version::DOCUMENTS_FIXED;
-use ledger::{BuyerId, EventId, OrderId, Timestamp, version};
 use ledger::command::Command;
 use ledger::limits::INVOICE_RECIPIENTS_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use people::{InvoiceAddress, PeopleCommand};
+use ledger::{BuyerId, EventId, OrderId, Timestamp, version};
 use people::limits::INVOICE_ADDRESS_BYTES_MAX;
+use people::{InvoiceAddress, PeopleCommand};
 
-use crate::orders::{FoundOrder, find_own_held, find_visible};
-use crate::orders::corrections::report_correction;
-use super::{addressee, facts, vat_id};
 use super::address_fields::{LINE_CHARS_MAX, country, line, postcode};
-use super::recipients::{Contact, Recipient, Recipients, open_recipients, seal_recipients, self};
+use super::recipients::{self, Contact, Recipient, Recipients, open_recipients, seal_recipients};
+use super::{addressee, facts, vat_id};
+use crate::orders::corrections::report_correction;
+use crate::orders::{FoundOrder, find_own_held, find_visible};
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
@@ -155,11 +154,7 @@ pub async fn change(
 }
 
 /// As [`change`], for a caller whose rights are checked.
-pub async fn save(
-    context: &Context,
-    order: &Order,
-    address: Address,
-) -> Result<Address, Problem> {
+pub async fn save(context: &Context, order: &Order, address: Address) -> Result<Address, Problem> {
     let record = context.event(order.event)?;
     let now = context.backend.now();
     let until = changed_until(&record, order, now).filter(|until| now < *until);
@@ -185,8 +180,14 @@ pub async fn save(
             until,
             is_invoiced: false,
         };
-        set_address(context, order.event, (order.buyer, order.id), stored.saved, changed)
-            .await
+        set_address(
+            context,
+            order.event,
+            (order.buyer, order.id),
+            stored.saved,
+            changed,
+        )
+        .await
     })
     .await?;
     Ok(address)
@@ -242,8 +243,14 @@ async fn reissue(
         until: until.max(stored.saved.until),
         is_invoiced: true,
     };
-    set_address(context, order.event, (order.buyer, order.id), stored.saved, changed)
-        .await?;
+    set_address(
+        context,
+        order.event,
+        (order.buyer, order.id),
+        stored.saved,
+        changed,
+    )
+    .await?;
     reissue_invoices(context, order.id, number + 1).await
 }
 
@@ -257,9 +264,7 @@ pub async fn copy(
         return Ok(());
     };
     let none = InvoiceAddress::default();
-    match set_address(context, held.event, (person, order), none, address)
-        .await
-    {
+    match set_address(context, held.event, (person, order), none, address).await {
         // The request is a repetition, and the new order has got another address since.
         Err(problem) if problem.code() == Code::VERSION_CONFLICT => Ok(()),
         result => result,
@@ -286,13 +291,14 @@ pub async fn copy_recipient(
             .plus_ms((CHANGED_DAYS + KEPT_DAYS) * DAY_MS),
         is_invoiced: false,
     };
-    match set_address(context, 
-            target.plan.event,
-            (old.buyer, new),
-            InvoiceAddress::default(),
-            address,
-        )
-        .await
+    match set_address(
+        context,
+        target.plan.event,
+        (old.buyer, new),
+        InvoiceAddress::default(),
+        address,
+    )
+    .await
     {
         // The request is a repetition.
         Err(problem) if problem.code() == Code::VERSION_CONFLICT => Ok(()),
@@ -322,8 +328,7 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
             until,
             ..known.clone()
         };
-        set_address(context, order.event, (order.buyer, order.id), known, kept)
-            .await
+        set_address(context, order.event, (order.buyer, order.id), known, kept).await
     })
     .await
 }
@@ -344,13 +349,14 @@ pub(super) async fn keep_for_invoice(
         let Some(kept) = as_invoiced(context, record, order, &stored)? else {
             return Ok(stored);
         };
-        set_address(context, 
-                order.event,
-                (order.buyer, order.id),
-                stored.saved,
-                kept.saved.clone(),
-            )
-            .await?;
+        set_address(
+            context,
+            order.event,
+            (order.buyer, order.id),
+            stored.saved,
+            kept.saved.clone(),
+        )
+        .await?;
         Ok(kept)
     })
     .await
@@ -420,7 +426,12 @@ pub(super) struct Stored {
 }
 
 /// Encrypts the addresses, with `address` as the last recipient.
-fn seal_with(context: &Context, mut recipients: Recipients, number: u8, address: &Address) -> Bytes {
+fn seal_with(
+    context: &Context,
+    mut recipients: Recipients,
+    number: u8,
+    address: &Address,
+) -> Bytes {
     let recipient = Recipient {
         address: address.clone(),
         has_net_prices: context.backend.version() >= version::JOURNAL,
@@ -463,7 +474,10 @@ fn invoice_address(context: &Context, buyer: BuyerId, order: OrderId) -> Option<
 }
 
 /// What is stored for an order, also if it was given through another node a moment ago.
-async fn current_address(context: &Context, order: &Order) -> Result<Option<InvoiceAddress>, Problem> {
+async fn current_address(
+    context: &Context,
+    order: &Order,
+) -> Result<Option<InvoiceAddress>, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     Ok(invoice_address(context, order.buyer, order.id))

@@ -1,6 +1,5 @@
 //! Validation of the fields that the addresses of sellers and of invoices have in common.
 
-
 use api_types::problem::Problem;
 use base::text_fields::is_line;
 

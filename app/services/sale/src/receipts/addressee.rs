@@ -3,7 +3,6 @@
 //! They are those of the recipient's first document, so a correction is addressed like its invoice. An erasure removes them from
 //! receipts. A company's invoice has to be kept, so its recipient gets a copy of what the invoice states.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::people::profile::Profile;
@@ -12,8 +11,8 @@ use ledger::invoices::Invoice;
 use ledger::orders::Order;
 use locale::Language;
 
-use crate::orders::recipient::recipient_at;
 use super::recipients::Recipients;
+use crate::orders::recipient::recipient_at;
 
 /// The buyer as the documents of recipient `number` state them. The email address is empty if there is none.
 pub fn of(

@@ -4,7 +4,6 @@
 //! to the cent, however many tickets there are. A correction takes back the difference between the tax before and after the return,
 //! so all corrections of an invoice together take back exactly its tax.
 
-
 use catalogue::TaxRate;
 
 /// A ticket or a fee, and what was paid for it in minor units.

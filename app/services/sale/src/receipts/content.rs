@@ -1,24 +1,23 @@
 //! Content of a receipt, an invoice or a correction.
 
-
 use api_types::orders::currency;
 use api_types::receipts::Address;
 use base::halls::Places;
 use catalogue::{InvoiceFacts, TaxRate};
-use ledger::{SectionNo, Timestamp};
 use ledger::invoices::{Invoice, Issued};
 use ledger::orders::Order;
+use ledger::{SectionNo, Timestamp};
 use locale::Language;
 
-use crate::orders::is_waived;
-use crate::orders::reservation::has_complimentary;
-use crate::texts::InvoiceTexts;
-use crate::tickets::words::order_name;
-use super::{facts, number};
 use super::amounts::{Amounts, Sold};
 use super::recipients::Recipients;
 use super::remainder::{Remainder, Ticket};
 use super::sequence::{Step, steps};
+use super::{facts, number};
+use crate::orders::is_waived;
+use crate::orders::reservation::has_complimentary;
+use crate::texts::InvoiceTexts;
+use crate::tickets::words::order_name;
 
 /// A document about an order.
 #[derive(Clone)]

@@ -1,7 +1,5 @@
 //! Country codes, VAT id prefixes and postcodes as EN 16931 accepts them (rules BR-CL-14 and BR-CO-09).
 
-
-
 /// ISO 3166-1 alpha-2, `XI` for Northern Ireland, and `XK` for Kosovo.
 const COUNTRIES: &str = "\
     AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BV BW BY BZ CA CC CD CF CG \

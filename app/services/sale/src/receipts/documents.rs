@@ -1,27 +1,26 @@
 //! Listing and download of an order's receipt and corrections.
 
-
 use std::sync::Arc;
 
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::receipts::{FileQuery, RateView, ReceiptView, ReceiptsView};
-use base::{Context, blocking};
 use base::auth::Task;
 use base::halls::Places;
 use base::identity::{Caller, Role};
 use base::people::profile::Profile;
 use base::people::superseded::stated_time;
+use base::{Context, blocking};
 use catalogue::{EventRecord, text};
 use ledger::orders::Order;
 use locale::Language;
 use ticket_files::Receipt;
 
-use crate::orders::{FoundOrder, find_visible};
-use crate::orders::own_sale::may_hand_out;
+use super::address::{self, Stored, current_addresses};
+use super::content::{self, Content};
 use super::{addressee, facts, print, recipients, xml};
-use super::address::{Stored, current_addresses, self};
-use super::content::{Content, self};
+use crate::orders::own_sale::may_hand_out;
+use crate::orders::{FoundOrder, find_visible};
 
 /// An order with everything that its documents state.
 struct Found {
@@ -111,8 +110,7 @@ async fn may_see_buyer(
     order: &Order,
 ) -> Result<bool, Problem> {
     Ok(caller.role == Role::Buyer
-        || may_hand_out(context, caller, Task::People, record, order.id)
-            .await?)
+        || may_hand_out(context, caller, Task::People, record, order.id).await?)
 }
 
 fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {

@@ -1,11 +1,10 @@
 //! Event name, venue, time, seller and tax as they were when an order was paid.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::context::replicas::CURRENT_MS_MAX;
-use catalogue::{EventDetails, EventRecord, InvoiceFacts};
 use catalogue::version::DOCUMENTS_FIXED;
+use catalogue::{EventDetails, EventRecord, InvoiceFacts};
 use ledger::event::Sale;
 use ledger::invoices::Invoice;
 

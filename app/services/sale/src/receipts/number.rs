@@ -4,12 +4,11 @@
 //! A restored cluster counts on from its backup, and the old cluster may have issued these numbers already. So its documents have
 //! the mark of the restore in their series: `7K4MQ2XA-1-9F3K-123`.
 
-
 use base::halls::Places;
 use catalogue::Restore;
-use ledger::{EventId, ShardId, Timestamp};
 use ledger::invoices::Issued;
 use ledger::orders::Order;
+use ledger::{EventId, ShardId, Timestamp};
 
 /// Without letters that are mistaken for digits.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";

@@ -1,14 +1,13 @@
 //! A document for people, in the buyer's language.
 
-
 use api_types::receipts::Address;
 use catalogue::InvoiceFacts;
 use locale::Language;
 use locale::format::{LocalTime, amount, fill};
 use ticket_files::{Receipt, Table};
 
-use crate::texts::InvoiceTexts;
 use super::content::{Content, percent};
+use crate::texts::InvoiceTexts;
 
 /// `seller` is shown if the organizer has not stated one, and `buyer` if there is no company.
 pub fn receipt<'a>(

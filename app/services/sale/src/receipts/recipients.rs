@@ -3,7 +3,6 @@
 //! Earlier releases store and read a single address. That form is written until a recipient has net prices or a contact,
 //! or there is a second one. All of that needs at least cluster version 5.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
 use base::Context;

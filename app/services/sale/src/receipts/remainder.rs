@@ -3,13 +3,12 @@
 //! The ledger decides the amount of a correction. This module assigns it to lines and rates, and never takes more from a rate than is
 //! left of it. So all corrections of an invoice together take back exactly its tax.
 
-
 use catalogue::TaxRate;
 use ledger::after_sale::kept_part;
 use ledger::invoices::Correction;
 
-use crate::texts::InvoiceTexts;
 use super::amounts::{Amounts, Sold, amounts};
+use crate::texts::InvoiceTexts;
 
 /// A ticket on an invoice, with its fee apart.
 pub struct Ticket {

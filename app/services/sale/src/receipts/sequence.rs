@@ -1,7 +1,6 @@
 //! The order in which the documents after an order's first invoice were issued. A new document always comes last, so the position of a
 //! document never changes.
 
-
 use ledger::invoices::{Correction, FurtherInvoice, Invoice, Reissue};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,5 @@
 //! Documents about an unpaid order, in the layout of a receipt. They state no tax, which an issuer can owe once it is stated.
 
-
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
@@ -9,11 +8,11 @@ use locale::format::{LocalTime, amount, fill};
 use serde::{Deserialize, Serialize};
 use ticket_files::{Receipt, Table};
 
+use super::amounts::{Sold, amounts};
+use super::{content, facts, print};
 use crate::orders::{is_waived, type_label, type_name};
 use crate::texts::{InvoiceTexts, ReservationTexts};
 use crate::tickets::words::{Words, order_name};
-use super::{content, facts, print};
-use super::amounts::{Sold, amounts};
 
 /// All texts of a document, as in [`Receipt`]. Pro forma invoices are stored in this form, so its fields keep their names.
 #[derive(Serialize, Deserialize)]

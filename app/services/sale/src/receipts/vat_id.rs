@@ -1,6 +1,5 @@
 //! VAT ids. They are stored and printed as they are written, because some countries prescribe spaces: `CHE-123.456.788 MWST`.
 
-
 use api_types::problem::Problem;
 
 use super::countries;

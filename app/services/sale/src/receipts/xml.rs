@@ -1,14 +1,13 @@
 //! Invoices for programs: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its schema.
 
-
 use api_types::receipts::Address;
 use catalogue::{Seller, TaxRate};
 use ledger::Timestamp;
 use locale::format::{LocalTime, decimal, decimals};
 
-use super::{countries, vat_id};
 use super::amounts::{Amounts, Line, RateSum};
 use super::content::Content;
+use super::{countries, vat_id};
 
 const INVOICE: &str = "380";
 

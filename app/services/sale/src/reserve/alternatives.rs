@@ -1,13 +1,12 @@
 //! Seats to offer instead of a taken one: the nearest free seats according to the local replica. They may be
 //! taken before the buyer asks for them.
 
-
 use base::SaleContext;
 use base::halls::seat_ids::seat_id;
 use catalogue::{EventRecord, seat_ids};
-use ledger::{Rejection, SeatNo};
 use ledger::command::{LegWant, Want};
 use ledger::seats::{SeatStatus, Section, Shape};
+use ledger::{Rejection, SeatNo};
 
 const OFFERED_MAX: usize = 8;
 

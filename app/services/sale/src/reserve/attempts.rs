@@ -1,16 +1,15 @@
 //! The attempts of one reservation, made one after the other until a shard has the seats.
 
-
 use api_types::problem::Problem;
 use base::SaleContext;
 use catalogue::EventRecord;
-use ledger::{BuyerId, OrderId, Rejection};
 use ledger::command::{CloseReason, OfficeOrder, Pass, VoucherCode};
+use ledger::{BuyerId, OrderId, Rejection};
 use tokio::time::Instant;
 
-use super::{Seed, refusal};
-use super::open_order::{Failure, HeldOrder, NewOrder, self};
+use super::open_order::{self, Failure, HeldOrder, NewOrder};
 use super::plan::Plan;
+use super::{Seed, refusal};
 
 pub struct Attempts<'a> {
     pub context: &'a SaleContext,

@@ -3,29 +3,28 @@
 //! One command does it (`ledger/src/orders/change_buyer.rs`). Below cluster version 5 the order ends and its seats are reserved again,
 //! which is refused beforehand wherever they could not be.
 
-
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
 use api_types::reserve::BuyerChangeRequest;
-use base::{Context, rejections};
 use base::halls::Places;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{BuyerId, OrderId, Rejection, ShardId, Timestamp, version};
 use ledger::command::{ChangeBuyer, Command};
 use ledger::event::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, LegSeats, OrderPhase};
 use ledger::quota::Claimant;
+use ledger::{BuyerId, OrderId, Rejection, ShardId, Timestamp, version};
 use tokio::time::Instant;
 
+use super::attempts::Attempts;
+use super::{Seed, replace, with_voucher};
 use crate::events::sale_state::check_end;
-use crate::orders::{FoundOrder, copy_answers, find_own_held, wait_until_held};
 use crate::orders::reservation::is_by_clerk;
 use crate::orders::view::order_view;
+use crate::orders::{FoundOrder, copy_answers, find_own_held, wait_until_held};
 use crate::receipts::address;
-use super::{Seed, replace, with_voucher};
-use super::attempts::Attempts;
 
 /// Gives a held order to another account, with its seats, ticket types, voucher, answers and invoice address.
 pub async fn change(

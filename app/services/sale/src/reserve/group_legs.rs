@@ -1,12 +1,11 @@
 //! Legs of the box office's orders, which can have more seats of one section than fit in one leg.
 
-
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
-use ledger::{SeatNo, SectionNo};
 use ledger::command::{LegWant, Want};
 use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX};
 use ledger::seat_list::SeatList;
+use ledger::{SeatNo, SectionNo};
 
 /// Legs with these seats of the event in the same sequence. The seats of a section must be adjacent in it; standing places have no
 /// number.

@@ -28,12 +28,12 @@ mod with_voucher;
 
 use api_types::problem::Problem;
 use base::SaleContext;
-use catalogue::text;
 use catalogue::backend::SaleBackend;
-use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
+use catalogue::text;
 use ledger::event::EventPlan;
 use ledger::orders::Order;
 use ledger::quota::Claimant;
+use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use sha2::{Digest, Sha256};
 
 pub use group_legs::group_legs;

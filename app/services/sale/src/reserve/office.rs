@@ -1,28 +1,27 @@
 //! Reservations that the box office makes for a customer.
 
-
 use std::borrow::Cow;
 
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
 use base::{Context, rejections};
 use bytes::Bytes;
-use catalogue::{EventRecord, text};
 use catalogue::backend::SYSTEM;
+use catalogue::{EventRecord, text};
 use cluster::route::registrar;
-use ledger::{BuyerId, OrderId, Rejection, version};
 use ledger::command::OfficeOrder;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quota::Claimant;
+use ledger::{BuyerId, OrderId, Rejection, version};
 use people::PeopleCommand;
 use tokio::time::Instant;
 
-use crate::orders::{FoundOrder, unknown_order};
+use super::attempts::Attempts;
+use super::{Seed, plan, replace};
 use crate::orders::find::with_event;
 use crate::orders::reservation::{is_by_clerk, require_replaceable};
-use super::{Seed, plan, replace};
-use super::attempts::Attempts;
+use crate::orders::{FoundOrder, unknown_order};
 
 pub struct OfficeWish {
     pub buyer: BuyerId,

@@ -2,31 +2,30 @@
 //!
 //! Rare steps are boxed, because every request allocates and copies a future as large as its largest step.
 
-
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
-use base::{SaleContext, idempotency};
 use base::halls::Places;
 use base::identity::Caller;
+use base::{SaleContext, idempotency};
 use catalogue::{EventRecord, text};
 use cluster::route::registrar;
-use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
 use ledger::command::{Pass, VoucherCode};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::quota::Claimant;
+use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
 use probes::planted;
 use tokio::time::Instant;
 
-use crate::queue;
-use crate::events::sale_state::check_end;
-use crate::orders::{FoundOrder, wait_until_held};
-use crate::orders::seat_view::{held_seat_views, order_seat_views};
-use super::{Seed, orphan_seats, replace, with_voucher};
 use super::attempts::{Attempts, Opened};
 use super::open_order::{HeldOrder, outcome_unknown};
-use super::plan::{Plan, named_seat, self};
+use super::plan::{self, Plan, named_seat};
+use super::{Seed, orphan_seats, replace, with_voucher};
+use crate::events::sale_state::check_end;
+use crate::orders::seat_view::{held_seat_views, order_seat_views};
+use crate::orders::{FoundOrder, wait_until_held};
+use crate::queue;
 
 /// Holds all requested seats for the caller, or none. A repeated request with the same `key` returns the same order.
 ///

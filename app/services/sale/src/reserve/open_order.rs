@@ -1,16 +1,17 @@
 //! One attempt at a reservation: opens the order in its home shard and holds its legs in the other shards.
 
-
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use base::rejections::unexpected_receipt;
-use catalogue::text;
 use catalogue::backend::BackendError;
+use catalogue::text;
 use futures::future::join_all;
-use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, Timestamp};
-use ledger::command::{CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, VoucherCode};
+use ledger::command::{
+    CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, VoucherCode,
+};
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, Receipt};
+use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, Timestamp};
 use tokio::time::Instant;
 
 pub struct NewOrder<'a> {

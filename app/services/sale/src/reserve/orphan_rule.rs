@@ -4,7 +4,6 @@
 //! and if few chairs are left. It is about ordinary chairs. Places for wheelchairs are chosen because somebody needs them, so
 //! neither they nor the chairs beside them have to be others.
 
-
 use std::collections::BTreeSet;
 use std::ops::Range;
 

@@ -3,22 +3,21 @@
 //! The API server decides with the seats of its local replica. Nothing depends on it except which seats are left: a choice that
 //! is made at the same moment elsewhere can still leave a single chair.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use base::halls::seat_ids::seat_id;
 use catalogue::{EventRecord, seat_ids};
-use ledger::{SeatNo, SectionNo};
 use ledger::command::Want;
 use ledger::event::{Grid, Layout};
 use ledger::orders::Order;
 use ledger::seats::{SeatStatus, Section};
+use ledger::{SeatNo, SectionNo};
 
-use super::replace;
-use super::orphan_rule::{At, Cell, self};
+use super::orphan_rule::{self, At, Cell};
 use super::plan::Plan;
+use super::replace;
 
 /// Checks the seats that a buyer has chosen. Those of `earlier`, the order that the request replaces, count as free.
 pub(crate) fn check(

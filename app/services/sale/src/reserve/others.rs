@@ -4,18 +4,19 @@
 //! unwanted seats are blocked. Its result is requested like seats that a buyer has chosen. Somebody may take them in the meantime:
 //! each attempt is for other seats.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
 use base::SaleContext;
 use catalogue::EventRecord;
-use ledger::{BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp, version};
 use ledger::command::{HoldLeg, LegWant, Want};
 use ledger::due::DueIndex;
 use ledger::event::{EventPlan, Grid, Layout, SectionPlan};
 use ledger::outcome::LegSeats;
 use ledger::seats::{SeatStatus, SeatTable};
+use ledger::{
+    BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp, version,
+};
 
 pub(crate) const ATTEMPTS_MAX: usize = 4;
 

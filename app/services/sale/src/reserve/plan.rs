@@ -8,7 +8,6 @@
 //! Below cluster version 4, the sequence depends on the request and the event only, and the home shard is tried last, because nodes of
 //! earlier releases do not look for such orders.
 
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::{Code, Problem};
@@ -17,11 +16,13 @@ use base::SaleContext;
 use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
 use catalogue::version::BEST_SEATS_BY_PRICE;
-use ledger::{SeatNo, SectionNo, ShardId, version};
 use ledger::command::{LegWant, Want};
 use ledger::event::{Grid, Layout, SectionPlan};
-use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX};
+use ledger::limits::{
+    LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX,
+};
 use ledger::seat_list::SeatList;
+use ledger::{SeatNo, SectionNo, ShardId, version};
 
 use super::Seed;
 use super::others::Search;

@@ -1,9 +1,8 @@
 //! The answer to a refused reservation: which seat is taken, and which seats near it are free.
 
-
 use api_types::problem::{Code, Problem};
-use base::{SaleContext, rejections};
 use base::halls::seat_ids::seat_id;
+use base::{SaleContext, rejections};
 use catalogue::EventRecord;
 use ledger::Rejection;
 use ledger::command::{CloseReason, LegWant};

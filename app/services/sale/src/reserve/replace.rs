@@ -13,25 +13,24 @@
 //! The second way needs seats that are free as soon as they are given back. Where they return at a random time later, it is
 //! refused before anything changes.
 
-
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
 use catalogue::text;
-use ledger::{BuyerId, EventId, Rejection, SeatNo, SectionKey, SectionNo, version};
 use ledger::command::{CloseReason, Command, LegWant, Want};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::SeatStatus;
+use ledger::{BuyerId, EventId, Rejection, SeatNo, SectionKey, SectionNo, version};
 use tokio::time::Instant;
 
-use crate::orders::{FoundOrder, find_own_held, unknown_order};
-use crate::orders::reservation::require_replaceable;
-use super::{Seed, refusal};
 use super::attempts::{Attempts, Opened, Refused};
 use super::open_order::HeldOrder;
 use super::plan::Plan;
+use super::{Seed, refusal};
+use crate::orders::reservation::require_replaceable;
+use crate::orders::{FoundOrder, find_own_held, unknown_order};
 
 /// How long to wait until other shards have freed the seats of the earlier order.
 const FREED_WITHIN: Duration = Duration::from_secs(2);

@@ -1,21 +1,20 @@
 //! Reservations with a voucher: seats that are kept for its holders, and presale access.
 
-
 use api_types::problem::Problem;
 use api_types::reserve::ReserveRequest;
-use base::{SaleContext, rejections};
 use base::identity::Caller;
+use base::{SaleContext, rejections};
 use catalogue::EventRecord;
-use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};
 use ledger::command::{LegWant, VoucherCode, Want};
 use ledger::event::{Layout, Sale};
 use ledger::orders::Order;
 use ledger::seat_list::SeatList;
+use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};
 
-use crate::vouchers::offer::free_seats as free_kept_seats;
-use crate::vouchers::tries::CodeTries;
 use super::Seed;
 use super::plan::{ATTEMPTS_MAX, Plan};
+use crate::vouchers::offer::free_seats as free_kept_seats;
+use crate::vouchers::tries::CodeTries;
 
 /// The code of the request, or else that of the order which it replaces.
 pub(crate) fn find(

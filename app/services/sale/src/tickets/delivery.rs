@@ -3,12 +3,11 @@
 //! Until then no answer to the buyer, no file and no mail contains their codes. The box office and the doors have the tickets as always,
 //! and a code that somebody has seen before the decision admits.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::{Caller, Role};
-use catalogue::{EventRecord, text};
 use catalogue::backend::read_people;
+use catalogue::{EventRecord, text};
 use ledger::{OrderId, Timestamp};
 
 /// How long before the doors open, or before the beginning if that is not known.

@@ -3,7 +3,6 @@
 //! A code that was issued below cluster version 5 is *old*. It contains the ticket's own id, so its typed code can be calculated.
 //! It keeps that form until the ticket gets a new code or the house refuses old typed codes. Tokens always contain the own id.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::keys::code::ShortCode;

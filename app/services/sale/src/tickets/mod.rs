@@ -6,4 +6,3 @@ pub mod scans;
 pub mod show;
 pub mod shown_code;
 pub mod words;
-

@@ -1,6 +1,5 @@
 //! Representation of scans in requests and responses, shared by nodes and venue relays.
 
-
 use api_types::tickets::Instead;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -1,6 +1,5 @@
 //! Ticket lookup, the view that each caller gets, and the QR code.
 
-
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -19,20 +18,20 @@ use base::keys::code_id::is_code_id;
 use base::keys::code_reader::Code as TicketCode;
 use base::keys::one_time::{CodeSecret, DIGITS, PERIOD_S};
 use catalogue::{EventRecord, text};
-use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};
 use ledger::after_sale::Returned;
 use ledger::journal::Account;
 use ledger::orders::SeatPrice;
 use ledger::scan::{Movement, RecordedScan};
 use ledger::seats::{Ownership, Ticket, TicketState};
+use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};
 
+use super::delivery::{check_delivered, delivered_later};
+use super::shown_code::{CodedTicket, ShownCode, shown_code_of};
 use crate::events::holder_rules::{end_of_resale, have_returns_ended, stated_refund};
-use crate::orders::{is_complimentary, type_name};
 use crate::orders::contact::contact;
 use crate::orders::held_tickets::reserved_until;
 use crate::orders::own_sale::may_hand_out;
-use super::delivery::{check_delivered, delivered_later};
-use super::shown_code::{CodedTicket, ShownCode, shown_code_of};
+use crate::orders::{is_complimentary, type_name};
 
 /// Status of a ticket, for its buyer, when it belongs to somebody else.
 pub const PASSED_ON: &str = "passed_on";
@@ -60,7 +59,12 @@ pub async fn qr_svg(context: &Context, caller: &Caller, id: &str) -> Result<Stri
         return Err(Problem::new(Code::ORDER_OVER, "this ticket is void"));
     }
     ticket.check_holder()?;
-    check_delivered(context, caller, ticket.order(), &*context.event(ticket.event())?)?;
+    check_delivered(
+        context,
+        caller,
+        ticket.order(),
+        &*context.event(ticket.event())?,
+    )?;
     if ticket.printed {
         let detail = "the box office has printed this ticket, and only the paper admits";
         return Err(Problem::new(Code::TICKET_PRINTED, detail));
@@ -127,8 +131,14 @@ async fn view_for(
     found: &FoundTicket,
 ) -> Result<TicketView, Problem> {
     if caller.role != Role::Buyer {
-        let is_allowed = may_hand_out(context, caller, Task::Tickets, &found.record, found.ticket.order)
-            .await?;
+        let is_allowed = may_hand_out(
+            context,
+            caller,
+            Task::Tickets,
+            &found.record,
+            found.ticket.order,
+        )
+        .await?;
         return match is_allowed {
             true => describe(context, found, true).await,
             false => Err(unknown()),

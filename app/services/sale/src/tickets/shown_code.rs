@@ -1,6 +1,5 @@
 //! Presentation of a ticket's code: static, with rotating digits, or only on paper from the box office.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::keys::TicketFacts;

@@ -1,21 +1,20 @@
 //! Names of an order and its event in the buyer's language, for emails, documents and passes.
 
-
 use api_types::orders::currency;
 use base::Context;
 use base::halls::Places;
 use base::people::profile::Profile;
 use catalogue::{EventRecord, text};
-use ledger::{BuyerId, OrderId};
 use ledger::event::Sale;
 use ledger::orders::Order;
+use ledger::{BuyerId, OrderId};
 use locale::Language;
 use locale::format::{LocalTime, fill, price, ticket_price};
 use sha2::{Digest, Sha256};
 
+use super::shown_code::ShownCode;
 use crate::events::about::{end_of_event, place_line};
 use crate::texts::{OrderMailTexts, ReminderTexts};
-use super::shown_code::ShownCode;
 
 /// The inputs of all texts about an order.
 pub struct Words<'a> {

@@ -3,4 +3,3 @@
 pub mod offer;
 pub mod text;
 pub mod tries;
-

@@ -1,16 +1,15 @@
 //! Preview of a promo code before anything is bought.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::{DiscountView, OfferQuery, VoucherOfferView};
-use base::{Context, SaleContext};
 use base::events::parse_event_id;
 use base::halls::Places;
 use base::halls::seat_ids::seat_id;
+use base::{Context, SaleContext};
 use catalogue::{EventRecord, text};
-use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
 use ledger::seats::SeatStatus;
 use ledger::vouchers::Voucher;
+use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
 
 use super::tries::CodeTries;
 

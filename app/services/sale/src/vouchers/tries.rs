@@ -1,6 +1,5 @@
 //! Lookup of typed promo codes, with a limit on wrong ones. Every route that takes a code uses it.
 
-
 use api_types::problem::Problem;
 use base::SaleContext;
 use base::clients::Sender;

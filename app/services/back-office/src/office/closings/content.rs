@@ -1,6 +1,5 @@
 //! Till name, remark and time zone of a closing, stored encrypted because the first two can name people.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::text_fields::{is_line, lines};

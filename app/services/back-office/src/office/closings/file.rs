@@ -1,6 +1,5 @@
 //! All closings of a house as a spreadsheet, with a line for each payment method.
 
-
 use api_types::office::{ClosingSum, ClosingView};
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -8,9 +7,9 @@ use catalogue::text;
 use locale::format::decimals;
 use spreadsheets::{Cell, Kind, Table};
 
-use crate::lists::money::whole;
 use super::NumberedClosings;
 use super::view::closing_view;
+use crate::lists::money::whole;
 
 pub(super) fn write(
     context: &Context,

@@ -18,13 +18,13 @@ use std::sync::Arc;
 
 use api_types::office::{ClosingList, ClosingRequest, ClosingView, ClosingsQuery};
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::idempotency::RequestKey;
 use base::identity::Caller;
 use base::input::{file_kind, id_of_key};
-use catalogue::{CatalogueCommand, CatalogueReceipt, Closing, text};
+use base::{Context, rejections};
 use catalogue::backend::catch_up_all;
+use catalogue::{CatalogueCommand, CatalogueReceipt, Closing, text};
 use people::HouseId;
 
 use content::Content;
@@ -125,8 +125,7 @@ pub async fn close(
         sums: till.closed(request.counted, request.terminal),
         content: content.seal(context),
     };
-    let number = close_till(context, house, till.after, &closing, &audit)
-        .await?;
+    let number = close_till(context, house, till.after, &closing, &audit).await?;
     let view = closing_view(context, number, &closing);
     Ok(view)
 }

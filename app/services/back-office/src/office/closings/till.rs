@@ -3,7 +3,6 @@
 //! It is everything that was ever recorded for the person, less what their closings contain. So a payment is in exactly one closing, also
 //! if the clocks of two nodes differ.
 
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -12,13 +11,13 @@ use api_types::problem::Problem;
 use base::Context;
 use base::archive::AnyEvent;
 use catalogue::{ClosedSum, Closing, text};
-use ledger::{BuyerId, EventId};
 use ledger::office::OfficeWay;
+use ledger::{BuyerId, EventId};
 use people::HouseId;
 
-use crate::office::sums::{ALWAYS, Sum, sums};
 use super::NumberedClosings;
 use super::content::Content;
+use crate::office::sums::{ALWAYS, Sum, sums};
 
 /// Without any sale, there is a till in the currency of the last event, or in this one.
 const CURRENCY: &str = "EUR";

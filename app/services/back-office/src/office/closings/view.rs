@@ -1,14 +1,13 @@
 //! A closing with the sums that follow from it.
 
-
 use api_types::office::{ClosingSum, ClosingView};
 use base::Context;
 use catalogue::{ClosedSum, Closing, text};
 use ledger::office::OfficeWay;
 
-use crate::lists::money::whole;
 use super::content::Content;
 use super::till::way;
+use crate::lists::money::whole;
 
 pub fn closing_view(context: &Context, number: u32, closing: &Closing) -> ClosingView {
     let content = Content::open(context, &closing.content);

@@ -1,6 +1,5 @@
 //! History entries that only the feed has. A node whose read model is being built shows the history without them.
 
-
 use std::collections::BTreeMap;
 
 use after_sale::history::lookup;

@@ -1,6 +1,5 @@
 //! The entries of an order's history.
 
-
 use api_types::office::HistoryEntry;
 use catalogue::text;
 use ledger::Timestamp;

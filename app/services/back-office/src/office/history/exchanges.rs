@@ -1,6 +1,5 @@
 //! History entries for exchanges.
 
-
 use api_types::orders::Price;
 use api_types::problem::Problem;
 use base::Context;

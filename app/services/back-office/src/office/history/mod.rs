@@ -27,19 +27,19 @@ use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
-use ledger::{Ledger, OrderId, version};
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use sale::orders::{FoundOrder, find_visible, status};
+use ledger::{Ledger, OrderId, version};
 use sale::orders::contact::{Contact, order_contact};
 use sale::orders::origin::disputed_origin;
 use sale::orders::recipient::{is_walk_in, order_file_of};
 use sale::orders::reservation::expired;
+use sale::orders::{FoundOrder, find_visible, status};
 
-use entry::Entries;
 use super::booking::latest_debts;
 use super::order_file::mail_to_view;
+use entry::Entries;
 
 fn passed_on(
     context: &Context,

@@ -1,6 +1,5 @@
 //! History entries for reservation, payments and refunds, from the ledger.
 
-
 use api_types::office::HistoryEntry;
 use api_types::orders::Price;
 use api_types::problem::Problem;

@@ -1,6 +1,5 @@
 //! Scans of an order's tickets at the doors.
 
-
 use after_sale::gate::DoorNames;
 use api_types::problem::Problem;
 use base::Context;

@@ -1,17 +1,16 @@
 //! History entries for staff actions: from audit records and from notes.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::audit;
 use catalogue::{Actor, AuditRecord, text};
-use ledger::{BuyerId, OrderId, Timestamp};
 use ledger::orders::Order;
+use ledger::{BuyerId, OrderId, Timestamp};
 use people::OrderFile;
 use sale::orders::contact::{Contact, contact};
 
-use crate::office::order_file::open_note;
 use super::entry::Entries;
+use crate::office::order_file::open_note;
 
 /// Changes of a reservation that its history follows back.
 const REPLACED_MAX: usize = 50;

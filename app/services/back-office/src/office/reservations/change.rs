@@ -3,29 +3,28 @@
 //! A later deadline changes the order itself. Everything else opens an order with the same number in its place: at the same event in
 //! one log entry, and at another event before the earlier order ends. So the customer has seats at every moment.
 
-
 use std::sync::Arc;
 
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
 use api_types::reservations::{ReservationChange, ReservationView};
-use base::{Context, rejections};
 use base::auth::AuditContext;
 use base::idempotency::RequestKey;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{Command, Timestamp};
 use ledger::limits::HOLD_EXTENSION_MS_MAX;
 use ledger::orders::Order;
+use ledger::{Command, Timestamp};
 use sale::orders::{FoundOrder, type_name, unknown_order};
 
-use super::{deadline, find};
 use super::create::{announce, event_to_reserve};
 use super::hand_over::hand_over;
 use super::open::{Content, Opening, Source};
 use super::record::Request;
-use super::seats::{Wish, self};
-use super::tickets::{Kind, self};
+use super::seats::{self, Wish};
+use super::tickets::{self, Kind};
+use super::{deadline, find};
 
 /// Changes an unpaid reservation. With `until`, it renews an expired one.
 ///

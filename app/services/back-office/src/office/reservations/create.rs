@@ -1,6 +1,5 @@
 //! A new reservation.
 
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -11,17 +10,17 @@ use base::auth::{AuditContext, Task};
 use base::idempotency::RequestKey;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
-use ledger::version;
 use ledger::orders::Order;
+use ledger::version;
 use sale::orders::FoundOrder;
 
-use crate::office::customer::Customer;
-use crate::office::reminders::remind_of;
-use super::{documents, find, tickets, view};
 use super::deadline::{fit, read_until};
 use super::open::{Content, Opening, Source};
 use super::record::Request;
 use super::seats::Wish;
+use super::{documents, find, tickets, view};
+use crate::office::customer::Customer;
+use crate::office::reminders::remind_of;
 
 /// Reserves the tickets of a customer or a group as one order.
 pub async fn create(

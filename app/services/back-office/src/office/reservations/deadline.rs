@@ -1,19 +1,18 @@
 //! Deadlines of reservations, which never lie after their event.
 
-
 use api_types::problem::Problem;
 use base::{Context, rejections};
 use catalogue::{EventRecord, text};
-use ledger::{Command, EventId, Rejection, Timestamp, version};
 use ledger::limits::OFFICE_HOLD_MS_MAX;
 use ledger::orders::Order;
+use ledger::{Command, EventId, Rejection, Timestamp, version};
 use sale::events::about::end_of_event;
 use sale::orders::FoundOrder;
 use sale::orders::every::orders_of_event;
 use sale::orders::reservation::is_by_clerk;
 
-use crate::office::reminders::remind_of;
 use super::find;
+use crate::office::reminders::remind_of;
 
 /// How long a customer at the counter has to pay, also during and after the event.
 pub(crate) const AT_COUNTER_MS: u64 = 10 * 60_000;

@@ -2,7 +2,6 @@
 //!
 //! A confirmation describes the reservation as it is now. An invoice is stored as it was issued, and posts nothing.
 
-
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::reservations::{DocumentQuery, ProFormaRequest, ProFormaView, ReservationView};
@@ -13,25 +12,25 @@ use base::idempotency::RequestKey;
 use base::identity::Caller;
 use base::people::profile::Profile;
 use catalogue::{EventRecord, text};
-use ledger::{Timestamp, version};
 use ledger::orders::Order;
+use ledger::{Timestamp, version};
 use locale::Language;
 use locale::format::{LocalTime, fill, place_name};
 use mail::Attachment;
-use people::{Note, PeopleCommand};
 use people::limits::PRO_FORMAS_PER_ORDER_MAX;
+use people::{Note, PeopleCommand};
 use sale::mails::notice;
 use sale::orders::answers_kept_until;
 use sale::orders::recipient::recipient_of;
 use sale::receipts::address;
-use sale::receipts::unpaid::{Document, self};
+use sale::receipts::unpaid::{self, Document};
 use sale::texts::{InvoiceTexts, ReminderTexts, ReservationTexts};
 use sale::tickets::words::{Words, order_name, order_page};
 
-use crate::houses::profile::bank_details;
-use super::{find, view};
 use super::pro_forma::ProForma;
 use super::record::Request;
+use super::{find, view};
+use crate::houses::profile::bank_details;
 
 /// Issues a pro forma invoice. Its recipient also gets the invoice after the payment.
 pub async fn issue(

@@ -1,21 +1,20 @@
 //! Reading a reservation, and the rights for it.
 
-
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use base::{Context, rejections};
 use base::auth::Task;
 use base::identity::Caller;
+use base::{Context, rejections};
 use catalogue::EventRecord;
 use catalogue::backend::SYSTEM;
-use ledger::{Command, OrderId, Rejection};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use sale::orders::{FoundOrder, find_visible};
+use ledger::{Command, OrderId, Rejection};
 use sale::orders::find::read_local;
 use sale::orders::own_sale::may_hand_out;
 use sale::orders::reservation::{expired, is_by_clerk};
+use sale::orders::{FoundOrder, find_visible};
 
 /// An order of the box office, or any that has ended. The local replicas have everything that was acknowledged about it.
 pub async fn reservation(
@@ -69,9 +68,7 @@ pub async fn require_customer(
     record: &EventRecord,
     order: OrderId,
 ) -> Result<(), Problem> {
-    if !may_hand_out(context, caller, Task::People, record, order)
-        .await?
-    {
+    if !may_hand_out(context, caller, Task::People, record, order).await? {
         context.require(caller, Task::People, record)?;
     }
     Ok(())

@@ -1,11 +1,10 @@
 //! The second step of a move to another event: the earlier order ends, or the new one is withdrawn (ADR 0124).
 
-
 use api_types::problem::{Code, Problem};
 use base::{Context, blocking, rejections};
-use ledger::{Command, OrderId, Rejection, version};
 use ledger::command::CloseReason;
 use ledger::orders::Order;
+use ledger::{Command, OrderId, Rejection, version};
 use sale::orders::every::every_order;
 
 use super::find;

@@ -26,4 +26,3 @@ mod seats;
 mod tickets;
 mod together;
 pub mod view;
-

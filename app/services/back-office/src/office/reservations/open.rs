@@ -1,28 +1,27 @@
 //! Opening of a reservation's order. Customer, names, notes and invoices are stored first, so that the order never lacks them.
 
-
 use api_types::problem::Problem;
 use base::input::id_of_key;
 use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
-use ledger::{BuyerId, Command, OrderId, Receipt, Rejection, ShardId, Timestamp};
 use ledger::command::{LegWant, OfficeOrder, OpenOrder, VoucherCode};
 use ledger::orders::Order;
 use ledger::quota::Claimant;
+use ledger::{BuyerId, Command, OrderId, Receipt, Rejection, ShardId, Timestamp};
 use people::PeopleCommand;
-use sale::orders::{FoundOrder, answers_kept_until, unknown_order};
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::{answers_of, save_answers};
 use sale::orders::find::read_local;
+use sale::orders::{FoundOrder, answers_kept_until, unknown_order};
 use sale::receipts::address;
 use sale::reserve::{group_legs, problem_of};
 use sale::vouchers::text::{code_of, find_code};
 
 use super::find;
 use super::record::Request;
-use super::seats::{Search, Wish, self};
-use super::tickets::{Ticket, self};
+use super::seats::{self, Search, Wish};
+use super::tickets::{self, Ticket};
 
 /// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
 const ATTEMPTS: u8 = 4;
@@ -189,8 +188,7 @@ impl Opening<'_> {
         self.store_customer(&content.source, order).await?;
         let answers = self.answers(&content.source, &legs, &tickets)?;
         if !answers.is_empty() {
-            save_answers(context, record, self.buyer, order, &answers)
-                .await?;
+            save_answers(context, record, self.buyer, order, &answers).await?;
         }
         Ok(OpenOrder {
             order,

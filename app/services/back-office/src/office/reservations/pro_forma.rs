@@ -1,12 +1,11 @@
 //! The stored form of a pro forma invoice: encrypted JSON in the order's file, with every text of the document.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::reservations::ProFormaView;
 use base::Context;
 use bytes::Bytes;
-use catalogue::text;
 use catalogue::backend::read_people;
+use catalogue::text;
 use ledger::orders::Order;
 use people::Note;
 use people::secrets::Purpose;

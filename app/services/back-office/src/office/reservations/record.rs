@@ -1,15 +1,14 @@
 //! Audit records of one request about a reservation. A repetition finds them, and so adds neither a record nor an email again.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::{AuditContext, audit};
 use base::idempotency::RequestKey;
 use base::input::id_of_key;
-use catalogue::text;
 use catalogue::backend::SYSTEM;
-use ledger::{EventId, OrderId};
+use catalogue::text;
 use ledger::orders::Order;
+use ledger::{EventId, OrderId};
 use people::PeopleCommand;
 
 pub struct Request<'a> {

@@ -1,18 +1,17 @@
 //! Choice of a reservation's seats from the local replicas. Only the ledger decides whether it gets them.
 
-
 use std::collections::BTreeSet;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::halls::seat_ids::seat_id;
 use catalogue::EventRecord;
-use ledger::{SeatNo, SectionNo};
 use ledger::event::{Layout, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::seats::SeatStatus;
+use ledger::{SeatNo, SectionNo};
 use sale::reserve::named_seat;
 
 use super::together::Cells;

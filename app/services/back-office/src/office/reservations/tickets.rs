@@ -1,6 +1,5 @@
 //! The tickets of a reservation, and their assignment to its seats.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
@@ -9,9 +8,9 @@ use catalogue::EventRecord;
 use ledger::command::VoucherCode;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::orders::Order;
-use sale::orders::type_name;
 use sale::orders::companions::Party;
 use sale::orders::ticket_types::on_sale;
+use sale::orders::type_name;
 
 use super::seats::Seat;
 

@@ -1,6 +1,5 @@
 //! Search for a block of seats in one section: adjacent within each row, and each row directly behind the one before.
 
-
 use std::ops::Range;
 
 /// A larger group sits in several rows, so that its members can reach each other.

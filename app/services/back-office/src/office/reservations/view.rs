@@ -1,30 +1,29 @@
 //! Reservations in JSON.
 
-
 use std::collections::BTreeMap;
 
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::reservations::{ReservationList, ReservationView};
-use base::{Context, blocking};
 use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
-use catalogue::{EventRecord, text};
+use base::{Context, blocking};
 use catalogue::backend::SYSTEM;
+use catalogue::{EventRecord, text};
 use ledger::command::CloseReason;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use sale::orders::{FoundOrder, status};
 use sale::orders::answers::stored::answers_of;
 use sale::orders::every::orders_of_event;
 use sale::orders::own_sale::may_hand_out;
 use sale::orders::recipient::recipient_of;
 use sale::orders::reservation::{is_by_clerk, is_long};
+use sale::orders::{FoundOrder, status};
 use sale::tickets::words::order_name;
 
-use super::{find, seats, tickets};
 use super::pro_forma::ProForma;
+use super::{find, seats, tickets};
 
 const LISTED_MAX: usize = 2_000;
 
@@ -32,8 +31,7 @@ const LISTED_MAX: usize = 2_000;
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<ReservationView, Problem> {
     let (found, record) = find::reservation(context, &caller, id).await?;
     let order = find::open_or_expired(context, &found)?;
-    let with_customer = may_hand_out(context, &caller, Task::People, &record, order.id)
-        .await?;
+    let with_customer = may_hand_out(context, &caller, Task::People, &record, order.id).await?;
     let phase = match found {
         FoundOrder::Open(_) => order.phase(),
         FoundOrder::Closed(_) => OrderPhase::Closed(CloseReason::Expired),

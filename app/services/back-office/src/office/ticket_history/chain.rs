@@ -1,19 +1,18 @@
 //! The chain of a ticket and the tickets that it has replaced.
 
-
 use std::collections::BTreeSet;
 
 use after_sale::gate::DoorNames;
-use after_sale::history::lookup::{Changes, self};
+use after_sale::history::lookup::{self, Changes};
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
-use ledger::{LegKey, SeatNo, SectionNo, TicketId, Timestamp};
 use ledger::change::Change;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::scan::Movement;
 use ledger::seats::TicketState;
+use ledger::{LegKey, SeatNo, SectionNo, TicketId, Timestamp};
 use sale::tickets::show::FoundTicket;
 
 use super::entry::Entries;

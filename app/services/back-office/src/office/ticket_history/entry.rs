@@ -1,6 +1,5 @@
 //! The entries of a ticket's history.
 
-
 use api_types::tickets::TicketHistoryEntry;
 use catalogue::text;
 use ledger::Timestamp;

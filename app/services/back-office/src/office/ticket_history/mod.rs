@@ -13,8 +13,8 @@ use base::auth::Task;
 use base::halls::Places;
 use base::identity::{Caller, Role};
 use catalogue::text;
-use ledger::{BuyerId, Timestamp};
 use ledger::orders::Order;
+use ledger::{BuyerId, Timestamp};
 use sale::orders::contact::order_contact;
 use sale::tickets::show::{FoundTicket, find_any, unknown};
 

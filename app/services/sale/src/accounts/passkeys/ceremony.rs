@@ -3,7 +3,6 @@
 //! Attestation is not requested: which device holds a key makes no difference. Without it, a new key is what the browser
 //! reports for its own user, and needs no proof.
 
-
 use std::net::IpAddr;
 
 use base64::Engine;

@@ -8,25 +8,27 @@ pub mod protection;
 
 use std::sync::Arc;
 
-use api_types::accounts::{NewPasskey, NewPasskeyOptions, PasskeySignIn, PasskeyView, SignInOptions, StartedSession};
+use api_types::accounts::{
+    NewPasskey, NewPasskeyOptions, PasskeySignIn, PasskeyView, SignInOptions, StartedSession,
+};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base::identity::{Caller, Role};
 use base::metrics::Kind;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
-use catalogue::text;
 use catalogue::backend::SYSTEM;
+use catalogue::text;
 use catalogue::version::PASSKEY_SESSIONS;
 use ledger::{BuyerId, Timestamp};
-use people::{NewSession, Passkey, PeopleCommand, Person};
 use people::secrets::{Purpose, session_id};
+use people::{NewSession, Passkey, PeopleCommand, Person};
 use sha2::{Digest, Sha256};
 
+use super::sessions::{prefix, staff_role, started_session};
 use ceremony::{ALGORITHMS, Ceremony, RelyingParty, is_public_key};
 use protection::require_passkey_if_protected;
-use super::sessions::{prefix, staff_role, started_session};
 
 /// People may take a while to find their key.
 const CHALLENGE_MS: u64 = 15 * 60_000;
@@ -197,12 +199,17 @@ fn relying_party(context: &Context) -> Result<RelyingParty, Problem> {
 }
 
 /// The person, also if another node has added this passkey just now.
-async fn owner_of(context: &Context, person: BuyerId, passkey: &[u8]) -> Result<Arc<Person>, Problem> {
+async fn owner_of(
+    context: &Context,
+    person: BuyerId,
+    passkey: &[u8],
+) -> Result<Arc<Person>, Problem> {
     let known = context.current_person(person).await?;
     if known.passkeys.iter().any(|known| *known.id == *passkey) {
         return Ok(known);
     }
-    context.backend
+    context
+        .backend
         .catch_up(SYSTEM, context.config.limits.deadline)
         .await?;
     context.current_person(person).await
@@ -217,7 +224,11 @@ fn new_challenge(context: &Context, person: Option<BuyerId>) -> String {
     URL_SAFE_NO_PAD.encode(sealed)
 }
 
-fn check_own_challenge(context: &Context, sealed: &[u8], person: Option<BuyerId>) -> Result<(), Problem> {
+fn check_own_challenge(
+    context: &Context,
+    sealed: &[u8],
+    person: Option<BuyerId>,
+) -> Result<(), Problem> {
     let plain = context.config.people.open(Purpose::Challenge, sealed);
     let issued = plain.as_deref().and_then(|plain| {
         let (at, owner) = plain.split_first_chunk()?;

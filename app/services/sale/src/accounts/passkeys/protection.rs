@@ -3,7 +3,6 @@
 //! Access to a mailbox is enough for a buyer's session. That session must not reach a staff role or a house by replacing the passkeys
 //! or by erasing the account.
 
-
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::{Caller, Role};
@@ -33,7 +32,8 @@ pub async fn require_passkey_if_protected(
         is_proven || !people.is_protected(caller.person)
     });
     is_allowed.then_some(()).ok_or_else(|| {
-        let detail = "sign in with a passkey first; an operator can remove lost ones (`usher staff remove`)";
+        let detail =
+            "sign in with a passkey first; an operator can remove lost ones (`usher staff remove`)";
         Problem::new(Code::PASSKEY_REQUIRED, detail)
     })
 }

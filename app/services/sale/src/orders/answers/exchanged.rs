@@ -1,14 +1,13 @@
 //! Names and answers for the new order of an exchange. An answer is copied if the other date asks the same question.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::{EventRecord, Question};
 use ledger::exchanges::ExchangeTickets;
 use ledger::orders::Order;
 
-use crate::events::questions::id_text;
 use super::stored::{Answered, StoredAnswers, answers_of, save_answers};
+use crate::events::questions::id_text;
 
 pub async fn copy(
     context: &Context,
@@ -37,8 +36,7 @@ pub async fn copy(
     if answers.is_empty() {
         return Ok(());
     }
-    save_answers(context, target, order.buyer, exchange.order, &answers)
-        .await
+    save_answers(context, target, order.buyer, exchange.order, &answers).await
 }
 
 /// The answers under the ids of the same questions of `target`.

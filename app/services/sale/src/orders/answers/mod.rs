@@ -15,22 +15,22 @@ use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
 use base::text_fields::is_line;
-use catalogue::{EventRecord, Question, QuestionKind};
 use catalogue::backend::SYSTEM;
-use ledger::{BuyerId, OrderId, Timestamp};
+use catalogue::{EventRecord, Question, QuestionKind};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::Ticket;
 use ledger::step::Step;
+use ledger::{BuyerId, OrderId, Timestamp};
 
+use super::corrections::report_correction;
+use super::find::{self, FoundOrder};
+use super::seat_view::type_name;
 use crate::events::questions::{id_text, question_view};
 use stored::{answers_of, is_missing, save_answers};
-use super::corrections::report_correction;
-use super::find::{FoundOrder, self};
-use super::seat_view::type_name;
 
-pub use stored::{GIVEN_NAME, StoredAnswers};
 pub(crate) use stored::Answered;
+pub use stored::{GIVEN_NAME, StoredAnswers};
 
 const ANSWER_CHARS_MAX: usize = 200;
 
@@ -91,8 +91,7 @@ pub async fn change(
     {
         return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
     }
-    save_answers(context, &record, buyer, order.id, &answers)
-        .await?;
+    save_answers(context, &record, buyer, order.id, &answers).await?;
     // Answers at the checkout are followed by the facts of the payment.
     if order.phase() != OrderPhase::Held || order.is_by_office() {
         report_correction(context, order.id).await?;
@@ -134,11 +133,7 @@ fn has_answers(record: &EventRecord, order: &Order) -> bool {
 }
 
 /// Whether one of the seats at `places` of a reservation has a name or an answer.
-pub async fn are_answered(
-    context: &Context,
-    order: &Order,
-    places: u64,
-) -> Result<bool, Problem> {
+pub async fn are_answered(context: &Context, order: &Order, places: u64) -> Result<bool, Problem> {
     catch_up_with_people(context).await?;
     let known = answers_of(context, order.buyer, order.id)?;
     let mut chosen = seats(order).filter(|(leg, at)| places >> order.place(*leg, *at) & 1 == 1);
@@ -167,8 +162,7 @@ pub async fn split_answers(
         for ((leg, at), seat) in earlier.zip(seats(order)) {
             answers.set(seat, known.of_seat(leg, at).cloned().unwrap_or_default());
         }
-        save_answers(context, record, order.buyer, order.id, &answers)
-            .await?;
+        save_answers(context, record, order.buyer, order.id, &answers).await?;
     }
     Ok(())
 }
@@ -224,8 +218,7 @@ pub async fn save_holder_answers(
     catch_up_with_people(context).await?;
     let mut answers = answers_of(context, holder, ticket.order)?;
     answers.set((ticket.leg.into(), ticket.ordinal), answered.clone());
-    save_answers(context, &record, holder, ticket.order, &answers)
-        .await
+    save_answers(context, &record, holder, ticket.order, &answers).await
 }
 
 /// After tickets got other seats: names and answers stay with the tickets.
@@ -278,8 +271,7 @@ pub async fn move_answers(
             }
         }
         if answers != before {
-            save_answers(context, record, holder, order.id, &answers)
-                .await?;
+            save_answers(context, record, holder, order.id, &answers).await?;
         }
     }
     Ok(())
@@ -431,7 +423,8 @@ pub fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> Answ
                 None => record.section_name(leg.section).to_owned(),
             },
             ticket_type: type_name(record, price.map_or(0, |price| price.ticket_type)),
-            complimentary: price.is_some_and(|price| super::seat_view::is_complimentary(record, price)),
+            complimentary: price
+                .is_some_and(|price| super::seat_view::is_complimentary(record, price)),
             name: answers.name(record, number, ordinal),
             answers: answers
                 .of_seat(number, ordinal)

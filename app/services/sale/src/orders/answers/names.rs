@@ -1,6 +1,5 @@
 //! The box office writes names on tickets, also at events that ask for none. A name is stored with the ticket's present holder.
 
-
 use std::collections::BTreeMap;
 
 use api_types::orders::NamesRequest;
@@ -14,11 +13,11 @@ use ledger::BuyerId;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 
+use super::stored::{StoredAnswers, answers_of, save_answers};
+use super::{ANSWER_CHARS_MAX, catch_up_with_people, open_order, seats};
 use crate::orders::corrections::report_correction;
 use crate::orders::find::find_visible;
 use crate::orders::held_tickets::holder_and_revision;
-use super::{ANSWER_CHARS_MAX, catch_up_with_people, open_order, seats};
-use super::stored::{StoredAnswers, answers_of, save_answers};
 
 /// 64 names of 200 letters, in any script.
 pub const REQUEST_BYTES_MAX: usize = 128 << 10;
@@ -91,8 +90,7 @@ pub async fn write(
         for (seat, name) in named {
             answers.set_name(record, seat, name);
         }
-        save_answers(context, record, holder, order.id, &answers)
-            .await?;
+        save_answers(context, record, holder, order.id, &answers).await?;
     }
     Ok(())
 }

@@ -1,20 +1,19 @@
 //! Answers as they are stored: encrypted, by order, in the people's store.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::{Code, Problem};
 use base::Context;
 use bytes::Bytes;
-use catalogue::{EventRecord, Question, QuestionKind};
 use catalogue::backend::read_people;
+use catalogue::{EventRecord, Question, QuestionKind};
 use ledger::{BuyerId, OrderId};
 use people::PeopleCommand;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
-use crate::events::questions::id_text;
 use super::kept_until;
+use crate::events::questions::id_text;
 
 /// Stands in place of a question's id for a name that the box office has given. Ids have eight digits.
 pub const GIVEN_NAME: &str = "name";
@@ -132,7 +131,8 @@ pub async fn save_answers(
         answers: seal_answers(context, answers),
         until: kept_until(record, context.backend.now()),
     };
-    context.store_for(record.plan.event, None, command)
+    context
+        .store_for(record.plan.event, None, command)
         .await
         .map(drop)
 }
@@ -162,7 +162,11 @@ pub fn open_answers(context: &Context, sealed: &[u8]) -> Result<StoredAnswers, P
 ///
 /// # Errors
 /// As [`open_answers`].
-pub fn answers_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<StoredAnswers, Problem> {
+pub fn answers_of(
+    context: &Context,
+    buyer: BuyerId,
+    order: OrderId,
+) -> Result<StoredAnswers, Problem> {
     let sealed = read_people(&*context.backend, |people, _| {
         people
             .answers(buyer, order)

@@ -1,6 +1,6 @@
 //! Waiting lists: seats of a sold-out event that become available are offered to one person after the other.
 //!
-//! Routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves (ADR 0058).
+//! Code and routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves (ADR 0058).
 
 mod end_mail;
 mod fitting;

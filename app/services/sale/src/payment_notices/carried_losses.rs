@@ -2,19 +2,18 @@
 //!
 //! It is a part of handling the provider's report, which is repeated until every one of these orders has the loss.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use futures::future::BoxFuture;
-use ledger::{Command, EventId, OrderId, Rejection};
 use ledger::command::CarryLoss;
 use ledger::exchanges::ExchangeLink;
+use ledger::{Command, EventId, OrderId, Rejection};
 
-use crate::checkout::credit::gather_granted;
-use crate::orders::origin::{Loss, carried_money, later_exchanges, read_order};
-use super::{propose, send_again};
 use super::location::Location;
 use super::refunds::report_unpaid_credit;
+use super::{propose, send_again};
+use crate::checkout::credit::gather_granted;
+use crate::orders::origin::{Loss, carried_money, later_exchanges, read_order};
 
 /// Commands for one order, if other reports change its loss meanwhile.
 const TRIES_MAX: usize = 4;

@@ -1,15 +1,14 @@
 //! Search for available seats that suit an entry of the waiting list.
 
-
 use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
-use ledger::{SectionNo, ShardId};
 use ledger::command::{LegWant, Want};
 use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::outcome::LegSeats;
+use ledger::{SectionNo, ShardId};
 use people::StandbyWish;
 
 /// The distance that the ledger's search states for seats that are not side by side.

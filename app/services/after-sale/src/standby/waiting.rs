@@ -1,12 +1,11 @@
 //! The people on a waiting list, for the house.
 
-
 use api_types::problem::{Code, Problem};
 use api_types::standby::StandbyPerson;
 use base::Context;
 use base::halls::Places;
-use catalogue::{EventRecord, text};
 use catalogue::backend::read_people;
+use catalogue::{EventRecord, text};
 use ledger::BuyerId;
 use sale::orders::contact::contact;
 

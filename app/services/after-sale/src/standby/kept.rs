@@ -3,11 +3,10 @@
 //! That is a rule of the event, which the ledger follows. It changes as rarely as possible, because each change is an entry in the log of
 //! the shard: a section in which nothing is free stays as it is.
 
-
 use api_types::problem::Problem;
 use base::{Context, rejections};
-use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
 use catalogue::backend::read_people;
+use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
 use ledger::SectionNo;
 use ledger::event::EventRules;
 use people::StandbyWish;

@@ -1,6 +1,5 @@
 //! Opening times of a waiting list, and the duration of an offer.
 
-
 use catalogue::EventRecord;
 use ledger::Timestamp;
 use ledger::event::Sale;

@@ -22,9 +22,9 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::text;
 use http::HeaderMap;
-use ledger::{Command, OrderId, Outcome, Rejection};
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;
+use ledger::{Command, OrderId, Outcome, Rejection};
 use payments::{AttemptName, Notice, PaymentNotice, PaymentOrigin, WebhookRequest, attempt_of_key};
 
 use location::Location;

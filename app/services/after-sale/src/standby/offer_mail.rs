@@ -1,13 +1,12 @@
 //! The email about an offer. Its subject has everything that matters.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use base::people::profile::Profile;
 use bytes::Bytes;
-use catalogue::{EventRecord, text};
 use catalogue::backend::read_people;
+use catalogue::{EventRecord, text};
 use ledger::{BuyerId, OrderId, Timestamp};
 use locale::Language;
 use locale::format::{LocalTime, fill};

@@ -3,19 +3,20 @@
 //! A provider states how much of a payment was returned so far, and reports refunds of Usher and those that people make in its
 //! dashboard alike. The ledger has every refund of Usher before the provider makes it, so a current replica can tell them apart.
 
-
 use api_types::problem::Problem;
 use base::Context;
-use ledger::{Command, OrderId, Rejection, version};
 use ledger::exchanges::CarriedMoney;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptState, ReturnedSum};
-use payments::{AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key};
+use ledger::{Command, OrderId, Rejection, version};
+use payments::{
+    AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key,
+};
 
+use super::location::Location;
+use super::{PaymentRef, propose, send_again};
 use crate::checkout::credit::gather_granted;
 use crate::orders::origin::{Loss, carried_money};
-use super::{PaymentRef, propose, send_again};
-use super::location::Location;
 
 /// Follows what people have returned at the provider. `false` if the notice is not about that.
 pub(super) async fn follow(

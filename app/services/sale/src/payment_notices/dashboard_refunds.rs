@@ -2,16 +2,15 @@
 //!
 //! The ledger has only the amounts of such refunds. It lacks the failure as far as they exceed the provider's present sum.
 
-
 use api_types::problem::Problem;
 use base::Context;
 use ledger::{Command, version};
 use payments::FailedDashboardRefund;
 
-use super::{PaymentRef, not_looked_up, propose, send_again};
 use super::carried_losses::carry_losses;
 use super::location::Location;
 use super::refunds::follow_sum;
+use super::{PaymentRef, not_looked_up, propose, send_again};
 
 pub(super) async fn fail(context: &Context, failed: FailedDashboardRefund) -> Result<(), Problem> {
     if let Some(named) = PaymentRef::look_up(context, &failed.reference, None).await? {

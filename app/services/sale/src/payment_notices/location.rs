@@ -3,11 +3,10 @@
 //! A report about an unknown order is acknowledged. So a report that has missed its order, because the event left the shard while the
 //! report was handled, has to be sent again.
 
-
 use api_types::problem::Problem;
 use base::Context;
-use ledger::{EventId, OrderId};
 use ledger::archive::ArchiveMark;
+use ledger::{EventId, OrderId};
 
 use super::send_again;
 

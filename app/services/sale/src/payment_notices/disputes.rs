@@ -1,17 +1,16 @@
 //! Reports of chargebacks, of disputes that were won, and of debits that bounce after the sale.
 
-
 use api_types::problem::Problem;
 use base::Context;
-use ledger::{OrderId, Rejection, version};
 use ledger::payments::{Dispute as RecordedDispute, DisputeStatus};
+use ledger::{OrderId, Rejection, version};
 use payments::{Dispute, DisputeNotice, ProviderPayment};
 
-use crate::checkout::credit::gather_granted;
-use crate::orders::origin::{Loss, carried_money};
-use super::{PaymentRef, not_looked_up, propose, send_again};
 use super::carried_losses::carry_losses;
 use super::location::Location;
+use super::{PaymentRef, not_looked_up, propose, send_again};
+use crate::checkout::credit::gather_granted;
+use crate::orders::origin::{Loss, carried_money};
 
 /// Records a dispute. One that the ledger cannot record still raises the alarm.
 pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(), Problem> {

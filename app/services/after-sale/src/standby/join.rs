@@ -3,7 +3,6 @@
 //! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore one entry, also
 //! from two phones.
 
-
 use api_types::events::CountsView;
 use api_types::problem::{Code, Problem};
 use api_types::standby::{StandbyEntries, StandbyEntryView, StandbyRequest, StandbyView};
@@ -12,11 +11,11 @@ use base::context::replicas::CURRENT_MS_MAX;
 use base::events::parse_event_id;
 use base::halls::Places;
 use base::identity::Caller;
-use catalogue::{EventRecord, text};
 use catalogue::backend::{SYSTEM, read_people};
-use ledger::{BuyerId, EventId, SectionNo, version};
+use catalogue::{EventRecord, text};
 use ledger::event::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;
+use ledger::{BuyerId, EventId, SectionNo, version};
 use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};
 use sale::events::browse::{counts_by_section, sale_state};
 
@@ -186,7 +185,10 @@ fn check_standby(context: &Context, record: &EventRecord) -> Result<(), Problem>
 }
 
 /// What somebody waits for, as far as they have not left.
-pub(crate) fn standby_of(context: &Context, person: BuyerId) -> Result<Vec<StandbyEntryView>, Problem> {
+pub(crate) fn standby_of(
+    context: &Context,
+    person: BuyerId,
+) -> Result<Vec<StandbyEntryView>, Problem> {
     struct OwnEntry {
         event: EventId,
         entry: StandbyEntry,

@@ -4,22 +4,21 @@
 //! opened, and the mail together with the record that its seats are held. So a new leader repeats the step that was under way, and no
 //! offer is lost or made twice.
 
-
 use std::collections::BTreeSet;
 use std::time::Duration;
 
 use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
-use catalogue::{Catalogue, EventRecord};
 use catalogue::backend::{SYSTEM, read_catalogue, read_people};
+use catalogue::{Catalogue, EventRecord};
 use futures::future::BoxFuture;
-use ledger::{BuyerId, EventId, OrderId, Receipt, Rejection, ShardId};
 use ledger::command::{CloseReason, Command, OfficeOrder, OpenOrder};
 use ledger::event::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, OrderPhase};
 use ledger::quota::Claimant;
+use ledger::{BuyerId, EventId, OrderId, Receipt, Rejection, ShardId};
 use people::{PeopleCommand, StandbyEnd, StandbyEntry, StandbyOffer, StandbyResult, StandbyWish};
 
 use super::{end_mail, fitting, kept, offer_mail, terms};

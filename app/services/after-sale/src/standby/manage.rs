@@ -1,14 +1,13 @@
 //! Figures and rules of a waiting list, for organizers.
 
-
 use api_types::problem::Problem;
 use api_types::standby::{FiguresQuery, StandbyChange, StandbyFigures};
-use base::{Context, rejections};
 use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
-use catalogue::{EventRecord, text};
+use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{EventRecord, text};
 use people::{PeopleCommand, StandbyList, StandbyRules};
 
 use super::{terms, waiting};

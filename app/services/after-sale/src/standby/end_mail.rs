@@ -1,6 +1,5 @@
 //! The email to a person whose wait has ended without an offer.
 
-
 use base::Context;
 use bytes::Bytes;
 use catalogue::EventRecord;
