@@ -18,7 +18,7 @@ const RATE_MAX: u16 = 5_000;
 
 const FEE_MAX: u64 = 1_000_000_000;
 
-/// Who sells the tickets of an event, and the tax in their prices, as invoices state it now.
+/// The seller of an event's tickets, and the tax in their prices, as invoices state it now.
 pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<Tax, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(&caller, Task::Figures, &record)?;

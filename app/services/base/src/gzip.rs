@@ -14,7 +14,7 @@ pub fn gzip(plain: &[u8], level: Compression) -> Bytes {
     encoder.finish().expect("memory can be written").into()
 }
 
-/// What [`gzip`] has compressed.
+/// Decompresses the output of [`gzip`].
 pub fn gunzip(compressed: &[u8]) -> Bytes {
     let mut plain = Vec::new();
     let read = GzDecoder::new(compressed).read_to_end(&mut plain);

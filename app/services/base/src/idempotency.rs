@@ -16,7 +16,7 @@ pub struct RequestKey {
     /// has expired, creates something else. Below [`catalogue::version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of
     /// earlier releases.
     pub key: Option<String>,
-    /// What `key` would have been below that version, if it differs.
+    /// The value of `key` below that version, if it differs.
     pub before_upgrade: Option<String>,
 }
 

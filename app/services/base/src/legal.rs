@@ -52,7 +52,7 @@ impl Statement {
     /// Reads a setting: a text, or a single word that is an address.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// The reason why the input is invalid.
     pub fn parse(given: &str) -> Result<Self, &'static str> {
         let given = given.trim();
         let is_word = !given.contains(char::is_whitespace);

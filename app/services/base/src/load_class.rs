@@ -7,7 +7,7 @@ pub enum LoadClass {
     /// Polls of a queue position, an order or a ticket.
     Poll,
     Join,
-    /// Requests that send a mail to somebody who has had it before.
+    /// Requests that resend an email.
     Mail,
     /// Reservations and new events.
     Reserve,

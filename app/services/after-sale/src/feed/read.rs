@@ -48,7 +48,7 @@ pub enum ReadError {
     Unavailable,
 }
 
-/// What is left to scan of one group.
+/// The part of one group's feed that remains to be scanned.
 struct Source {
     group: ShardId,
     /// Where its feed ended when the call began.

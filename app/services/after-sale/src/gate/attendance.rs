@@ -18,7 +18,7 @@ use super::known_tickets::{EventCopy, KnownTicket, Opener};
 /// Clashes in one answer; the counts of the doors include all.
 const CLASHES_MAX: usize = 1_000;
 
-/// Who has come, at which door and when.
+/// Attendance of an event, by door and time.
 pub async fn show(
     context: &Context,
     caller: Caller,

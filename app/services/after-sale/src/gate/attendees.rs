@@ -15,7 +15,7 @@ use spreadsheets::{Cell, Kind, Table};
 use super::expected::expected;
 use super::list_cache::{Expected, TicketLists};
 
-/// Characters of a code that tell tickets on paper apart, and admit nobody.
+/// Number of characters of a code that are printed: enough to tell tickets apart, but not for admission.
 const CODE_END: usize = 4;
 
 /// A serialized attendee list. A stadium's list takes too long to serialize on a thread that serves requests.

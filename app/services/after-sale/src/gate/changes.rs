@@ -162,7 +162,7 @@ fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Val
     changes.extend(forms.refused(revision).map(change));
 }
 
-/// What stands for the code of a ticket that another system has sold.
+/// The short code of a ticket that another system has sold.
 fn imported_code(
     context: &Context,
     event: EventId,

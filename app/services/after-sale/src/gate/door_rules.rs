@@ -76,7 +76,7 @@ pub fn read(
     Ok(valid)
 }
 
-/// A door that closes before it opens would admit nobody. `opens_at` is when the event's doors open.
+/// A door must not close before it opens. `opens_at` is when the event's doors open.
 pub fn check_times(
     doors: &[catalogue::DoorRules],
     opens_at: Option<Timestamp>,

@@ -23,7 +23,7 @@ use super::door::{DoorNames, shards};
 use super::holder::{HolderNames, holder, profile_of};
 use super::imported_details::open_details;
 
-/// What the tickets follow from, as copied from the ledgers. [`EventCopy::tickets`] does the rest while they go on.
+/// The source data of an event's tickets, copied from the ledgers. [`EventCopy::tickets`] does the rest without blocking them.
 pub(super) struct EventCopy {
     sold: Vec<EventTickets>,
     imported: Vec<ImportedRecord>,
@@ -81,7 +81,7 @@ impl EventCopy {
     }
 }
 
-/// What `make` makes of the tickets of an event, at most a few seconds old.
+/// The result of `make` for the tickets of an event, at most a few seconds old.
 pub(super) async fn shared_list<T: Send + Sync + 'static>(
     lists: &SharedResults<EventId, Arc<T>>,
     context: &Context,
@@ -183,7 +183,7 @@ impl KnownTicket {
         }
     }
 
-    /// Whether the ticket's shard will let somebody in for a scan, as far as this node knows.
+    /// Whether the ticket's shard will accept a scan, according to this node's state.
     pub fn would_admit(&self, scan: &Scan, re_entry: bool) -> bool {
         let question = Question {
             id: scan.id,
@@ -222,7 +222,7 @@ impl KnownTicket {
     }
 }
 
-/// What a ticket says.
+/// The details of a ticket.
 pub struct OpenedTicket {
     pub holder: Holder,
     /// The buyer's address. `None` if another system has sold the ticket.

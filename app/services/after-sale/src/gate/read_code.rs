@@ -18,7 +18,7 @@ pub(super) enum CodeContent {
         revision: u16,
         /// The typed code of the form that was scanned. The digits follow from it.
         short: ShortCode,
-        /// What stands behind the code.
+        /// The digits that follow the code.
         digits: Option<String>,
     },
     /// A ticket of another event, with that event if this node knows it.

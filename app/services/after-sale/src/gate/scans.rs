@@ -147,7 +147,7 @@ impl Batch {
                         let times = [scanned_at, now];
                         !times.iter().any(|at| secret.accepts(&digits, *at))
                     });
-                    // Everybody else is in or out already, or would be refused at each door and at any time.
+                    // All other tickets are checked in or out already, or would be refused at every door and at any time.
                     let wants_in = action == ScanAction::Entry
                         && !request.offline
                         && known.is_none_or(|known| known.would_admit(&scan, re_entry));

@@ -168,8 +168,8 @@ pub async fn set_up(
     })
 }
 
-/// When the scanners of an event end: hours after it, so that nobody has to renew them during the evening. `None` if its date is not
-/// known.
+/// Expiry of an event's scanners: hours after the event, so that they need no renewal during it. `None` if its date is
+/// unknown.
 pub(super) fn end_of_evening(record: &EventRecord) -> Option<Timestamp> {
     let details = &record.details;
     let end = details.ends_at.map(|end| end.plus_ms(6 * HOUR_MS));

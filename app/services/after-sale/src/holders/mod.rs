@@ -1,4 +1,4 @@
-//! What holders do with their tickets: transfers, returns, resale and new codes.
+//! Services for ticket holders: transfers, returns, resale and new codes.
 
 pub mod answers;
 pub mod offer_link;
@@ -26,7 +26,7 @@ pub fn check_count(field: &str, count: usize) -> Result<(), Problem> {
 /// The caller's own tickets with these ids.
 ///
 /// # Errors
-/// `TICKET_PASSED_ON` for one that belongs to somebody else now.
+/// `TICKET_PASSED_ON` for a ticket that has been transferred to another holder.
 async fn own_tickets(
     context: &Context,
     caller: &Caller,

@@ -6,7 +6,7 @@ use mail::Message;
 
 use crate::texts::TransferMailTexts;
 
-/// What all of them say about the tickets.
+/// The ticket details that all transfer emails contain.
 pub struct Facts {
     pub event: String,
     /// The event with its date, for the subject.

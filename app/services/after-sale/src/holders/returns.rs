@@ -53,13 +53,13 @@ pub async fn create(
         }
         if ticket.is_on_sale() {
             match resell(context, ticket.id(), buyer, None).await {
-                // Whoever is buying the seat goes on, and it is free if they do not pay.
+                // The resale buyer's checkout continues, and the seat becomes available if they do not pay.
                 Err(problem) if problem.code() == Code::TICKET_BEING_BOUGHT => {}
                 withdrawn => withdrawn?,
             }
         }
         let ticket = ticket.id();
-        // Nobody can accept the ticket any more. The shard of its seat knows whose it is.
+        // Cancels a pending transfer of the ticket. The shard of its seat checks the holder.
         let command = Command::OfferTicket {
             ticket,
             holder: buyer,

@@ -30,7 +30,7 @@ pub(crate) fn available(
     Ok(free)
 }
 
-/// What to request for a wish. `None` if no free seats suit it. `free` is the result of [`available`].
+/// The legs to request for a wish. `None` if no available seats suit it. `free` is the result of [`available`].
 pub(crate) fn legs(
     context: &Context,
     record: &EventRecord,
@@ -107,7 +107,7 @@ pub(crate) fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
         .all(|pair| pair[1] == pair[0] + 1 && row(pair[0]) == row(pair[1]))
 }
 
-/// The sections in which somebody wants to sit, the best ones first.
+/// The sections that a wish accepts, the best ones first.
 fn accepted(record: &EventRecord, wish: &StandbyWish) -> Vec<SectionNo> {
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
     let mut accepted: Vec<_> = numbered

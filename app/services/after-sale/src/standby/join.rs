@@ -184,7 +184,7 @@ fn check_standby(context: &Context, record: &EventRecord) -> Result<(), Problem>
     }
 }
 
-/// What somebody waits for, as far as they have not left.
+/// A person's entry on the waiting list, unless they have left it.
 pub(crate) fn standby_of(
     context: &Context,
     person: BuyerId,

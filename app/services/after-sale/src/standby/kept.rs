@@ -46,7 +46,7 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
     let deadline = context.config.limits.deadline;
     let changed = context.backend.propose_own_change(command, deadline);
     match changed.await?.outcome {
-        // Somebody else has changed the event. The next look at the list starts from there.
+        // The event was changed concurrently. The next pass over the list starts from its new version.
         Ok(_) | Err(CatalogueRejection::VersionConflict { .. }) => Ok(()),
         Err(why) => Err(rejections::catalogue(why)),
     }

@@ -1,4 +1,4 @@
-//! Waiting lists: seats of a sold-out event that become available are offered to one person after the other.
+//! Waiting lists: seats of a sold-out event that become available are offered to one person at a time.
 //!
 //! Code and routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves (ADR 0058).
 

@@ -32,7 +32,7 @@ const OFFERS_AT_ONCE_MAX: usize = 64;
 /// People in one command, with a mail of about 1 kB each.
 const ENDED_AT_ONCE: usize = 256;
 
-/// How long it is worth telling somebody that they waited in vain.
+/// How long the email about the end of a waiting list is worth sending.
 const END_MAIL_MS: u64 = 24 * 3_600_000;
 
 /// How long after the end of the online sale kept seats are still released, for the box office.
@@ -52,7 +52,7 @@ pub fn serve_waitlists(context: Context) -> BoxFuture<'static, ()> {
             });
             watched.retain(|event| needs_work(&context, *event));
             for &event in &watched {
-                // What could not be done now is found again.
+                // The next pass retries any step that has failed.
                 if let Err(problem) = process_waitlist(&context, event).await {
                     tracing::debug!(?event, ?problem, "a standby list has to wait");
                 }
@@ -80,7 +80,7 @@ fn needs_work(context: &Context, event: EventId) -> bool {
     }
 }
 
-/// Ends offers, makes new ones, and forgets the list when nobody needs it any more.
+/// Ends offers, makes new ones, and deletes the list when it is no longer needed.
 ///
 /// # Errors
 /// A group has no leader, or its answer is not known. Everything can be repeated.
@@ -176,7 +176,7 @@ fn waiting(context: &Context, event: EventId) -> Vec<BuyerId> {
     })
 }
 
-/// Removes everybody who waits in vain, and tells them so. Whoever has an offer stays until its order has ended.
+/// Removes and notifies all people who can no longer get an offer. A person with an offer stays until its order has ended.
 async fn end_wait(context: &Context, record: &EventRecord) -> Result<(), Problem> {
     let event = record.plan.event;
     for persons in waiting(context, event).chunks(ENDED_AT_ONCE) {
@@ -260,7 +260,7 @@ impl List<'_> {
         Ok(None)
     }
 
-    /// Whether the tickets that somebody waits for are within the limit for a person. They can have bought others meanwhile.
+    /// Whether the requested tickets are within the limit per person. The person may have bought others since joining.
     fn may_have_more(&self, person: BuyerId) -> Result<bool, Problem> {
         let count = self.entry(person).map_or(0, |entry| entry.wish.count);
         let plan = &self.record.plan;
@@ -283,7 +283,7 @@ impl List<'_> {
             found = self.open(person, &entry.wish, offer).await?;
         }
         let result = match step(found) {
-            // What was opened is found with the next look.
+            // The next pass finds the orders that were opened.
             Step::Wait | Step::Open => return Ok(None),
             Step::Close(why) => {
                 self.close(person, offer.order, why).await?;
@@ -409,7 +409,7 @@ impl List<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
     Wait,
-    /// The order has to be opened, also for somebody who has left: then it is known that no earlier request can open it later.
+    /// The order has to be opened, even if the person has left the list: this ensures that no earlier request can open it later.
     Open,
     Close(CloseReason),
     Record(StandbyResult),
@@ -432,7 +432,7 @@ fn next_step(found: OfferOrder, offer: StandbyOffer, is_leaving: bool) -> Step {
             Step::Record(StandbyResult::Bought)
         }
         OrderPhase::Closed(CloseReason::Cancelled) => Step::Record(StandbyResult::Over),
-        // Nobody was told of the seats in time.
+        // The offer expired before the person was notified.
         OrderPhase::Closed(_) if !offer.is_announced => Step::Record(StandbyResult::Refused),
         OrderPhase::Closed(_) => Step::Record(StandbyResult::Over),
         _ => Step::Wait,
@@ -465,7 +465,7 @@ mod tests {
         assert_eq!(step(OfferOrder::Nothing, false), Step::Open);
         assert_eq!(step(held, false), Step::Record(StandbyResult::Held));
         assert_eq!(step(held, true), Step::Wait);
-        // Whoever was not told keeps their place.
+        // A person who was not notified keeps their position.
         assert_eq!(step(expired, false), Step::Record(StandbyResult::Refused));
         assert_eq!(step(expired, true), Step::Record(StandbyResult::Over));
         assert_eq!(step(declined, false), Step::Record(StandbyResult::Over));

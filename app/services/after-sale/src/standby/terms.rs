@@ -53,14 +53,14 @@ fn is_selling(record: &EventRecord, now: Timestamp) -> bool {
     }
 }
 
-/// Whether nobody can get an offer any more. Until a day before the event, the organizer can open a closed list again.
+/// Whether the list makes no more offers. Until a day before the event, the organizer can open a closed list again.
 pub(crate) fn has_ended(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
     let is_soon = |start: Timestamp| start.since_ms(now) <= DAY_MS;
     let is_closed = closes_at(record, rules).is_some_and(|closes_at| closes_at <= now);
     is_over(record, now) || is_closed && record.details.starts_at.is_some_and(is_soon)
 }
 
-/// Whether nobody needs the list any more: the event has begun, or nothing more is sold.
+/// Whether the list is no longer needed: the event has begun, or nothing more is sold.
 pub(crate) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
     let has_begun = record.details.starts_at.is_some_and(|start| start <= now);
     has_begun || record.plan.rules.sale.is_over()

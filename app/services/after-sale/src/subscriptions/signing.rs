@@ -20,7 +20,7 @@ fn secret(root: &[u8; 32], subscription: &Subscription, generation: u128) -> [u8
     hmac(root, ids.as_flattened())
 }
 
-/// What the receiver verifies with: the present secret, or its public key.
+/// The receiver's verification key: the current secret, or its public key.
 pub(super) fn verification_key(root: &[u8; 32], subscription: &Subscription) -> String {
     let secret = secret(root, subscription, subscription.generation);
     match subscription.scheme {

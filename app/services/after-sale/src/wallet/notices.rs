@@ -2,7 +2,7 @@
 //! ([`super::updates`]).
 //!
 //! The people's store has a hash of what each phone shows. The leader of the system group compares it with what the ticket shows now,
-//! so no change can be forgotten, whoever made it and however often the leader changes.
+//! so no change is missed, regardless of its origin and of leader changes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,7 +31,7 @@ const STEP_PAUSE: Duration = Duration::from_millis(20);
 /// Notices on their way at once.
 const NOTICES_AT_ONCE: usize = 50;
 
-/// What became of a notice.
+/// The result of a push notification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PushAnswer {
     Sent,

@@ -5,13 +5,13 @@ use base::Context;
 use wallets::apple::PassCertificate;
 use wallets::google::ServiceAccount;
 
-/// What signs tickets for Apple Wallet, until it expires.
+/// The signing certificate for Apple Wallet passes, unless it has expired.
 pub fn apple_wallet(context: &Context) -> Option<&PassCertificate> {
     let certificate = context.config.wallets.apple.as_ref();
     certificate.filter(|certificate| now_s(context) < certificate.expires_at_s())
 }
 
-/// What signs tickets for Google Wallet.
+/// The service account that signs Google Wallet passes.
 pub fn google_wallet(context: &Context) -> Option<&ServiceAccount> {
     context.config.wallets.google.as_ref()
 }

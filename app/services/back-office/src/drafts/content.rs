@@ -1,4 +1,4 @@
-//! What a draft contains: fields of the request that creates an event.
+//! The content of a draft: fields of the request that creates an event.
 
 use api_types::events::CreateRequest;
 use api_types::problem::{Code, Problem};

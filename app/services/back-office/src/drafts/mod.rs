@@ -149,7 +149,7 @@ pub async fn delete(
     Ok(())
 }
 
-/// What the draft contains, and the house to which it belongs.
+/// The content of a new draft, and the house to which it belongs.
 async fn new_draft_content(
     draft: NewDraft,
     context: &Context,
@@ -202,7 +202,7 @@ async fn catch_up_with_drafts(context: &Context) -> Result<(), Problem> {
 }
 
 /// # Errors
-/// `DRAFT_UNKNOWN`, also for a draft of somebody else.
+/// `DRAFT_UNKNOWN`, also for a draft that the caller may not access.
 async fn own_draft(
     context: &Context,
     caller: &Caller,
@@ -246,7 +246,7 @@ fn is_own(rights: &Rights, draft: &Draft) -> bool {
     rights.may_in(Task::Sale, HouseId(draft.organizer))
 }
 
-/// What the audit log says about a draft: its id, and its name if it has one.
+/// The description of a draft in the audit log: its id, and its name if it has one.
 fn about(id: DraftId, event: &Value) -> String {
     match event["name"].as_str() {
         Some(name) => format!("{} {name:?}", text::id(id.0)),

@@ -1,7 +1,7 @@
 //! Blocking and unblocking of seats by the box office.
 //!
-//! The request names only the seats that change. So two people can do it at the same time, and seats that are blocked while somebody
-//! still has them are not forgotten, as they would be in a list of all blocked seats that was read from the map.
+//! The request names only the seats that change. So concurrent edits are safe, and seats that are blocked while they are held or
+//! sold are not lost, as they would be in a list of all blocked seats that was read from the map.
 
 use api_types::office::{BlockingAnswer, BlockingRequest};
 use api_types::problem::{Code, Problem};

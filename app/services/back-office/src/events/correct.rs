@@ -1,6 +1,6 @@
 //! Corrections of a published event: prices, limits, seats that are for sale, numbers of places, and the begin of the sale.
 //!
-//! A corrected event is checked like a new one. Whoever has reserved seats pays what was shown, and tickets stay valid.
+//! A corrected event is validated like a new one. Unpaid orders keep their prices, and tickets stay valid.
 
 use api_types::events::{ChangeRequest, CreateRequest, SectionCorrection, SectionRequest};
 use api_types::problem::{Code, Problem};

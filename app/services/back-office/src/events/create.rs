@@ -156,7 +156,7 @@ pub(crate) fn created_answer(record: &EventRecord) -> CreatedAnswer {
     }
 }
 
-/// What people read about the event, and its hall.
+/// The description of the event, and its hall.
 async fn described(
     context: &Context,
     request: &CreateRequest,
@@ -265,7 +265,7 @@ fn in_shards(
     (names, plans)
 }
 
-/// What decides the draw of a new event. Until the cluster version is raised, nodes of releases without a beacon apply the
+/// The rules for the draw of a new event. Until the cluster version is raised, nodes of releases without a beacon apply the
 /// same log.
 async fn draw_rules(
     context: &Context,

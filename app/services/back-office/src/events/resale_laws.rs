@@ -1,6 +1,6 @@
 //! Legal limits on an event's resale rules, by jurisdiction. `docs/organizers/resale.md` names the sources.
 //!
-//! Whatever the rules are, nobody gets more for a ticket than was paid, and passing it on costs nothing.
+//! Under any rules, a seller gets at most the price that was paid, and transfers are free of charge.
 
 use api_types::problem::Problem;
 use catalogue::EventDetails;

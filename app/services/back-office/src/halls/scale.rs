@@ -30,7 +30,7 @@ const SIDE_MAX: usize = 30_000;
 /// Of a picture with more than 16 million pixels. Photographs have fewer than 50 pixels for each byte, plain drawings some hundred.
 const PIXELS_PER_BYTE_MAX: usize = 1_000;
 
-/// What a decoder may allocate beside the pixels, for example for a compressed colour profile.
+/// Memory that a decoder may allocate in addition to the pixels, for example for a compressed colour profile.
 const METADATA_BYTES_MAX: u64 = 32 << 20;
 
 /// From the best quality on, until the picture is small enough.

@@ -13,14 +13,14 @@ use people::secrets::Purpose;
 use people::{HouseId, HouseRole, Member};
 use serde::{Deserialize, Serialize};
 
-/// What other members know of one.
+/// A member's contact details, as other members see them.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Contact {
     pub email: Option<String>,
     pub name: Option<String>,
 }
 
-/// Who is alone in a house without recorded members.
+/// The only member of a house without recorded members.
 pub(super) fn founder(caller: &Caller, house: HouseId) -> BuyerId {
     match caller.role {
         Role::Organizer => caller.person,
@@ -82,7 +82,7 @@ pub(super) fn view_of_member(
     }
 }
 
-/// What the caller says about themselves by inviting others: a person their profile, and a program the name of its key.
+/// The contact details that the caller discloses by inviting others: a person's profile, or the name of a program's key.
 pub(super) fn invited_contact(context: &Context, caller: &Caller) -> Contact {
     let key = caller.key.and_then(|key| context.backend.api_key(key));
     let person = read_people(&*context.backend, |people, _| {

@@ -38,7 +38,7 @@ pub async fn list(
     })
 }
 
-/// Invites somebody by e-mail.
+/// Invites a new member by email.
 pub async fn invite(
     context: &Context,
     caller: Caller,

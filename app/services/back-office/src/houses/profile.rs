@@ -81,7 +81,7 @@ fn line(given: &str) -> Result<String, String> {
 }
 
 /// # Errors
-/// What the text has to be.
+/// A description of the expected format.
 pub(crate) fn bank_details(given: &str) -> Result<String, String> {
     let text = lines(given, BANK_DETAILS_CHARS_MAX).filter(|text| charts::is_visible(text));
     text.ok_or_else(|| format!("1 to {BANK_DETAILS_CHARS_MAX} characters"))

@@ -1,6 +1,6 @@
 //! Announcements (`letters` in the API): emails to the ticket holders of an event, a part of the hall, or a ticket type.
 //!
-//! The people's store keeps an announcement with its recipients, each of whom gets one mail, however many tickets they have
+//! The people's store keeps an announcement with its recipients, each of whom gets one email, however many tickets they have
 //! (`people::Letter`).
 //!
 //! | module | contents |

@@ -12,7 +12,7 @@ use sale::mails::{FONT, escaped};
 use super::content::Content;
 use crate::texts::AnnouncementTexts;
 
-/// Signs behind an address that belong to the sentence.
+/// Trailing punctuation that belongs to the sentence, not to the URL.
 const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];
 
 pub struct Written {
@@ -117,7 +117,7 @@ fn linked(text: &str) -> String {
         let end = link.find(|letter: char| letter.is_whitespace() || matches!(letter, '<' | '>'));
         let address = link[..end.unwrap_or(link.len())].trim_end_matches(BEHIND);
         html += &escaped(before);
-        // The name of a kind alone leads nowhere.
+        // A scheme without a host is not a link.
         match address.split_once("://") {
             Some((_, host)) if !host.is_empty() => {
                 let address = escaped(address);

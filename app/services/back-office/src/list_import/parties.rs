@@ -60,7 +60,7 @@ fn split_first_number(name: &str) -> Option<(&str, u8)> {
     is_full_name(name).then_some((name, count))
 }
 
-/// What the names of a list have in common.
+/// Formatting conventions that the names of a list share.
 pub struct Habits {
     pub ends_in_quantity: bool,
     has_running_numbers: bool,

@@ -97,7 +97,7 @@ fn ask_about_keyless(inquiry: &mut Inquiry<'_>, columns: &Columns, key: usize, r
         return;
     };
     let answer = inquiry.choices.validity(key, "");
-    // A ticket without a code admits nobody in the other system either, but a guest would be lost.
+    // A ticket without a code is not valid for entry in the other system either, but a guest would be lost.
     let is_assumed = answer.is_none() && code == FindingCode::CodeEmpty;
     inquiry.preview.columns[key].statuses.push(PreviewStatus {
         value: String::new(),

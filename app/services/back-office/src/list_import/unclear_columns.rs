@@ -312,7 +312,7 @@ impl Rows<'_> {
         names.rating == 0 && !names.heading.is_empty() && self.columns.iter().any(has_names)
     }
 
-    /// A quantity that is empty or 0 for somebody who comes may count only companions.
+    /// A quantity that is empty or 0 for an attending guest may count only companions.
     fn may_leave_out_guest(&self, at: usize, column: &Column) -> Option<Unclear> {
         let has = |number: u32| self.cells(at).any(|cell| count(cell) == Some(number));
         let has_blanks = self.cells(at).any(|cell| tidy(cell).is_empty());

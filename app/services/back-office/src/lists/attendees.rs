@@ -20,7 +20,7 @@ use super::people::People;
 use super::query::{Filter, block};
 use crate::texts::ColumnTexts;
 
-/// What the lines of a few tickets are made from.
+/// The source data for the rows of a batch of tickets.
 pub struct Tickets<'a> {
     pub context: &'a Context,
     pub filter: &'a Filter,
@@ -35,7 +35,7 @@ pub struct Tickets<'a> {
 /// The holder of a valid ticket.
 #[derive(Default)]
 pub struct Attendee {
-    /// The e-mail address if nobody has given a name.
+    /// The email address if no name was given.
     name: String,
     email: String,
     block: String,

@@ -18,7 +18,7 @@ pub fn spreadsheet_column(column: &Column) -> spreadsheets::Column {
     }
 }
 
-/// What the holders of tickets were asked, besides their names: ids and texts.
+/// Ids and texts of the questions for ticket holders, other than their names.
 pub type Questions = Vec<(String, String)>;
 
 /// The questions of all events, each once.

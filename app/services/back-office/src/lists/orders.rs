@@ -60,7 +60,7 @@ pub fn columns(t: &ColumnTexts, filter: &Filter) -> Vec<Column> {
     columns
 }
 
-/// What the lines of a few orders are made from.
+/// The source data for the rows of a batch of orders.
 pub struct Orders<'a> {
     pub context: &'a Context,
     pub filter: &'a Filter,
@@ -81,7 +81,7 @@ impl Orders<'_> {
         let (name, address) = self.people.contact(order.buyer, id);
         let shown = if filter.has_emails { address } else { "" }.to_owned();
         let name = match name.is_empty() {
-            // At the counter, a name without an address stands on the tickets.
+            // At the counter, a name without an email address is printed on the tickets.
             true => self.people.answers(order.buyer, id).any_name(record),
             false => Some(name.to_owned()),
         };

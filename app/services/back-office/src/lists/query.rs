@@ -65,7 +65,7 @@ pub struct Filter {
 /// The events of a request, each once.
 ///
 /// # Errors
-/// What the text has to be.
+/// A description of the expected format.
 pub fn parse_events<'a>(ids: impl Iterator<Item = &'a str>) -> Result<Vec<EventId>, String> {
     let mut events = Vec::new();
     for id in ids {

@@ -236,7 +236,7 @@ impl Reader {
         ColumnTexts::of(self.filter.language)
     }
 
-    /// The number brings a list back into its order after somebody has sorted it.
+    /// The number lets a user restore the original order after sorting the list.
     fn has_number(&self) -> bool {
         self.kind == Kind::Attendees
     }

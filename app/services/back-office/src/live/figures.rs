@@ -23,7 +23,7 @@ use super::forecast::{self, Span};
 /// Time over which the speed of the waiting room is measured.
 const ADMISSION_MS: u64 = 300_000;
 
-/// What the home shards know about the event's orders.
+/// Figures of the event's orders, from their home shards.
 #[derive(Default)]
 struct Orders {
     age_ms: u64,

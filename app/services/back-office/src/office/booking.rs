@@ -104,7 +104,7 @@ pub(crate) fn part(
     }
 }
 
-/// What these postings send to the provider, pay from tills, and grant as credit. The parts of tills get `till_state`.
+/// The amounts that these postings send to the provider, pay from tills, and grant as credit. The parts of tills get `till_state`.
 pub(crate) fn parts(
     record: &EventRecord,
     posted: &Totals,

@@ -40,8 +40,8 @@ const PEOPLE_AT_ONCE: usize = 1_000;
 /// A seat is looked up at so many events, the next ones first. Each may need another hall plan.
 const EVENTS_OF_SEAT_MAX: usize = 100;
 
-/// Orders of the caller's events: by the beginnings of words in the name or e-mail address of the buyer, or of somebody who
-/// has a ticket from the buyer; by the order's number or id; by a seat, as in `F 12` or `Stalls 3 12`; or by a ticket's
+/// Searches the orders of the caller's events: by word prefixes in the name or email address of the buyer, or of the recipient
+/// of a transferred ticket; by the order's number or id; by a seat, as in `F 12` or `Stalls 3 12`; or by a ticket's
 /// code, typed or scanned. Expired reservations are found by person, number and id. Archived events are not searched by seats and
 /// typed codes.
 pub async fn find(
@@ -56,7 +56,7 @@ pub async fn find(
     let text = query.text.map(|text| text.trim().to_owned());
     let found = Box::pin(everywhere(context, index, text, is_own)).await;
     index.forget_when_unused();
-    // Also for somebody who has only opened the page, and is about to type.
+    // Also when the clerk has only opened the page, so that the index is ready for the first search.
     if index.is_outdated()
         && context
             .tasks

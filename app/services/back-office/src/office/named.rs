@@ -21,7 +21,7 @@ pub(super) fn order_number(text: &str) -> Option<u128> {
     u128::from_str_radix(digits?, 16).ok()
 }
 
-/// The order with this id, or that of the ticket with this id or code. Codes that admit nobody any more count too.
+/// The order with this id, or that of the ticket with this id or code. Codes that are no longer valid match too.
 pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<OrderId>, Problem> {
     let shards = context.router()?.count();
     let exists = |shard: ShardId| (1..=shards).contains(&shard.0);

@@ -26,7 +26,7 @@ use sale::orders::{FoundOrder, answers_kept_until, find_visible};
 
 const NOTE_CHARS_MAX: usize = 2_000;
 
-/// Writes a note about an order, which everybody of the house sees who may find people.
+/// Adds a note to an order. It is visible to all members of the house who may search for people.
 pub async fn add_note(
     context: &Context,
     caller: Caller,

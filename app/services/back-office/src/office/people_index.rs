@@ -1,8 +1,8 @@
 //! In-memory index of decrypted names and email addresses, for the order search.
 //!
 //! Nothing of it is stored. A search brings it up to date first, at most every two seconds. With 100,000 people and more that takes too
-//! long for somebody who types, and happens after the answer. The words of all people are one text, which is searched as a whole.
-//! When nobody has searched for a while, the index is forgotten.
+//! long for search-as-you-type, and happens after the answer. The words of all people are one text, which is searched as a whole.
+//! The index is dropped after a period without searches.
 
 use std::ops::Range;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -22,7 +22,7 @@ const QUICK: Duration = Duration::from_millis(30);
 /// Between two updates of the index, at least so many times as long as one takes.
 const PAUSES: u32 = 50;
 
-/// A search ends with so many people. Whoever types the domain that all of them have types more next.
+/// Maximum number of people that a search finds. A query that matches more, such as a common domain, has to be refined anyway.
 const FOUND_MAX: usize = 20_000;
 
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(10 * 60);
@@ -55,16 +55,16 @@ struct Index {
 struct IndexedPerson {
     id: BuyerId,
     stored: Stored,
-    /// Where those of the name, the addresses and the names on tickets are in [`Everybody::words`].
+    /// The range in [`Everybody::words`] with the words of the name, the email addresses and the names on tickets.
     words: Range<usize>,
 }
 
-/// What the people's store has. A change replaces it.
+/// A person's data as it is in the people's store. A change replaces it.
 #[derive(PartialEq, Eq)]
 pub(super) struct Stored {
     /// The person's own profile and those that box offices have entered, encrypted.
     pub profiles: Vec<Bytes>,
-    /// What the person has answered for tickets, encrypted.
+    /// The person's answers for tickets, encrypted.
     pub answers: Vec<Bytes>,
     /// Other addresses for the mails about their orders, encrypted.
     pub mail_to: Vec<Bytes>,
@@ -80,7 +80,7 @@ pub(super) trait Source {
 
 impl PeopleIndex {
     /// People of whom each wanted word begins a word of their name, their address or a name on their tickets. Takes a while the first time.
-    /// A large index is outdated until somebody calls [`PeopleIndex::update_unless_running`].
+    /// A large index stays outdated until [`PeopleIndex::update_unless_running`] is called.
     pub(super) fn find(&self, source: &impl Source, wanted: &[String]) -> Vec<BuyerId> {
         if self.is_outdated() && self.lock().is_quick() {
             let _updating = self.updating.lock().unwrap_or_else(PoisonError::into_inner);
@@ -138,7 +138,7 @@ impl PeopleIndex {
         };
     }
 
-    /// Frees the memory when nobody has searched for a while.
+    /// Frees the memory after a period without searches.
     pub(super) fn forget_when_unused(self: &Arc<Self>) {
         if self.is_watched.swap(true, Ordering::Relaxed) {
             return;
@@ -182,7 +182,7 @@ impl Index {
 impl Everybody {
     fn find(&self, wanted: &[String]) -> Vec<BuyerId> {
         let wanted: Vec<String> = wanted.iter().map(|word| format!(" {word}")).collect();
-        // Everybody has the same words of a domain, which come last.
+        // The words of a domain are common to many people, and come last.
         let Some(first) = wanted.first() else {
             return Vec::new();
         };

@@ -1,7 +1,7 @@
 //! Reminder emails on the day before a box office reservation expires. The same queue has the emails with delayed
 //! tickets ([`crate::delivery`]).
 //!
-//! The mail is written when it is due, from what the order is then. So somebody who has paid or given the seats back gets none.
+//! The email is rendered when it is due, from the order's state at that time. So a paid or cancelled reservation gets no reminder.
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ use sale::tickets::words::{Words, order_name, order_page};
 /// When the mail is sent, by the clock at the place of the event.
 const HOUR: i8 = 10;
 
-/// Whoever has reserved shortly before needs no reminder.
+/// A reservation that was made less than this long before its reminder gets none.
 const RESERVED_BEFORE_MS: u64 = 24 * 3_600_000;
 
 const RECORD_DEADLINE: Duration = Duration::from_secs(5);
@@ -89,7 +89,7 @@ impl ReminderMails {
         let (state, id) = (&self.context, reminder.order);
         let never = |why: &str| NoMessage::Never(why.to_owned());
         let not_now = |why: String| NoMessage::NotNow(why);
-        // Otherwise somebody who has just paid could be asked for the money.
+        // Otherwise a customer who has just paid could be asked for the money.
         let deadline = state.config.limits.deadline;
         let caught_up = state.backend.catch_up(id.home(), deadline).await;
         caught_up.map_err(|error| not_now(error.to_string()))?;

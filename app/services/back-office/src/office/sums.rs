@@ -143,7 +143,7 @@ fn without_files(
     Ok((!watch.has_moved(context)?).then_some((sums, rest)))
 }
 
-/// What the tills have taken and paid out in a period, for the events that are wanted by their id and house. Each event counts
+/// Takings and payouts of the tills in a period, for the events that are selected by their id and house. Each event counts
 /// exactly once, also while it is archived or restored. The sums of all time open no file.
 pub async fn sums(
     context: &Context,

@@ -24,7 +24,7 @@ struct Stored {
     contacts: Vec<(BuyerId, OrderId, EventId, Entered)>,
 }
 
-/// What a box office has entered for an order. Each part can be empty.
+/// The customer details that a box office has entered for an order. Each part can be empty.
 #[derive(Default, Hash)]
 struct Entered {
     profile: Bytes,

@@ -34,7 +34,7 @@ use crate::events::blocking::check_seats_count;
 use placing::{Placed, Room};
 use sitting::{Kept, Order, Seat, Sitting};
 
-/// Proposes other seats for everybody who has one of these: at the same price or a higher one, side by side, and wheelchair
+/// Proposes other seats for all holders of these seats: at the same price or a higher one, side by side, and wheelchair
 /// places for those who have one.
 pub async fn propose(
     context: &Context,
@@ -63,7 +63,7 @@ pub async fn propose(
         let name = |order: OrderId, buyer: BuyerId| {
             let contact = order_contact(&owned, buyer, order).filter(|_| has_names);
             let name = contact.map(Contact::called);
-            // Whoever has left no address can have a name on the ticket.
+            // A customer without an email address can still have a name on the ticket.
             name.or_else(|| {
                 let answers = answers_of(&owned, buyer, order).ok().filter(|_| has_names);
                 answers.and_then(|answers| answers.any_name(&record))

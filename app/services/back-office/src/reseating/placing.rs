@@ -3,10 +3,10 @@
 //! - A seat costs the same, or as little more as possible.
 //! - People of one order sit side by side, and as near to their earlier seats as possible. If no row has room for all, they become as
 //!   few groups as possible, near each other.
-//! - Who had a wheelchair place gets one, and nobody else does.
+//! - Wheelchair places go to exactly those holders who had one.
 //!
-//! Orders that are hard to place come first: those with wheelchair places, then the largest. If somebody finds no place, or not beside
-//! their friends, everything is tried once more without gaps between the orders.
+//! Orders that are hard to place come first: those with wheelchair places, then the largest. If a ticket gets no seat, or none next to
+//! the rest of its party, the placement is repeated once without gaps between the orders.
 
 use std::cmp::Reverse;
 
@@ -96,7 +96,7 @@ impl Room {
     }
 
     fn place_order(&mut self, earlier: &[Chair]) -> Option<Placed> {
-        // Companions stay with wheelchair users, and everybody has the same neighbours as before.
+        // Companions stay with wheelchair users, and all holders keep their neighbours.
         let mut left: Vec<usize> = (0..earlier.len()).collect();
         left.sort_by_key(|one| {
             let chair = &earlier[*one];

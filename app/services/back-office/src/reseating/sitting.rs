@@ -30,7 +30,7 @@ pub struct Sitting {
     pub unpaid: usize,
 }
 
-/// An order that nobody has paid yet, with its seats among the named ones.
+/// An unpaid reservation, with those of its seats that are among the named ones.
 pub struct Kept {
     pub id: OrderId,
     pub buyer: BuyerId,
@@ -42,7 +42,7 @@ pub struct Order {
     pub id: OrderId,
     pub buyer: BuyerId,
     pub tickets: Vec<(TicketId, Chair)>,
-    /// Whether somebody has come in with one of them.
+    /// Whether one of the tickets has been checked in.
     pub is_used: bool,
 }
 
@@ -167,7 +167,7 @@ enum Taken {
     Unpaid,
 }
 
-/// `None` if nobody has the seat.
+/// `None` if the seat is not taken.
 fn sitting_on(
     context: &Context,
     shard: ShardId,
@@ -205,7 +205,7 @@ fn chair(places: &Places<'_>, section: SectionNo, seat: SeatNo) -> Option<Chair>
     };
     let (row, column) = row_and_number(grid.seats_per_row, seat);
     let painted = places.chair(section, seat);
-    // Sections without a plan stand behind each other.
+    // Sections without a plan are placed one behind the other.
     let (behind, row_cm) = (i32::from(section.0) * 100 * ROW_CM, i32::from(row) * ROW_CM);
     let at = Point::new(i32::from(column) * SEAT_CM, behind + row_cm);
     Some(Chair {

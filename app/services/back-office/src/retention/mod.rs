@@ -32,7 +32,7 @@ pub struct RetentionPeriods {
     pub imported_attendee_days: u64,
 }
 
-/// What a pass has erased.
+/// The counts of records that a pass has erased.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Erased {
     pub inactive_accounts: u64,

@@ -29,7 +29,7 @@ pub async fn list(
 ) -> Result<OrderReviews, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(&caller, Task::People, &record)?;
-    // Somebody may have decided through another node a moment ago.
+    // A clerk may have decided through another node a moment ago.
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     let (revision, rules) = present_rules(context, &record);

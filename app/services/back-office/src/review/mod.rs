@@ -9,9 +9,9 @@
 //! | `signals`, `growth` | risk and trust signals, and their strength by the size of the group |
 //! | `weights` | how much each signal counts |
 //! | `scores` | the groups with the highest scores |
-//! | `list`, `view` | the orders to look at |
-//! | `decide` | delivering tickets later, or looking at an order no more |
-//! | `trial`, `rules` | the weights of a house, and what they would have done at past events |
+//! | `list`, `view` | the orders to review |
+//! | `decide` | delaying the delivery of tickets, or releasing an order from the review |
+//! | `trial`, `rules` | the weights of a house, and their backtest on past events |
 //!
 //! Tickets are held back in [`crate::delivery`].
 

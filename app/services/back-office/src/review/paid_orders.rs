@@ -5,15 +5,15 @@ use ledger::{BuyerId, Instrument, OrderId, Timestamp};
 /// An event with what its orders are measured by.
 pub struct KnownEvent {
     pub name: String,
-    /// `None` if it is not known. Then nobody has come to it, and it is never over.
+    /// `None` if unknown. The event then counts as unattended, and is never over.
     pub starts_at: Option<Timestamp>,
     /// Seats that a person may have.
     pub seats_max: u16,
-    /// When everybody could choose seats at once; `None` for an event with a waiting room.
+    /// The start of seat selection for all buyers at once; `None` for an event with a waiting room.
     pub opens_at: Option<Timestamp>,
 }
 
-/// Where fewer seats are the limit, everybody takes as many.
+/// Smallest seat limit at which reaching it is a risk signal. Ordinary buyers reach lower limits too.
 const SEATS_MAX_MIN: u16 = 4;
 
 impl KnownEvent {
@@ -37,7 +37,7 @@ pub struct PaidOrder {
     /// Payments that were declined before, also for orders that ended because of that.
     pub refused: u8,
     pub card: Option<Instrument>,
-    /// Tickets with which somebody has come in.
+    /// Number of tickets that have been checked in.
     pub used: u16,
     /// The present holder of each ticket that was transferred.
     pub recipients: Vec<BuyerId>,

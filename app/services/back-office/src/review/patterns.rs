@@ -56,7 +56,7 @@ pub enum Resemblance {
 pub struct Pattern {
     pub kind: Resemblance,
     pub buyers: Vec<BuyerId>,
-    /// What stands before the `@` of the first and the last address. The domain or the name follows.
+    /// The local parts (before the `@`) of the first and the last address. The domain or the name follows.
     pub names: Vec<String>,
     /// The number of accounts up to which this resemblance is ordinary; 0 if it is that of a household.
     pub ordinary: usize,

@@ -18,7 +18,7 @@ use super::weights::score;
 /// The lists of events, by event and revision of the house, which has the weights.
 pub type ReviewCache = SharedResults<(EventId, u64), Arc<[Scored]>>;
 
-/// Groups that are kept. Nobody looks at more.
+/// Maximum number of groups that are kept. Clerks do not review more.
 const GROUPS_MAX: usize = 1_000;
 
 /// Orders of a group that are shown and decided together. Others follow when these are decided.

@@ -15,7 +15,7 @@ use super::patterns::{Pattern, Resemblance};
 
 const AT_ONCE_MS: u64 = 60_000;
 
-/// What each member of a household buys with its card.
+/// Tickets that each member of a household is expected to buy with its card.
 const TICKETS_PER_MEMBER: usize = 2;
 
 /// Tickets of one card beyond those at which the signal has its weight.
@@ -111,7 +111,7 @@ struct Review<'a> {
     pattern: Option<&'a Pattern>,
 }
 
-/// The signs of a group, whose orders are sorted by time. `patterns` are those of its buyers.
+/// The signals of a group, whose orders are sorted by time. `patterns` are those of its buyers.
 pub fn signals(all: &PaidOrders, group: &[&PaidOrder], patterns: &[&Pattern]) -> Vec<Signal> {
     let Some(first) = group.first() else {
         return Vec::new();
@@ -440,7 +440,7 @@ pub mod tests {
         (0..).zip(days).map(event).collect()
     }
 
-    /// The signs of all orders for the first event, as one group.
+    /// The signals of all orders for the first event, as one group.
     fn found(orders: &[PaidOrder]) -> Vec<(ReviewSign, u32, u32)> {
         let all = PaidOrders::new(events(), orders.to_vec());
         let mut group: Vec<&PaidOrder> = all.of_event(0).collect();

@@ -248,7 +248,7 @@ fn no_household_is_listed() {
 #[test]
 fn what_a_large_sale_repeats_by_chance_is_no_ring() {
     let mut sale = Sale::default();
-    // A provider that is not known by name has a tenth of the buyers, all first names are common, and everybody takes the limit.
+    // A provider that is not known by name has a tenth of the buyers, all first names are common, and all orders reach the limit.
     let email = |at: usize| match at % 10 {
         0 => format!("{}.{}@regional.test", NAMES[at / 10 % 12], NAMES[at / 120]),
         _ => format!("{}{}@{}", NAMES[at % 12], 100 + at, PROVIDERS[at % 5]),

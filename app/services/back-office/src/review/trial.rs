@@ -1,6 +1,6 @@
 //! Backtest of review rules on past events.
 //!
-//! Somebody who has come to the event was no reseller. So a rule that would have hit many of them is a bad one.
+//! A buyer who attended the event was not a reseller. So a rule that would have flagged many of them produces false positives.
 
 use std::collections::BTreeMap;
 
@@ -83,7 +83,7 @@ fn result(
     })
 }
 
-/// Past events at which somebody has come in, the newest first. At others, nobody knows who came.
+/// Past events with at least one check-in, the newest first. Attendance at other events is unknown.
 fn past_events(orders: &PaidOrders, context: &Context) -> Vec<usize> {
     let now = context.backend.now();
     let numbers = 0..orders.events.len();

@@ -24,7 +24,7 @@ use crate::office::seat_names;
 /// An order with the decision about it, if there is one.
 type Decided = (Order, Option<OrderReview>);
 
-/// The orders of a group that are paid and were not released. Empty if nobody has to look at it any more.
+/// The orders of a group that are paid and were not released. Empty if the group needs no further review.
 pub fn open_orders(context: &Context, group: &Scored) -> Result<Vec<Decided>, Problem> {
     let review = |order: &PaidOrder| {
         read_people(&*context.backend, |people, _| people.order_review(order.id))
@@ -48,7 +48,7 @@ pub fn open_orders(context: &Context, group: &Scored) -> Result<Vec<Decided>, Pr
     Ok(open)
 }
 
-/// When the tickets of all these orders come. `None` if nobody has decided about one of them.
+/// The delivery time of the tickets of all these orders. `None` if one of them is undecided.
 pub fn delivery(orders: &[Decided]) -> Option<Timestamp> {
     let times = orders.iter().map(|(_, review)| review.as_ref()?.delivery);
     times.collect::<Option<Vec<_>>>()?.into_iter().max()
@@ -88,7 +88,7 @@ pub(crate) fn reviewed_group(
         events: found.events,
         names: found.names.clone(),
     });
-    // What does not count for the house is no reason.
+    // A signal that has no weight for the house is not listed as a reason.
     let mut reasons: Vec<ReviewReason> = reasons.filter(|found| found.points != 0).collect();
     reasons.sort_by_key(|found| -found.points);
     ReviewedGroup {

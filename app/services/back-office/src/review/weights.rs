@@ -5,12 +5,12 @@ use catalogue::{ReviewRules, ReviewSign, ReviewWeight};
 use super::growth::FULL;
 use super::signals::Signal;
 
-/// Highest score, and highest sum of the weights of the signs that speak for a reseller.
+/// Highest score, and highest sum of the weights of the risk signals.
 pub const SCORE_MAX: u8 = 100;
 
 const THRESHOLD: u8 = 25;
 
-/// What counts for a house that has chosen nothing. A weak sign is enough by itself only for a ring of accounts.
+/// The rules of a house that has set none. A weak signal is sufficient by itself only for a ring of accounts.
 pub fn defaults() -> ReviewRules {
     let points = |sign| match sign {
         ReviewSign::SharedCard => 30,

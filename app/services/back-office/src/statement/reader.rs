@@ -23,7 +23,7 @@ use crate::lists::source::{self, PaidOrder};
 /// Orders of a slice.
 const SLICE: usize = 2_000;
 
-/// What is owed for an order at the end of the month.
+/// The amount that is owed for an order at the end of the month.
 pub struct Debt {
     pub record: Arc<EventRecord>,
     pub order: OrderId,

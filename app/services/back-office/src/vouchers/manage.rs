@@ -55,7 +55,7 @@ fn view(
     Ok(voucher_view(&Places::of(context, record)?, voucher, used))
 }
 
-/// Makes a voucher: one code for everybody, or many single ones.
+/// Creates a voucher: one shared promo code, or many single-use codes.
 pub async fn create(
     context: &Context,
     caller: Caller,

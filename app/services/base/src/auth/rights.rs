@@ -87,7 +87,7 @@ impl Task {
     }
 }
 
-/// What a caller may do in which houses.
+/// A caller's permissions, by house.
 pub struct Rights {
     caller: Caller,
     /// Of an organizer: the house of their own events first, then the others in the order of their invitations.
@@ -169,7 +169,7 @@ impl Rights {
     }
 
     /// # Errors
-    /// `FORBIDDEN` for somebody who has nothing to do with the house, and `ROLE_MISSING` for a member with another role.
+    /// `FORBIDDEN` for a caller who is not a member of the house, and `ROLE_MISSING` for a member with another role.
     pub fn require_in(&self, task: Task, house: HouseId) -> Result<(), Problem> {
         match self.may_in(task, house) {
             true => Ok(()),

@@ -32,7 +32,7 @@ pub struct LoadedHall {
     pub hall: Hall,
     /// The document of the shop's map, compressed.
     map: OnceLock<Bytes>,
-    /// The ways that somebody has asked for, by the seat's id. There are as many as seats at most.
+    /// Cached paths to seats, by seat id. There is at most one per seat.
     ways: Mutex<HashMap<String, Arc<[Point]>>>,
 }
 

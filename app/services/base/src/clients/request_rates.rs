@@ -28,7 +28,7 @@ pub fn sender_of(caller: &Caller) -> Sender {
     }
 }
 
-/// Who is asking.
+/// The sender of a request, to which a budget belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sender {
     /// A person's id, or a hash of their queue token.
@@ -51,7 +51,7 @@ struct Rate {
     burst: u64,
 }
 
-/// What is left of a budget after a request.
+/// The remaining budget after a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
     /// `person`, `program`, `staff` or `network`.
@@ -121,7 +121,7 @@ const REPORTED_WRONG_CODES: Rate = Rate {
     burst: 600,
 };
 
-/// Somebody who has bought tickets for a group passes them on one after the other.
+/// Allows a buyer to transfer the tickets of a group one after the other.
 const MAIL: Rate = Rate {
     interval_us: 60_000_000,
     burst: 20,

@@ -38,7 +38,7 @@ static NOT_PUBLIC: LazyLock<[AddressBlock; 19]> = LazyLock::new(|| {
     .map(|block| block.parse().expect("the table has valid blocks"))
 });
 
-/// What the operator allows in addition to HTTPS to public addresses.
+/// Destinations that the operator allows in addition to HTTPS to public addresses.
 #[derive(Clone, Debug, Default)]
 pub struct Destinations {
     pub allowed: Vec<AddressBlock>,
@@ -58,7 +58,7 @@ impl Destinations {
     /// Checks everything that needs no name resolution. The transport checks the resolved addresses of each connection.
     ///
     /// # Errors
-    /// What is wrong, without any part of the URL.
+    /// The reason, without any part of the URL.
     pub fn check_url(&self, url: &str) -> Result<Uri, &'static str> {
         const MALFORMED: &str = "a URL as in https://example.org/webhooks";
         if !url.bytes().all(|byte| byte.is_ascii_graphic()) {

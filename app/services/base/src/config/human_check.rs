@@ -3,7 +3,7 @@
 use futures::future::BoxFuture;
 use serde::Serialize;
 
-/// What a page needs to show the service's check.
+/// The parameters that a page needs to render the CAPTCHA.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Widget {
     /// URL of the service's script.

@@ -163,7 +163,7 @@ impl Default for Limits {
     }
 }
 
-/// What one client address may have at the same time. See [`crate::clients`].
+/// Concurrency limits per client address. See [`crate::clients`].
 #[derive(Clone, Debug)]
 pub struct ClientLimits {
     /// Proxies that report the addresses of their clients. With `None` the limits are not enforced.

@@ -48,7 +48,7 @@ pub struct Scope {
     pub backend: Arc<dyn SaleBackend>,
     /// The same backend; `None` on a front.
     core: Option<Arc<dyn Backend>>,
-    /// Whose shares of the pools the work in this context uses.
+    /// The tenant whose shares of the pools the work in this context uses.
     pub tenant: Tenant,
     pub calculations: Calculations,
     /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.

@@ -57,7 +57,7 @@ impl Context {
     }
 }
 
-/// The hall with the id `id`, for requests that anybody can send.
+/// The hall with the id `id`, for unauthenticated requests.
 pub async fn hall(
     context: &Context,
     client: Option<AddressBlock>,

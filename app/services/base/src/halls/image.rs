@@ -12,7 +12,7 @@ const MEDIA_TYPES: [(DocumentFormat, &str); 3] = [
     (DocumentFormat::Webp, "image/webp"),
 ];
 
-/// What is known of a picture without decoding it.
+/// The metadata of a picture that can be read without decoding it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Picture {
     /// Media type.

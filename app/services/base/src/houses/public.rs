@@ -16,7 +16,7 @@ use crate::legal::{Legal, LegalPage, Statement};
 use crate::{Context, SaleContext};
 
 impl SaleContext {
-    /// What the house that runs an event says about itself, if it does.
+    /// The organizer profile of the house that runs an event, if it has one.
     pub fn house_of(&self, event: &EventRecord) -> Option<Arc<House>> {
         self.backend.house(HouseId(event.organizer))
     }
@@ -51,7 +51,7 @@ impl Context {
         Some((id, loaded.ok()??.bytes()))
     }
 
-    /// Who sells the tickets of an event.
+    /// The name of the seller of an event's tickets.
     pub fn seller(&self, event: &EventRecord) -> String {
         let house = self.house_of(event).map(|house| house.name.clone());
         let names = [Some(event.details.seller.clone()), house];

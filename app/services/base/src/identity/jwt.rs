@@ -112,7 +112,7 @@ struct Claims<'a> {
 /// The caller that `token` identifies.
 ///
 /// # Errors
-/// What is wrong with the token, for people.
+/// A human-readable reason why the token is invalid.
 pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'static str> {
     if token.len() > TOKEN_BYTES_MAX {
         return Err("the token is too long");

@@ -18,12 +18,12 @@ const BYTES: usize = SIGNED + 64;
 
 pub(super) const CHARS: usize = BYTES / 2 * 3;
 
-/// What is signed begins with this text, so that no other signature of the key can be a ticket.
+/// Domain separation prefix of the signed bytes, so that no other signature of the key can be a ticket.
 const PURPOSE: &[u8] = b"usher ticket 2";
 
 const STANDING: u16 = u16::MAX;
 
-/// What a code says about its ticket.
+/// The ticket data that a code contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CodeFacts {
     /// The ticket's code id, or its own id in a code that was issued below cluster version 5.
@@ -108,8 +108,8 @@ fn decode(text: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// What people type when a code cannot be read: 80 bits, which nobody can guess. Lists for doors without a connection are
-/// encrypted with keys that follow from it, so that they tell nothing about tickets that were not scanned.
+/// The code for manual entry when scanning fails: 80 bits, too many to guess. Lists for offline doors are
+/// encrypted with keys derived from it, so that they reveal nothing about tickets that were not scanned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ShortCode(pub [u8; 10]);
 

@@ -10,7 +10,7 @@ use ledger::TicketId;
 use super::code::{self, ShortCode, event_half};
 use super::tickets::verify;
 
-/// What a code says.
+/// The decoded content of a ticket code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
     Signed {
@@ -22,7 +22,7 @@ pub enum Code {
         /// Number of the event's section. Codes of earlier releases have none.
         section: Option<usize>,
     },
-    /// Not signed: somebody has typed or invented it, or another system has printed it. A list of tickets tells whether it is valid.
+    /// Not signed: typed, made up, or printed by another system. Its validity is looked up in a list of tickets.
     Short(ShortCode),
 }
 

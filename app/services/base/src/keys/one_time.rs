@@ -25,7 +25,7 @@ const TYPED: usize = 16;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct CodeKey(pub [u8; 32]);
 
-/// What the phone of a ticket's holder has.
+/// The secret from which the holder's phone derives one-time digits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct CodeSecret(pub [u8; 20]);
 
@@ -49,17 +49,17 @@ impl CodeKey {
 }
 
 impl CodeSecret {
-    /// What a phone shows at this time.
+    /// The one-time digits that a phone shows at this time.
     pub fn digits(self, at: Timestamp) -> String {
         self.numbered(period(at))
     }
 
-    /// What stands on paper.
+    /// The digits on a printed ticket.
     pub fn printed(self) -> String {
         self.numbered(0)
     }
 
-    /// Whether a phone has shown these digits a moment ago, or will, or they stand on paper.
+    /// Whether a phone has shown these digits a moment ago, or will, or they are those of a printed ticket.
     pub fn accepts(self, digits: &str, at: Timestamp) -> bool {
         let (now, tolerance) = (period(at), TOLERANCE_S / PERIOD_S);
         let mut near = now.saturating_sub(tolerance)..=now + tolerance;

@@ -39,7 +39,7 @@ pub struct TicketPayload {
     pub k: String,
 }
 
-/// What a token says about its ticket.
+/// The ticket data that a token contains.
 pub struct TicketFacts<'a> {
     pub ticket: TicketId,
     pub order: OrderId,

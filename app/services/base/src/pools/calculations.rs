@@ -65,7 +65,7 @@ mod tests {
         Some(AddressBlock::of_network([10, 0, number, 1].into()))
     }
 
-    /// One client could ask for so many ways through a hall that the node answered nobody.
+    /// Regression test: one client could request so many paths through a hall that the node stopped answering.
     #[tokio::test]
     async fn a_client_that_asks_for_much_is_refused_and_others_wait_their_turn() {
         let calculations = Calculations::on_one_thread();

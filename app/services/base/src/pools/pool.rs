@@ -65,7 +65,7 @@ struct Claim {
     units: usize,
 }
 
-/// What the pool, a house or a caller has.
+/// The usage of the pool, a house or a caller.
 #[derive(Clone, Copy, Default)]
 struct Account {
     units: usize,

@@ -38,7 +38,7 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
         }
     }
 
-    /// The result for `key`. Whoever asks for the same key meanwhile waits for it, and others do not.
+    /// The result for `key`. Concurrent calls for the same key wait for it; calls for other keys do not.
     ///
     /// # Errors
     /// That of `calculate`, or `OVERLOADED` if too many calculations wait and there is no result of the last minute.
@@ -90,7 +90,7 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
     }
 }
 
-/// Forgets the half that was asked for least, so that rare questions do not push out the answers that everybody wants.
+/// Evicts the least requested half, so that rare keys do not displace popular ones.
 fn forget_rare<K: Hash + Eq, V>(entries: &mut HashMap<K, Entry<V>>) {
     let mut asked: Vec<u64> = entries.values().map(|entry| entry.asked).collect();
     asked.sort_unstable();

@@ -1,6 +1,6 @@
 //! The encrypted email address in a sign-in link.
 //!
-//! Somebody who sends the link from their own mail to others would get them into the wrong account: tickets that they buy then
+//! An attacker who forwards the link from their own email would sign the recipients in to the wrong account: tickets that they buy then
 //! belong to the sender. A browser that has not asked for the code therefore shows whose account it is. The address is
 //! encrypted together with the sign-in, so that it cannot be replaced.
 

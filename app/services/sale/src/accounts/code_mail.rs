@@ -6,7 +6,7 @@ use mail::Message;
 
 use crate::texts::CodeMailTexts;
 
-/// What the mail contains besides its fixed words.
+/// The variable parts of the email.
 pub struct CodeMail<'a> {
     pub to: String,
     pub language: Language,

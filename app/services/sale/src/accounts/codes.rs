@@ -158,7 +158,7 @@ pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
     read_people(&*context.backend, |people, _| people.sign_in(id).cloned())
 }
 
-/// What the store keeps about a new code: who asks for it, and its number of digits. Both are 0 until every node can read
+/// The stored attributes of a new code: the requester's network, and the number of digits. Both are 0 until every node can read
 /// them.
 fn network_and_digits(
     context: &Context,

@@ -135,7 +135,7 @@ pub(super) fn prefix(role: Option<StaffRole>) -> String {
     })
 }
 
-/// What the tokens of a session state.
+/// The claims of a session's tokens.
 struct IssuedSession {
     id: SessionId,
     person: BuyerId,

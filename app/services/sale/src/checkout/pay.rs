@@ -311,7 +311,7 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
     })
 }
 
-/// Which card a payment method stands for; `None` if the provider does not say.
+/// The card behind a payment method; `None` if the provider does not report it.
 async fn instrument(
     context: &Context,
     order: OrderId,

@@ -1,4 +1,4 @@
-//! What an event's rules for returns and resale allow at a given time.
+//! Evaluation of an event's rules for returns and resale at a given time.
 
 use api_types::problem::Problem;
 use base::Context;
@@ -13,7 +13,7 @@ pub const RESALE_BEFORE_DOORS_MS: u64 = 3_600_000;
 /// For events without a date.
 const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
 
-/// What `holder` gets for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
+/// The refund to `holder` for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
 pub fn stated_refund(
     context: &Context,
     id: OrderId,

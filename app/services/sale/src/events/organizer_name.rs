@@ -3,8 +3,8 @@
 use catalogue::{EventRecord, text};
 use sha2::{Digest, Sha256};
 
-/// The same for all events of an organizer, and for ever: it is part of addresses on other websites. 16 hexadecimal digits, from
-/// which the person's own id does not follow.
+/// The same for all events of an organizer, and permanent, because it is part of URLs on other websites. 16 hexadecimal digits, from
+/// which the person's own id cannot be derived.
 pub(crate) fn organizer_name(record: &EventRecord) -> String {
     let hash = Sha256::new_with_prefix("usher organizer ");
     let hash = hash.chain_update(record.organizer.to_be_bytes());

@@ -162,7 +162,7 @@ pub fn read(
     })
 }
 
-/// What a map shows of a section.
+/// A copy of the state of a section that the seat map shows.
 struct SectionCopy {
     number: SectionNo,
     revision: u64,
@@ -211,7 +211,7 @@ impl SectionCopy {
     }
 }
 
-/// Whether free seats of a section are for the people on the standby list. Everybody else sees them as held.
+/// Whether the available seats of a section are kept for the waiting list. Other buyers see them as held.
 fn is_kept(record: &EventRecord, section: &Section) -> bool {
     let kept = record.plan.rules.kept_sections();
     kept.contains(&section.key().section)

@@ -176,7 +176,7 @@ impl OrderMails {
                     .is_none_or(|(notice, known)| known >= notice)
             };
             let queues = houses.iter().map(|events| {
-                // Nobody can delay the first mails of others by asking for their own again and again.
+                // Repeated requests to resend an email must not delay the first emails of other buyers.
                 let due = [false, true].into_iter().flat_map(move |is_repeated| {
                     let events = events.iter().filter(is_known);
                     let orders = events.flat_map(|(event, _)| ledger.mails_due_of(*event));
@@ -304,7 +304,7 @@ impl MailSource for OrderMails {
                     return written;
                 }
             }
-            // Somebody who has just signed in may be unknown only to this replica.
+            // A person who has just signed in may not have reached this replica yet.
             let deadline = self.context.config.limits.deadline;
             let caught_up = self.context.backend.catch_up(SYSTEM, deadline).await;
             caught_up.map_err(|error| NoMessage::NotNow(error.to_string()))?;

@@ -1,6 +1,6 @@
 //! Mails to people who got tickets of an order from others, when something happens to these tickets.
 //!
-//! The order only knows about mails to its buyer. So whoever else is concerned follows from the reason for that mail, and their mails are
+//! An order tracks only the emails to its buyer. Other recipients are derived from the reason for that email, and their emails are
 //! in the outbox before the buyer's counts as finished: a new leader forgets none, and may repeat one.
 
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ use super::{order_mail, passed_on};
 use crate::orders::held_tickets::{held_tickets, holder_and_revision};
 use crate::tickets::words::Words;
 
-/// What somebody hears about tickets that they got from others.
+/// The news that the recipient of transferred tickets is notified of.
 pub enum HolderNews {
     /// They have other seats, or the event has changed.
     Changed,
@@ -35,7 +35,7 @@ fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
     order.leg_tickets(leg).get(usize::from(at)).copied()
 }
 
-/// Whose the ticket is that was issued for a place; `None` if it is void.
+/// The holder of the ticket that was issued for a place; `None` if it is void.
 pub fn holder_at(context: &Context, order: &Order, place: u8) -> Result<Option<BuyerId>, Problem> {
     let seat = order.seat_at(place);
     let valid = seat.filter(|(leg, at)| !order.returned_seats(*leg).contains(*at));
@@ -52,7 +52,7 @@ fn last_holder(context: &Context, order: &Order, place: u8) -> Result<BuyerId, P
     Ok(holder_and_revision(context, order, ticket)?.0)
 }
 
-/// Whom a mail to the buyer of `order` concerns as well.
+/// The other holders whom an email to the buyer of `order` concerns.
 pub fn concerned(
     context: &Context,
     order: &Order,

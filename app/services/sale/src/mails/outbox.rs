@@ -7,7 +7,7 @@ use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use mail::Queued;
 use people::PeopleCommand;
 
-/// How long tickets are worth sending to somebody who got them from others. They have them on their page.
+/// How long the email with transferred tickets is worth sending. The recipient also has them in their account.
 pub(super) const TICKETS_MS: u64 = 14 * 86_400_000;
 
 /// `mail` is encrypted, see [`people::Mail`]. It counts for the house of `event`.
@@ -29,7 +29,7 @@ pub async fn queue_mail(
     context.store_for(event, None, command).await.map(drop)
 }
 
-/// Sends somebody the tickets of an order that they got from others.
+/// Queues an email with the tickets of an order that were transferred to a person.
 pub async fn queue_tickets(
     context: &Context,
     event: EventId,

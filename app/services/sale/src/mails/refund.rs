@@ -54,7 +54,7 @@ impl<'a> MailMoney<'a> {
         })
     }
 
-    /// What was paid, and what of it goes back. `None` if nothing was paid, and for others than the buyer.
+    /// The sentence about the paid and the refunded amount. `None` if nothing was paid, and for others than the buyer.
     pub fn paid(&self) -> Option<String> {
         let (words, money) = (self.words, self.notice.money);
         let [paid, returned] = [money.paid, money.refunded()].map(|amount| words.amount(amount));

@@ -1,4 +1,4 @@
-//! The tickets of an order, with everything that is written on them.
+//! The pages of an order's tickets, with everything that is printed on them.
 
 use api_types::halls::PlaceView;
 use api_types::problem::Problem;
@@ -78,7 +78,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             let code = shown_code_of(context, record, &coded, words.for_house)?;
             let is_paper = matches!(code, ShownCode::Fixed { .. }) && record.details.changing_codes;
             if !is_theirs && !is_paper {
-                // Its code is for somebody else, who can have asked the box office for paper.
+                // Its code belongs to another holder, who may have asked the box office for a printed ticket.
                 continue;
             }
             let (code, hint) = words.code(&code);

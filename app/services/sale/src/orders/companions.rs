@@ -38,7 +38,7 @@ impl Party {
         }
     }
 
-    /// The number of companions without somebody to accompany.
+    /// The number of companions without a person to accompany.
     pub fn unaccompanied(&self) -> usize {
         self.companions
             .saturating_sub(self.wheelchairs.min(self.others))

@@ -5,7 +5,7 @@ use base::people::profile::Profile;
 use catalogue::backend::read_people;
 use ledger::{BuyerId, OrderId};
 
-/// How to reach somebody.
+/// A person's contact details.
 #[derive(Default)]
 pub struct Contact {
     pub name: Option<String>,

@@ -218,7 +218,7 @@ pub(crate) async fn with_event(
     Ok((order, record.map_err(|_| unknown())?))
 }
 
-/// Finds an order with its event, whoever asks for it.
+/// Finds an order with its event, without checking the caller's rights.
 pub(crate) async fn find_with_event(
     context: &Context,
     id: &str,

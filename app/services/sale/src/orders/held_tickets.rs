@@ -92,7 +92,7 @@ pub async fn find_with_tickets(
     }
 }
 
-/// Until when somebody else has the seat of a ticket that is for sale. `None` if it is free, and in a standing section.
+/// The end of another buyer's hold on the seat of a resale ticket. `None` if the seat is available, and for general admission.
 pub fn reserved_until(context: &Context, ticket: &Ticket) -> Result<Option<Timestamp>, Problem> {
     let leg = context.read(ticket.id.shard(), |ledger, _| {
         ledger.seats().leg_of_seat(ticket.section, ticket.seat?)

@@ -92,7 +92,7 @@ pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLin
         .collect()
 }
 
-/// What has become of the money of an order's exchanges, for a command that records a loss.
+/// The state of the money of an order's exchanges, for a command that records a loss.
 pub async fn carried_money(
     context: &Context,
     id: OrderId,

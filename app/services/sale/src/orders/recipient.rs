@@ -23,7 +23,7 @@ pub struct MailTo {
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,
-    /// What the order's issued documents state.
+    /// Earlier values, which the order's issued documents state.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     pub earlier: Superseded<MailTo>,
     /// The owner's latest erasure before the address was entered, in ms; 0 if there was none. Earlier releases stored nothing.
@@ -31,7 +31,7 @@ pub struct MailTo {
     pub after_erasure_ms: Option<u64>,
 }
 
-/// What the box office keeps about an order, also if it was changed through another node a moment ago.
+/// The box office's file on an order, even if it was changed through another node a moment ago.
 pub async fn order_file_of(
     context: &Context,
     buyer: BuyerId,

@@ -52,12 +52,12 @@ impl RefundNotice {
         self.promise(self.texts().refunded, amount)
     }
 
-    /// What has gone back without the provider.
+    /// The sentence about the amount that was refunded without the provider.
     pub fn paid_out(&self) -> Option<String> {
         self.sentence(self.texts().paid_out, self.money.paid_out)
     }
 
-    /// What has paid for the tickets of an exchange.
+    /// The sentence about the amount that has paid for the tickets of an exchange.
     pub fn exchanged(&self) -> Option<String> {
         self.sentence(self.texts().exchanged, self.money.exchanged)
     }

@@ -5,7 +5,7 @@
 //! no proof of a human being. Each solution is valid for one [`Subject`]. A person joins an event once, so a solution that is
 //! sent again gains nothing, and no node has to remember solutions.
 //!
-//! Whoever cannot compute, because the browser runs no scripts, can wait instead: the same challenge is accepted without a
+//! A client that cannot compute, because its browser runs no scripts, can wait instead: the same challenge is accepted without a
 //! solution some time after it was issued.
 
 use std::collections::BTreeMap;
@@ -55,7 +55,7 @@ pub struct ChallengeResponse<'a> {
     pub captcha: Option<&'a str>,
 }
 
-/// What a solution is valid for.
+/// The action to which a solution is bound.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subject(Vec<u8>);
 
@@ -78,10 +78,10 @@ impl Subject {
     }
 }
 
-/// What a person has to do first.
+/// Issues and verifies the challenges that a client has to pass first.
 pub struct Challenges {
     mode: ChallengeMode,
-    /// False if only a service that recognizes people, or waiting, lets somebody join.
+    /// False if joining requires a CAPTCHA or waiting, and proof of work is not accepted.
     accepts_work: bool,
     /// Signs the challenges. Each node accepts those of the others.
     secret: String,
@@ -277,7 +277,7 @@ impl Challenges {
     }
 }
 
-/// What a client sends who waits instead of computing.
+/// The response of a client that waits instead of computing.
 #[derive(serde::Deserialize)]
 struct Waited {
     challenge: Challenge,

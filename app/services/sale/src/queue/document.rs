@@ -9,7 +9,7 @@ use ledger::queue::WaitingRoomState;
 
 use super::published::draw_document;
 
-/// The state for somebody in the waiting room. If whatever becomes free is for the people on the standby list, the event is sold out
+/// The state shown to buyers in the waiting room. If all seats that become available go to the waiting list, the event is sold out
 /// for them, also while seats are offered to others.
 pub(super) fn shown_state(record: &EventRecord, state: WaitingRoomState) -> WaitingRoomState {
     let kept = record.plan.rules.standby_sections.len();

@@ -1,6 +1,6 @@
 //! CAPTCHA services, as an alternative to proof of work.
 //!
-//! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. Whoever cannot pass the
+//! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. A buyer who cannot pass the
 //! service's check can wait instead, as with proof of work.
 
 use api_types::problem::{Code, Problem};

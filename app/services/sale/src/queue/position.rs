@@ -13,7 +13,7 @@ pub enum Turn {
     Ahead,
     Until(Timestamp),
     Ended(Timestamp),
-    /// The turn has ended, and nobody waits: the person may choose again.
+    /// The turn has ended, and the queue is empty: the person may choose again.
     Again,
 }
 
@@ -90,7 +90,7 @@ impl Position {
 
     /// The chance that seats are left at the buyer's turn, if each person ahead takes two.
     pub fn odds(&self) -> Option<&'static str> {
-        // Whoever is next needs a seat too.
+        // The next buyer in the queue needs a seat too.
         let ahead = self.people_ahead()?.max(1);
         Some(match self.available {
             left if ahead.saturating_mul(2) <= left => "good",

@@ -37,7 +37,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
     Ok(answer(&position, beacon, ticket.index, now))
 }
 
-/// The position of someone who has reserved seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
+/// The position of a buyer who has held seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
 /// their home shard knows.
 async fn within_session(
     context: &SaleContext,

@@ -41,7 +41,7 @@ const CHANGED_DAYS: u64 = 60;
 /// How long an address without an invoice is kept after that time.
 const KEPT_DAYS: u64 = 366;
 
-/// How long the address of an order is kept that nobody tries to pay.
+/// Retention of the address of an order without a payment attempt.
 const UNPAID_DAYS: u64 = 7;
 
 const REFERENCE_CHARS_MAX: usize = 100;
@@ -362,7 +362,7 @@ pub(super) async fn keep_for_invoice(
     .await
 }
 
-/// What has to be stored before a document is downloaded; `None` if that is `stored`.
+/// The record that has to be stored before a document is downloaded; `None` if that is `stored`.
 fn as_invoiced(
     context: &Context,
     record: &EventRecord,
@@ -473,7 +473,7 @@ fn invoice_address(context: &Context, buyer: BuyerId, order: OrderId) -> Option<
     })
 }
 
-/// What is stored for an order, also if it was given through another node a moment ago.
+/// The stored address of an order, even if it was entered through another node a moment ago.
 async fn current_address(
     context: &Context,
     order: &Order,

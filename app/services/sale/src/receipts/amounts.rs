@@ -82,7 +82,7 @@ fn tax_in(paid: u64, basis_points: u16) -> u64 {
     u64::try_from(tax).unwrap_or(u64::MAX)
 }
 
-/// What was sold, or taken back. `kept` is what the buyer has besides: nothing at the sale, and the other tickets after a return.
+/// The amounts of a sale or a return. `kept` is the buyer's remaining items: nothing at the sale, and the other tickets after a return.
 pub fn amounts(sold: &[Sold], kept: &[Sold]) -> Amounts {
     let mut amounts = Amounts::default();
     for one in sold {

@@ -30,7 +30,7 @@ pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> Invoi
     }
 }
 
-/// What stands on invoices with this [`Invoice::facts`](ledger::invoices::Invoice::facts); `None` if this replica has not applied the
+/// The details printed on invoices with this [`Invoice::facts`](ledger::invoices::Invoice::facts); `None` if this replica has not applied the
 /// change yet that the order's shard knows.
 pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     let before = &record.details.invoiced_before;
@@ -65,7 +65,7 @@ pub fn shop_name(context: &Context) -> Option<String> {
     (context.backend.version() >= DOCUMENTS_FIXED).then(|| context.config.shop.name.clone())
 }
 
-/// Keeps what stands on present invoices if `after` says something else.
+/// Preserves the details printed on existing invoices if `after` changes them.
 ///
 /// # Errors
 /// It was changed too often.

@@ -22,7 +22,7 @@ pub struct Recipient {
     pub contact: Option<Contact>,
 }
 
-/// What a company's documents state of the buyer's profile. It outlasts an erasure, as the address does.
+/// The part of the buyer's profile that is printed on a company's documents. It outlasts an erasure, as the address does.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Contact {
     /// Empty if there was none.

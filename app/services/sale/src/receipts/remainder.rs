@@ -18,7 +18,7 @@ pub struct Ticket {
 }
 
 impl Ticket {
-    /// What is refunded if the organizer keeps a share of the price. Parts without a price are left out.
+    /// The refundable parts if the organizer keeps a share of the price. Parts without a price are left out.
     fn refundable(&self, kept_share: u16) -> Vec<Sold> {
         let mut to_keep = kept_part(total(&self.sold), kept_share);
         let mut parts = self.sold.clone();
@@ -35,7 +35,7 @@ impl Ticket {
 pub struct Remainder {
     /// The tickets that no correction has named.
     tickets: Vec<Ticket>,
-    /// What is left at each rate, named as on a refund without tickets.
+    /// The remainder at each tax rate, named as on a refund without tickets.
     by_rate: Vec<Sold>,
     t: &'static InvoiceTexts,
 }

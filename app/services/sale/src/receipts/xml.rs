@@ -15,7 +15,7 @@ const CREDIT_NOTE: &str = "381";
 
 const PROFILE: &str = "urn:cen.eu:en16931:2017";
 
-/// What German authorities accept. It needs postcodes, the buyer's reference, and a person whom they can ask.
+/// The profile that German authorities accept. It requires postcodes, the buyer's reference, and a contact person.
 const XRECHNUNG: &str = "urn:cen.eu:en16931:2017#compliant#urn:xeinkauf.de:kosit:xrechnung_3.0";
 
 const BILLING: &str = "urn:fdc:peppol.eu:2017:poacc:billing:01:1.0";
@@ -275,7 +275,7 @@ impl Writer {
         });
     }
 
-    /// Whom the buyer can ask about the invoice.
+    /// The seller's contact for questions about the invoice.
     fn contact(&mut self, seller: &Seller) {
         if seller.phone.is_empty() || seller.email.is_empty() {
             return;
@@ -291,7 +291,7 @@ impl Writer {
         });
     }
 
-    /// Where somebody gets electronic documents.
+    /// Writes a party's electronic address.
     fn mailbox(&mut self, email: &str) {
         if !email.is_empty() {
             self.within("ram:URIUniversalCommunication", |writer| {

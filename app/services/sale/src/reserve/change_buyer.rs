@@ -119,7 +119,7 @@ fn has_same_terms(record: &EventRecord, order: &Order, now: Timestamp) -> bool {
         let is_blocked = match (&section.layout, &leg.seats) {
             (Layout::Seated(grid), LegSeats::Numbered(seats)) => {
                 let seats = seats.as_slice();
-                // Seats that are kept for a voucher are blocked for everybody else.
+                // Seats that are kept for a voucher are blocked for other buyers.
                 let kept =
                     voucher.map_or(Vec::new(), |voucher| voucher.kept_of(leg.section, seats));
                 seats

@@ -1,13 +1,13 @@
 //! The rule against orphan seats: a choice must not leave a single available seat beside it, which would be hard to sell.
 //!
 //! The rule is no trap: a choice that leaves one is allowed if the section has no place for as many neighbours that leaves none,
-//! and if few chairs are left. It is about ordinary chairs. Places for wheelchairs are chosen because somebody needs them, so
-//! neither they nor the chairs beside them have to be others.
+//! and if few chairs are left. It is about ordinary chairs. Wheelchair places are chosen out of need, so
+//! the rule never rejects them or the chairs beside them.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// What stands in a cell of a section.
+/// The content of a cell in a section's grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
     /// No chair: an aisle, or the end of a short row.

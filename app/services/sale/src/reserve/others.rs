@@ -1,7 +1,7 @@
 //! The best seats except some that the buyer has seen and does not want.
 //!
 //! A ledger's search knows no exceptions. So the same search runs here, on a copy of the local replica's sections in which the
-//! unwanted seats are blocked. Its result is requested like seats that a buyer has chosen. Somebody may take them in the meantime:
+//! unwanted seats are blocked. Its result is requested like seats that a buyer has chosen. Another buyer may take them in the meantime:
 //! each attempt is for other seats.
 
 use std::collections::BTreeSet;

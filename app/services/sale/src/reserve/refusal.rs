@@ -35,7 +35,7 @@ pub(crate) fn refusal(
     with_alternatives(taken, context, record, order.legs, why)
 }
 
-/// The refusal of a seat that somebody else has.
+/// The refusal of a seat that is already taken.
 pub(crate) fn taken(
     context: &SaleContext,
     record: &EventRecord,

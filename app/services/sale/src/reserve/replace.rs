@@ -189,7 +189,7 @@ fn needs_seats_of(
         .unwrap_or(Ok(false))
 }
 
-/// The first wanted seat that somebody else has, according to the local replicas.
+/// The first wanted seat that another buyer has taken, according to the local replicas.
 fn taken_by_others(
     attempts: &Attempts<'_>,
     legs: &[LegWant],

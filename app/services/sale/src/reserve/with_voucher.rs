@@ -33,7 +33,7 @@ pub(crate) fn find(
     code.ok_or_else(unknown).map(Some)
 }
 
-/// Whether the buyer can reserve before the sale opens for everybody. The ledger decides; this only spares the waiting room.
+/// Whether the buyer can hold seats before the general sale opens. The ledger decides; this only spares the waiting room.
 pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
     let rules = &record.plan.rules;
     let voucher = code.and_then(|code| rules.voucher(code.voucher));

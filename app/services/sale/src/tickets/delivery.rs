@@ -1,7 +1,7 @@
 //! Tickets that buyers get shortly before the doors open, because the organizer has decided so after a review (ADR 0062).
 //!
 //! Until then no answer to the buyer, no file and no mail contains their codes. The box office and the doors have the tickets as always,
-//! and a code that somebody has seen before the decision admits.
+//! and a code that was shown before the decision stays valid.
 
 use api_types::problem::{Code, Problem};
 use base::Context;

@@ -73,7 +73,7 @@ impl CodeForms {
         ShortCode::of(self.id(revision), revision)
     }
 
-    /// What scanners derive from a token or an old QR code, if that is not [`Self::short`]. It must not admit when it is typed.
+    /// The short code that scanners derive from a token or an old QR code, if that is not [`Self::short`]. It must not admit when it is typed.
     pub fn signed_only(self, revision: u16) -> Option<ShortCode> {
         let exists = revision == 0 || self.is_old(revision);
         (exists && self.is_keyed(revision)).then(|| ShortCode::of(self.ticket, revision))

@@ -14,10 +14,10 @@ pub fn scan_id(uuid: &str) -> Option<ScanId> {
     text::parse_id(uuid).map(|id| ScanId((id >> 64) as u64 ^ id as u64))
 }
 
-/// What scanners are told about a picture of a code that has changed since.
+/// The scan result for a screenshot of a code that has changed since.
 pub const COPIED: &str = "copied";
 
-/// What scanners are told about a scan.
+/// The name of a scan's result, as scanners receive it.
 pub fn result_name(result: &ScanResult) -> &'static str {
     match result {
         ScanResult::Admitted => "admitted",
@@ -32,7 +32,7 @@ pub fn result_name(result: &ScanResult) -> &'static str {
     }
 }
 
-/// What scanners are told if their door does not admit the holder of a valid ticket.
+/// The result that scanners receive if their door does not admit the holder of a valid ticket.
 pub fn refusal_of(refusal: DoorRefusal) -> (&'static str, Instead) {
     let (result, doors, opens_at, closed_at) = match refusal {
         DoorRefusal::WrongDoor { doors } => ("wrong_door", doors, None, None),
@@ -59,7 +59,7 @@ pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
     Some((state, first))
 }
 
-/// What doors learn from a scan that was recorded or undone. `None` if the ticket admits as before.
+/// The change that doors receive for a scan that was recorded or undone. `None` if the ticket admits as before.
 pub fn change_by(
     hash: [u8; 8],
     scan: &RecordedScan,

@@ -33,7 +33,7 @@ use crate::orders::held_tickets::reserved_until;
 use crate::orders::own_sale::may_hand_out;
 use crate::orders::{is_complimentary, type_name};
 
-/// Status of a ticket, for its buyer, when it belongs to somebody else.
+/// Status of a ticket, for its buyer, when it belongs to another holder.
 pub const PASSED_ON: &str = "passed_on";
 
 /// The content of the QR code now.
@@ -277,7 +277,7 @@ pub fn unknown() -> Problem {
     Problem::new(Code::TICKET_UNKNOWN, "no such ticket")
 }
 
-/// A ticket, whoever asks for it.
+/// Finds a ticket without checking the caller's rights.
 pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Problem> {
     let shard = id.shard();
     if !context.has_shard(shard).await? {
@@ -314,7 +314,7 @@ pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Pr
     })
 }
 
-/// What is said about a ticket to its holder, or to the house.
+/// The view of a ticket for its holder, or for the house.
 pub async fn describe(
     context: &Context,
     found: &FoundTicket,

@@ -29,7 +29,7 @@ pub(crate) struct CodedTicket<'a> {
     pub facts: TicketFacts<'a>,
     pub place: (SectionNo, Option<SeatNo>),
     pub revision: u16,
-    /// Who has bought it.
+    /// The buyer of the ticket.
     pub buyer: BuyerId,
 }
 

@@ -20,7 +20,7 @@ use crate::texts::{OrderMailTexts, ReminderTexts};
 pub struct Words<'a> {
     pub places: &'a Places<'a>,
     pub order: &'a Order,
-    /// Whose tickets are meant: the buyer, or a person who has received tickets of the order by a transfer.
+    /// The holder of the tickets: the buyer, or a person who has received tickets of the order by a transfer.
     pub holder: BuyerId,
     /// Whether the box office prints the tickets.
     pub for_house: bool,
@@ -70,7 +70,7 @@ impl Words<'_> {
         self.holder == self.order.buyer
     }
 
-    /// What a ticket has for a code, and what to do with it. Codes that change are on phones only.
+    /// A ticket's code, and the instructions for using it. Codes that change are on phones only.
     pub fn code(&self, code: &ShownCode) -> (String, String) {
         let t = self.texts();
         match code {
@@ -145,7 +145,7 @@ impl Words<'_> {
         )
     }
 
-    /// What is printed as the price of one ticket.
+    /// The printed price of one ticket.
     pub(crate) fn ticket_price(&self, amount: u64) -> String {
         let language = self.profile.language;
         ticket_price(language, amount, &currency(self.places.record()))

@@ -13,7 +13,7 @@ use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
 
 use super::tries::CodeTries;
 
-/// What a code is good for.
+/// The terms of a promo code.
 pub async fn show(
     context: &Context,
     tries: CodeTries,
@@ -52,7 +52,7 @@ pub async fn show(
     })
 }
 
-/// Those of the voucher's seats that nobody has, as this node knows.
+/// The voucher's available seats, according to this node's replicas.
 pub(crate) fn free_seats(
     context: &SaleContext,
     record: &EventRecord,

@@ -2,7 +2,7 @@
 //!
 //! Single codes are not stored: each follows from its voucher's key and its number, so that a hundred thousand take no space. A code has
 //! twelve letters and digits without those that people confuse. They stand for the number, which is masked, and a check value of 40
-//! bits, which nobody can guess.
+//! bits, too many to guess.
 
 use ledger::event::EventRules;
 use ledger::vouchers::{Voucher, VoucherCode, VoucherCodes};
@@ -23,7 +23,7 @@ pub fn code_of(voucher: &Voucher, single: u32) -> String {
     }
 }
 
-/// The code that somebody has typed, in any spelling.
+/// Finds the promo code that a buyer has typed, in any spelling.
 pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
     let wanted = letters(typed);
     let value = read(&wanted);

@@ -4,7 +4,7 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `till` | what is open now: everything that was recorded, less what earlier closings contain |
+//! | `till` | the open amounts: everything that was recorded, less what earlier closings contain |
 //! | `content` | the till's name and the remark, which are stored encrypted |
 //! | `view` | a closing as the API shows it |
 //! | `file` | all closings for spreadsheets |

@@ -8,7 +8,7 @@
 //! | `entry` | one event as the API shows it |
 //! | `money` | reservation, payments, receipts and refunds |
 //! | `exchanges` | the other orders of exchanges |
-//! | `staff` | what people of the house did, from the audit log, and their notes |
+//! | `staff` | the actions of staff, from the audit log, and their notes |
 //! | `changes` | the changes that the read model has |
 //! | `scans` | scans at doors |
 
@@ -65,7 +65,7 @@ fn passed_on(
     Ok(passed_on)
 }
 
-/// What a clerk has to pay out, and can refund.
+/// The amounts that a clerk has to pay out, and can refund.
 fn open_money(
     ledger: &Ledger,
     record: &EventRecord,
@@ -84,7 +84,7 @@ fn open_money(
     Some((latest_debts(ledger, record, order, u64::MAX), limits))
 }
 
-/// What has happened to an order.
+/// The history of an order.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHistory, Problem> {
     let (found, record) = find_visible(context, id, &caller, Task::Orders, false).await?;
     let with_people = context.rights(&caller).may(Task::People, &record);
@@ -106,7 +106,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
             let changes = changes::of(context, order).await;
             let places = Places::of(context, &record)?;
             money::opened(order, &log, &mut entries);
-            // What was asked for stands before what became of it.
+            // A request is listed before its result.
             staff::requests(&log, &mut entries);
             exchanges::add(context, &record, order, &mut entries)?;
             money::paid(context, &places, order, &log, &changes, &mut entries)?;
@@ -143,7 +143,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
     })
 }
 
-/// The order knows what became of its latest mail, but not when. So that stands behind the latest event about which a mail was written.
+/// The order records the result of its latest email, but not the time. So the result is listed after the latest event that caused an email.
 fn mail(order: &Order, entries: &mut Entries) {
     let kind = match order.mail {
         OrderMail::None => return,

@@ -22,7 +22,7 @@ pub struct Record {
     pub at: Timestamp,
     action: String,
     about: String,
-    /// The name of whoever did it.
+    /// The name of the actor.
     pub by: Option<String>,
 }
 
@@ -93,7 +93,7 @@ fn name(context: &Context, actor: &Actor) -> Option<String> {
     }
 }
 
-/// What somebody has asked for. The order itself says what became of it.
+/// Adds the actions that staff have requested. Their results are read from the order itself.
 pub fn requests(log: &Log, entries: &mut Entries) {
     for record in &log.0 {
         let kind = match record.action.as_str() {

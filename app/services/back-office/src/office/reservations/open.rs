@@ -28,7 +28,7 @@ const ATTEMPTS: u8 = 4;
 /// The bits of an id that are its order number ([`order_name`](crate::mails::order_name)).
 pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
 
-/// What determines the ids of a request's order.
+/// The inputs that determine the ids of a request's order.
 pub struct Opening<'a> {
     pub request: &'a Request<'a>,
     pub record: &'a EventRecord,

@@ -1,7 +1,7 @@
 //! The history of a ticket, including the tickets that it has replaced.
 //!
-//! The order says when the ticket was bought and which seats it had, the ticket where it was scanned, and the
-//! read model when it changed hands, got a new code or was returned.
+//! The purchase time and the seats come from the order, the scans from the ticket, and
+//! transfers, new codes and returns from the read model.
 
 mod chain;
 mod entry;
@@ -47,7 +47,7 @@ impl Reader {
     }
 }
 
-/// What has happened to a ticket.
+/// The history of a ticket.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketHistory, Problem> {
     let found = find_any(context, text::parse_ticket(id).ok_or_else(unknown)?).await?;
     let reader = Reader::of(context, &caller, &found)?;

@@ -68,7 +68,7 @@ struct ClientData {
     cross_origin: bool,
 }
 
-/// What a browser and a device say about a passkey.
+/// The data that the browser and the authenticator return for a passkey.
 pub struct Ceremony<'a> {
     pub client_data: &'a [u8],
     pub authenticator_data: &'a [u8],

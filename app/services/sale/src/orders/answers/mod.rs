@@ -40,7 +40,7 @@ pub const REQUEST_BYTES_MAX: usize = 512 << 10;
 /// How long answers are kept after the event.
 const KEPT_MS: u64 = 366 * 24 * 3_600_000;
 
-/// What is asked for the tickets of an order, and what was answered.
+/// The questions for the tickets of an order, and their answers.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<AnswersView, Problem> {
     let (mut found, record) = find::find_visible(context, id, &caller, Task::People, false).await?;
     if found.phase() == OrderPhase::Opening {
@@ -100,7 +100,7 @@ pub async fn change(
 }
 
 /// # Errors
-/// `ANSWERS_MISSING` if a held order lacks answers without which nobody can pay.
+/// `ANSWERS_MISSING` if a held order lacks answers that are required for payment.
 pub(crate) async fn require_complete(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
     let FoundOrder::Open(order) = found else {
         return Ok(());
@@ -368,7 +368,7 @@ pub fn is_text_answer(answer: &str) -> bool {
 }
 
 /// # Errors
-/// What the answer has to be.
+/// A description of the expected answer.
 pub fn answer_question<'a>(
     mut questions: impl Iterator<Item = &'a Question>,
     answered: &mut Answered,

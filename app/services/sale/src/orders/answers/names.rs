@@ -95,7 +95,7 @@ pub async fn write(
     Ok(())
 }
 
-/// What the present holder of each ticket has answered.
+/// The answers of each ticket's current holder.
 pub fn of_holders(context: &Context, order: &Order) -> Result<StoredAnswers, Problem> {
     let mut all = answers_of(context, order.buyer, order.id)?;
     for (leg, ordinal) in seats(order) {

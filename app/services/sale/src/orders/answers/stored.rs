@@ -24,7 +24,7 @@ const ORDER_KEY: &str = "order";
 /// The answers for one ticket or for the order, by the id of their question.
 pub type Answered = BTreeMap<String, String>;
 
-/// What the holders of an order's tickets have answered, by leg and seat (`0.3`). Without `Debug`, so that it does not get into
+/// The answers of an order's ticket holders, by leg and seat (`0.3`). Without `Debug`, so that it does not get into
 /// logs.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
