@@ -16,7 +16,7 @@ use prometheus_client::registry::{Registry, Unit};
 /// Labels of [`Metrics::answers`].
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq, EncodeLabelSet)]
 pub struct Answer {
-    /// See [`crate::Route::name`].
+    /// The route's name in the route table of the crate `api`.
     pub route: &'static str,
     pub status: u16,
 }
@@ -77,7 +77,7 @@ pub struct RouteSeries {
     answers: [OnceLock<(u16, Counter)>; 6],
 }
 
-/// The series of one [`Pool`](crate::shares::Pool).
+/// The series of one [`Pool`](crate::pools::Pool).
 pub(crate) struct PoolSeries {
     pub used: Gauge,
     pub waiting: Gauge,

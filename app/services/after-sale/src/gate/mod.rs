@@ -3,7 +3,7 @@
 //! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It loads the
 //! event's tickets once (`list`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
 //! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
-//! finds people who have no ticket at hand. Tickets that another system has sold can be `imported`. The house lists and
+//! finds people who have no ticket at hand. `imported` looks up tickets that another system has sold. The house lists and
 //! revokes its `scanners`, sees their last `contact`, and turns `old_codes` off.
 
 pub mod attendance;

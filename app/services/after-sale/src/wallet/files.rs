@@ -138,7 +138,7 @@ pub(super) struct UnsignedPass {
     content: Ticket,
     language: Language,
     record: Arc<EventRecord>,
-    /// See [`super::token`].
+    /// See [`base::keys::PassTokens`].
     token: String,
 }
 

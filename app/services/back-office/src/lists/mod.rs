@@ -9,7 +9,7 @@
 //! | `attendees`, `orders`, `sales`, `journal` | the lines of each list |
 //! | `money` | the postings of an order, distributed over its seats |
 //! | `documents` | the documents of an order, and their amounts by tax rate |
-//! | `columns`, `texts` | names of the columns |
+//! | `columns` | names of the columns |
 //! | `reader` | a list in slices, so that a long one needs little memory and leaves time for a running sale |
 //! | `export` | a list as JSON, or as a streamed file |
 

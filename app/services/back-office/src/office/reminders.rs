@@ -1,5 +1,5 @@
 //! Reminder emails on the day before a box office reservation expires. The same queue has the emails with delayed
-//! tickets ([`crate::delivery`]).
+//! tickets ([`sale::tickets::delivery`]).
 //!
 //! The email is rendered when it is due, from the order's state at that time. So a paid or cancelled reservation gets no reminder.
 

@@ -13,7 +13,7 @@
 //! | `decide` | delaying the delivery of tickets, or releasing an order from the review |
 //! | `trial`, `rules` | the weights of a house, and their backtest on past events |
 //!
-//! Tickets are held back in [`crate::delivery`].
+//! Tickets are held back in [`sale::tickets::delivery`].
 
 mod addresses;
 pub mod decide;

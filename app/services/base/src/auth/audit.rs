@@ -1,4 +1,4 @@
-//! Audit log entries for what organizers and operators change through the HTTP API.
+//! Writing and reading the audit log of the changes that organizers and operators make through the HTTP API.
 
 use api_types::problem::Problem;
 use catalogue::{Actor, AuditEntry, AuditRecord, CatalogueCommand, CatalogueRejection, text};

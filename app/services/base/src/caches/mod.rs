@@ -1,4 +1,4 @@
-//! The caches that a [`Context`](crate::Context) holds. The modules that fill them stand above it.
+//! The caches that a [`Context`](crate::Context) holds. They are filled by modules that depend on the context.
 
 pub mod archives;
 pub(crate) mod claims;

@@ -257,7 +257,7 @@ impl ApiConfig {
     }
 }
 
-/// When joining a waiting room takes proof of work ([`super`]).
+/// When joining a waiting room takes proof of work (`sale::queue`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChallengeMode {

@@ -1,4 +1,4 @@
-//! Hall plans and pictures: documents that organizers upload and events refer to.
+//! Read access to hall plans and pictures: documents that organizers upload and events refer to.
 //!
 //! A document never changes, so its address can be cached for ever. Routes that read one are public, as the shop's pages are.
 

@@ -27,7 +27,7 @@ pub(crate) use session_token::SessionTokens;
 pub enum Role {
     /// Joins waiting rooms, reserves, pays.
     Buyer,
-    /// Runs events as a member of a house: see [`rights`].
+    /// Runs events as a member of a house: see [`crate::auth::rights`].
     Organizer,
     /// Runs the cluster. May do at any event what its organizer may.
     Operator,

@@ -23,7 +23,7 @@ pub struct Profile {
     /// When the person agreed to get news by e-mail, in ms since the Unix epoch. `None`: no consent.
     #[serde(default)]
     pub news_consent_ms: Option<u64>,
-    /// What issued documents state. [`Context::change_profile`] keeps it.
+    /// Earlier values, which issued documents state. `sale::accounts::profile_change` maintains them.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     pub earlier: Superseded<OnDocuments>,
     /// Whether documents from before its creation ignore it. Those of earlier releases apply to all, as they did there.

@@ -1,4 +1,4 @@
-//! The threads and memory of a node, and the shares of houses in them (ADR 0126). The rules are in [`people::shares`].
+//! The threads and memory of a node, and the shares of houses in them (ADR 0126). The rules are in `people::shares`, in the crate of the people's store.
 
 mod calculations;
 mod node;

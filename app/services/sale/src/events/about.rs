@@ -1,4 +1,4 @@
-//! The view of an event's description.
+//! The view of an event's description, its venue line, and the time at which it ends.
 
 use api_types::after_sale::AfterSaleRules;
 use api_types::events::{About, DoorRules};

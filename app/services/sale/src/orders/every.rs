@@ -19,7 +19,7 @@ pub fn every_order(
     Ok(())
 }
 
-/// As [`Context::every_order`], for the orders of one event. It does not walk those of others.
+/// As [`every_order`], for the orders of one event. It does not walk those of others.
 pub fn orders_of_event(
     context: &Context,
     shard: ShardId,

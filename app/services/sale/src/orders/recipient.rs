@@ -48,7 +48,7 @@ pub async fn order_file_of(
 /// `None`: mails go to the buyer's own address.
 ///
 /// # Errors
-/// As [`open_note`].
+/// Fails if the stored value cannot be decrypted or decoded.
 pub fn open_mail_to(context: &Context, sealed: &[u8]) -> Result<Option<MailTo>, Problem> {
     mail_to_at(context, sealed, PRESENT)
 }
@@ -99,7 +99,7 @@ pub fn recipient_of(
     recipient_at(context, buyer, order, PRESENT)
 }
 
-/// [`recipient`] as it was at a time.
+/// [`recipient_of`] as it was at a time.
 pub(crate) fn recipient_at(
     context: &Context,
     buyer: BuyerId,

@@ -1,4 +1,4 @@
-//! CAPTCHA services, as an alternative to proof of work.
+//! Verification of CAPTCHA responses, as an alternative to proof of work.
 //!
 //! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. A buyer who cannot pass the
 //! service's check can wait instead, as with proof of work.

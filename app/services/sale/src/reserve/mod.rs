@@ -6,7 +6,7 @@
 //!    seats in other shards: HoldLeg on all legs in parallel ──► all held ──► 201, then RecordHeld
 //!                                                           └─► one refused ──► CloseOrder ──► 409
 //! ```
-//! At an event on several shards, a buyer's first order claims the shard of its seats as their home (`homes/`).
+//! At an event on several shards, a buyer's first order claims the shard of its seats as their home ([`base::homes`]).
 //!
 //! Only log entries hold or refuse seats; nothing is decided here. After a crash between two steps the outbox
 //! relay of the home shard completes the order or releases its seats.

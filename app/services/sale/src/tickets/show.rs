@@ -373,7 +373,7 @@ async fn typed_price(
     }
 }
 
-/// See [`super::TicketPayload::s`].
+/// See [`base::keys::TicketPayload::s`].
 pub(crate) fn ticket_label(
     places: &Places<'_>,
     section: SectionNo,

@@ -25,7 +25,7 @@ use super::tickets::{self, Ticket};
 
 /// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
 const ATTEMPTS: u8 = 4;
-/// The bits of an id that are its order number ([`order_name`](crate::mails::order_name)).
+/// The bits of an id that are its order number ([`order_name`](sale::tickets::words::order_name)).
 pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
 
 /// The inputs that determine the ids of a request's order.
