@@ -9,9 +9,9 @@ pub enum LoadClass {
     Join,
     /// Requests that resend an email.
     Mail,
-    /// Reservations and new events.
+    /// Holds and new events.
     Reserve,
-    /// Notifications of the payment provider.
+    /// Notices that the payment provider sends through its webhook.
     Webhook,
     /// Other changes. They count towards the sender's budget.
     NeverShed,

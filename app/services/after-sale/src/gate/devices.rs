@@ -1,4 +1,4 @@
-//! Scanner enrollment: a phone exchanges a setup code for a key.
+//! Scanner enrollment: a phone redeems a setup code for a key.
 
 use api_types::gate::{DeviceAnswer, DeviceRequest};
 use api_types::problem::{Code, Problem};
@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 use super::scanners::has_lost_its_member;
 use super::setups::Setup;
 
-/// Exchanges a setup code for a phone's key.
+/// Redeems a setup code for a phone's key.
 pub async fn create(context: &Context, request: DeviceRequest) -> Result<DeviceAnswer, Problem> {
     let device = text::parse_hex(&request.device).filter(|device| device.len() == 32);
     let device = device.ok_or_else(|| Problem::field("device", "64 hexadecimal digits"))?;

@@ -264,7 +264,7 @@ impl Returned {
             {
                 continue;
             }
-            // A webhook may have recorded a newer status since the list was read.
+            // A notice of the provider may have recorded a newer status since the list was read.
             let (dispute, reports) = match known {
                 Some(known) => (self.current_dispute(context, listed).await?, known.reports),
                 None => (listed.clone(), 0),

@@ -150,7 +150,7 @@ impl Group {
             LoadClass::Join | LoadClass::Reserve => Some(Self::Write),
             LoadClass::Mail => Some(Self::Mail),
             LoadClass::NeverShed => Some(Self::Change),
-            // Payments are never refused. Webhooks have proof of their sender.
+            // Payments are never refused. The provider's notices are authenticated by their signature.
             LoadClass::Webhook | LoadClass::Pay | LoadClass::Probe => None,
         }
     }
@@ -350,7 +350,7 @@ mod tests {
         assert_eq!(problem.code().error, "RATE_LIMITED");
     }
 
-    /// A box office that books for one account met the limit of a person at its 11th reservation.
+    /// A box office that books for one account met the limit of a person at its 11th hold.
     #[test]
     fn a_program_of_the_operator_can_reserve_as_fast_as_it_works() {
         let rates = rates();

@@ -125,10 +125,10 @@ pub struct TicketKey {
 
 #[derive(Clone, Debug)]
 pub struct Limits {
-    /// Requests that run at the same time, without webhooks. Browsing is shed at 50 % of it, polling at 70 %,
+    /// Requests that run at the same time, without the provider's notices. Browsing is shed at 50 % of it, polling at 70 %,
     /// joining at 85 %, reserving at 100 %; payments never.
     pub requests_max: usize,
-    /// Webhooks that run at the same time. They have their own limit, because any client can send half of one: its
+    /// Notices of the payment provider that are handled at the same time. They have their own limit, because any client can send half of one: its
     /// signature can only be checked when the whole body has arrived.
     pub webhooks_max: usize,
     /// Buyers that wait for the next batch of joins, per event.

@@ -355,7 +355,7 @@ async fn start_payment(
             .await?;
         match committed.outcome {
             Ok(_) | Err(Rejection::OrderInPayment) => return Ok(committed.index),
-            // A reservation is answered before the order's home shard has recorded all of its seats as held.
+            // A hold request is answered before the order's home shard has recorded all of its seats as held.
             Err(Rejection::OrderNotHeldYet) if Instant::now() < held_by => {
                 tokio::time::sleep(pause).await;
                 pause = (pause * 2).min(Duration::from_millis(250));

@@ -19,7 +19,7 @@ use tokio::time::Instant;
 
 use super::reservation;
 
-/// How long to wait for an order whose seats are not all recorded as held yet. A reservation is answered before that.
+/// How long to wait for an order whose seats are not all recorded as held yet. A hold request is answered before that.
 pub(crate) const HELD_WITHIN: Duration = Duration::from_secs(2);
 
 pub enum FoundOrder {

@@ -1,14 +1,14 @@
-//! Webhooks of the payment provider.
+//! Notices that the payment provider sends through its webhook.
 //!
-//! The provider's own signature is checked, and a webhook is at most five minutes old. It is acknowledged only after its
-//! content is in the log, so that the provider repeats it otherwise. Repeated and reordered webhooks change
+//! The provider's own signature is checked, and a notice is at most five minutes old. It is acknowledged only after its
+//! content is in the log, so that the provider repeats it otherwise. Repeated and reordered notices change
 //! nothing, because the ledger ignores results that it has already recorded. Disputes and the sum of refunds can return
 //! to an earlier state, so `disputes.rs` and `refunds.rs` ask the provider for the present one.
 //!
-//! Most webhooks repeat the answer of a call that the payment worker is about to record. They wait briefly
+//! Most notices repeat the answer of a call that the payment worker is about to record. They wait briefly
 //! for that entry instead of adding one of their own.
 //!
-//! A report about an archived order is handled in the context of its archive, which restores the event only if the report changes it.
+//! A notice about an archived order is handled in the context of its archive, which restores the event only if the notice changes it.
 
 mod carried_losses;
 mod dashboard_refunds;
@@ -40,7 +40,7 @@ const SEND_AGAIN: &str = "not recorded; send it again";
 
 const REFERENCE_BYTES_MAX: usize = ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
 
-/// Verifies a webhook of the payment provider and records its content.
+/// Verifies a notice of the payment provider and records its content.
 ///
 /// # Errors
 /// `WEBHOOK_INVALID` for a wrong signature or content. After any other error the provider has to send it again.
@@ -126,11 +126,11 @@ async fn follow_payment(
     Ok(())
 }
 
-/// The payment that a webhook is about.
+/// The payment that a notice is about.
 struct PaymentRef {
     order: OrderId,
     attempt: u8,
-    /// `None` if the webhook does not state it.
+    /// `None` if the notice does not state it.
     opened_s: Option<u32>,
 }
 
@@ -194,7 +194,7 @@ fn send_again() -> Problem {
     Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
 }
 
-/// Raises the alarm, because a key without the permission to read it fails until the provider stops repeating the webhook.
+/// Raises the alarm, because a key without the permission to read it fails until the provider stops repeating the notice.
 fn not_looked_up(context: &Context, payment: &str, why: &str) -> Problem {
     context.metrics.payments.count_alarm();
     tracing::error!(payment, why, "a reported payment cannot be looked up");
@@ -229,7 +229,7 @@ fn check_price(
     Ok(())
 }
 
-/// Puts the content of a webhook into the log. Most rejections are answers as well: it was recorded before, is stale, or is
+/// Puts the content of a notice into the log. Most rejections are answers as well: it was recorded before, is stale, or is
 /// about an order that has been forgotten, and a repetition would change nothing.
 ///
 /// # Errors

@@ -138,7 +138,7 @@ pub struct RefundSum {
     pub failures: u32,
 }
 
-/// The sum of a payment's refunds as the ledger needs it. The sum in a late webhook or in a list, `reported`, can contain a refund
+/// The sum of a payment's refunds as the ledger needs it. The sum in a late notice or in a list, `reported`, can contain a refund
 /// that has failed.
 pub async fn current_sum(
     context: &Context,

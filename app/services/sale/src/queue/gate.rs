@@ -12,7 +12,7 @@ use probes::planted;
 
 use super::position::{Position, Turn};
 
-/// The pass that the reservation will spend; `None` when the event has no waiting room.
+/// The pass that the hold will spend; `None` when the event has no waiting room.
 pub(crate) fn check_pass(
     context: &SaleContext,
     record: &EventRecord,

@@ -1,5 +1,5 @@
 //! The waiting room: joining, polling one's position, the public state, the draw and its proofs, and the check of
-//! a pass when a buyer reserves.
+//! a pass when a buyer holds seats.
 //!
 //! A poll is answered from the memory of the local replica, without consensus. The admission cursor only
 //! grows, so a replica that lags refuses a buyer for a moment longer and never admits one too early.

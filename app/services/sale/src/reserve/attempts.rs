@@ -1,4 +1,4 @@
-//! The attempts of one reservation, made one after the other until a shard has the seats.
+//! The attempts of one hold request, made one after the other until a shard has the seats.
 
 use api_types::problem::Problem;
 use base::SaleContext;

@@ -1,6 +1,6 @@
 //! Change of buyer: another account takes over a held order (ADR 0072).
 //!
-//! One command does it (`ledger/src/orders/change_buyer.rs`). Below cluster version 5 the order ends and its seats are reserved again,
+//! One command does it (`ledger/src/orders/change_buyer.rs`). Below cluster version 5 the order ends and its seats are held again,
 //! which is refused beforehand wherever they could not be.
 
 use api_types::orders::OrderView;

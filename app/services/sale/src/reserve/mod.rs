@@ -1,4 +1,4 @@
-//! Reservations: the hot path of a sale.
+//! Holds: the hot path of a sale.
 //!
 //! ```text
 //! request ──► plan (legs by shard) ──► pass (queue token, local replica) ──► OpenOrder in the order's home shard

@@ -1,4 +1,4 @@
-//! The workflow of a buyer's own reservation.
+//! The workflow in which a buyer holds seats online.
 //!
 //! Rare steps are boxed, because every request allocates and copies a future as large as its largest step.
 

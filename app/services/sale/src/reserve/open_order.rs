@@ -1,4 +1,4 @@
-//! One attempt at a reservation: opens the order in its home shard and holds its legs in the other shards.
+//! One attempt at a hold: opens the order in its home shard and holds its legs in the other shards.
 
 use api_types::problem::{Code, Problem};
 use base::SaleContext;

@@ -1,4 +1,4 @@
-//! Check for orphan seats in a reservation, at events whose organizer wants it. [`super::orphan_rule`] has the rule.
+//! Check for orphan seats in a hold, at events whose organizer wants it. [`super::orphan_rule`] has the rule.
 //!
 //! The API server decides with the seats of its local replica. Nothing depends on it except which seats are left: a choice that
 //! is made at the same moment elsewhere can still leave a single chair.

@@ -1,4 +1,4 @@
-//! The answer to a refused reservation: which seat is taken, and which seats near it are free.
+//! The answer to a refused hold: which seat is taken, and which seats near it are free.
 
 use api_types::problem::{Code, Problem};
 use base::halls::seat_ids::seat_id;

@@ -1,4 +1,4 @@
-//! A reservation that replaces an unpaid order of the same person, so that people who change their mind have one order.
+//! A hold that replaces an unpaid order of the same person, so that people who change their mind have one order.
 //!
 //! One command opens the new order and ends the earlier one (`ledger/src/orders/exchange.rs`), or does neither. That is not possible
 //! across shards below cluster version 5, nor for an order that another account has left in another shard. Then the new order is opened
@@ -70,7 +70,7 @@ pub(crate) fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool 
     })
 }
 
-/// Makes the reservation instead of `earlier`.
+/// Holds the seats in a new order that replaces `earlier`.
 pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
     let legs = attempts
         .plan

@@ -1,4 +1,4 @@
-//! Reservations with a voucher: seats that are kept for its holders, and presale access.
+//! Holds with a voucher: seats that are kept for its holders, and presale access.
 
 use api_types::problem::Problem;
 use api_types::reserve::ReserveRequest;
