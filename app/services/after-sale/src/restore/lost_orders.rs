@@ -1,6 +1,6 @@
 //! Emails to buyers whose orders were paid after the backup's cut.
 //!
-//! The provider knows only the id of an order. So the buyer is known if the order was reserved before the cut.
+//! The provider knows only the id of an order. So the buyer is known if the order was opened before the cut.
 
 use api_types::problem::Problem;
 use base::Context;

@@ -21,7 +21,7 @@ use sale::events::browse::{counts_by_section, sale_state};
 
 use super::{kept, terms};
 
-/// Whether an event has a standby list that people can join.
+/// Whether an event has a waiting list that people can join.
 pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Problem> {
     let record = context.event(parse_event_id(event_id)?)?;
     let rules = read_people(&*context.backend, |people, _| {
@@ -38,7 +38,7 @@ pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Prob
     })
 }
 
-/// Puts the caller on the standby list of a sold-out event.
+/// Puts the caller on the waiting list of a sold-out event.
 pub async fn join(
     context: &Context,
     caller: Caller,
@@ -85,7 +85,7 @@ pub async fn join(
     Ok(entry)
 }
 
-/// Takes the caller off the list, and gives back the seats that are reserved for them.
+/// Takes the caller off the list, and gives back the seats that are held for them.
 pub async fn leave(context: &Context, caller: Caller, event_id: &str) -> Result<(), Problem> {
     let persons = vec![caller.require_buyer()?];
     let event = parse_event_id(event_id)?;
@@ -97,7 +97,7 @@ pub async fn leave(context: &Context, caller: Caller, event_id: &str) -> Result<
     Ok(())
 }
 
-/// The standby lists on which the caller is.
+/// The waiting lists on which the caller is.
 pub async fn own(context: &Context, caller: Caller) -> Result<StandbyEntries, Problem> {
     let person = caller.require_buyer()?;
     let age_ms = read_people(&*context.backend, |_, freshness| freshness.age_ms);

@@ -40,7 +40,7 @@ pub async fn figures(
     Ok(figures)
 }
 
-/// Closes or opens the standby list, or changes how long people have to answer.
+/// Closes or opens the waiting list, or changes how long people have to answer.
 pub async fn change(
     context: &Context,
     caller: Caller,

@@ -204,7 +204,7 @@ async fn send_home(context: &Context, event: EventId) -> Result<(), Problem> {
     context.propose_people(command).await.map(drop)
 }
 
-/// The standby list of an event.
+/// The waiting list of an event.
 struct List<'a> {
     context: &'a Context,
     record: &'a EventRecord,

@@ -29,7 +29,7 @@ pub(crate) fn is_open(record: &EventRecord, rules: StandbyRules, now: Timestamp)
     !rules.is_closed && !is_over(record, now) && closes_at(record, rules).is_none_or(has_time)
 }
 
-/// Until when seats are reserved that are offered now. `None`: the list is closed, or the sale pauses.
+/// The end of the hold for seats that are offered now. `None`: the list is closed, or the sale pauses.
 pub(crate) fn offer_until(
     record: &EventRecord,
     rules: StandbyRules,

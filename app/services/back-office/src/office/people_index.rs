@@ -182,7 +182,7 @@ impl Index {
 impl Everybody {
     fn find(&self, wanted: &[String]) -> Vec<BuyerId> {
         let wanted: Vec<String> = wanted.iter().map(|word| format!(" {word}")).collect();
-        // The words of a domain are common to many people, and come last.
+        // The search starts with the first word: those of a domain come last, and are common to many people.
         let Some(first) = wanted.first() else {
             return Vec::new();
         };

@@ -1,7 +1,7 @@
 //! Risk and trust signals, derived only from data that all orders have.
 //!
-//! A sign is seldom a proof: families share a card, and fans come to many evenings. So a signal is weak or absent where honest buyers
-//! are, and grows from there (`growth`). `trial` shows how many of those who showed a sign have come to the event.
+//! A signal is seldom a proof: families share a card, and fans come to many evenings. So a signal is weak or absent where honest buyers
+//! are, and grows from there (`growth`). `trial` shows how many of those who showed a signal have come to the event.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,7 +54,7 @@ const REGULAR_EVENTS_MIN: usize = 3;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Signal {
     pub sign: ReviewSign,
-    /// In percent of the sign's weight.
+    /// In percent of the signal's weight.
     pub strength: u32,
     /// As in [`api_types::review::ReviewReason`], and so are the following.
     pub variant: Option<&'static str>,

@@ -30,7 +30,7 @@ fn add_hits(hits: &mut ReviewHits, orders: &[&PaidOrder]) {
     hits.came = hits.came.saturating_add(count(came));
 }
 
-/// For each sign, how many orders of past events show it, and how many of these people came to the event.
+/// For each signal, how many orders of past events show it, and how many of these people came to the event.
 pub async fn run(
     context: &Context,
     caller: Caller,

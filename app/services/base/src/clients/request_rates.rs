@@ -81,7 +81,7 @@ pub struct Buckets {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Group {
     Read,
-    /// Joining and reserving.
+    /// Joining and holding seats.
     Write,
     /// All other changes but payments.
     Change,
@@ -97,7 +97,7 @@ const PARTS: usize = 16;
 const BURST_S: u64 = 10;
 
 /// A request that changes something costs as much as this number of others. With the default budget, a person can try to
-/// reserve once a second, so a program that waits for free seats is no faster than people.
+/// request a hold once a second, so a program that waits for free seats is no faster than people.
 const WRITE_COST: u64 = 20;
 
 /// With the default budget, a person can change each of the 64 tickets of an order at once.

@@ -126,7 +126,7 @@ pub struct TicketKey {
 #[derive(Clone, Debug)]
 pub struct Limits {
     /// Requests that run at the same time, without the provider's notices. Browsing is shed at 50 % of it, polling at 70 %,
-    /// joining at 85 %, reserving at 100 %; payments never.
+    /// joining at 85 %, holds at 100 %; payments never.
     pub requests_max: usize,
     /// Notices of the payment provider that are handled at the same time. They have their own limit, because any client can send half of one: its
     /// signature can only be checked when the whole body has arrived.
@@ -173,7 +173,7 @@ pub struct ClientLimits {
     pub streams_max: usize,
     /// Sign-in codes that it may request within ten minutes.
     pub codes_max: u32,
-    /// Reading requests per second of one person who has signed in. Joining and reserving cost 20 times as much.
+    /// Reading requests per second of one person who has signed in. Joins and holds cost 20 times as much.
     pub person_per_s: u32,
     /// The same for each subject of tokens that a program of the operator has signed.
     pub program_per_s: u32,

@@ -25,7 +25,7 @@ pub(crate) use session_token::SessionTokens;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Joins waiting rooms, reserves, pays.
+    /// Joins waiting rooms, holds seats, pays.
     Buyer,
     /// Runs events as a member of a house: see [`crate::auth::rights`].
     Organizer,

@@ -1,7 +1,7 @@
 //! The code of a ticket, as short as an offline signature allows: 45 x 45 modules, which phones read in dim light.
 //!
-//! Its layout is documented for makers of scanners in `docs/integrators/ticket-codes.md`. Codes of earlier releases ([`super::tickets::verify`]) are read
-//! as well, and a code can be typed ([`ShortCode`]).
+//! Its layout is documented for makers of scanners in `docs/integrators/ticket-codes.md`. Codes of earlier releases
+//! ([`super::tickets::verify`]) are read as well, and a code can be typed ([`ShortCode`]).
 
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use ledger::{EventId, SeatNo, SectionNo, TicketId};

@@ -2,7 +2,7 @@
 //!
 //! The bytes are version (1), key id (1), event (16), buyer (16), index (8), time of joining (8) and the
 //! HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another buyer cannot
-//! reserve with it.
+//! hold seats with it.
 
 use api_types::problem::{Code, Problem};
 use base64::Engine;

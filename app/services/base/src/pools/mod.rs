@@ -1,4 +1,5 @@
-//! The threads and memory of a node, and the shares of houses in them (ADR 0126). The rules are in `people::shares`, in the crate of the people's store.
+//! The threads and memory of a node, and the shares of houses in them (ADR 0126).
+//! The rules are in the module `shares` of the crate `people`.
 
 mod calculations;
 mod node;

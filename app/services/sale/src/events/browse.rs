@@ -294,7 +294,7 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
 
 /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
 pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> &'static str {
-    // Seats that are offered to people on the standby list can be reserved for half a day.
+    // Seats that are offered to people on the waiting list can be held for half a day.
     let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
     let sold_out = counts.available == 0 && is_settled && counts.sold > 0;
     match super::sale_state::state(&record.plan.rules, now) {

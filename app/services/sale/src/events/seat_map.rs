@@ -1,6 +1,6 @@
 //! Seat maps, read from the local replicas.
 //!
-//! No decision depends on a map: reserving checks the seats again.
+//! No decision depends on a map: a hold checks the seats again.
 
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
@@ -236,7 +236,7 @@ pub fn standing(name: &str, revision: u64, counts: Counts) -> Value {
     })
 }
 
-/// `None`: the cell has no seat. Pinned seats are shown as held: neither can be reserved.
+/// `None`: the cell has no seat. Pinned seats are shown as held: neither is available.
 pub fn letter(status: Option<SeatStatus>, is_kept: bool) -> char {
     match status {
         None => '-',

@@ -1,4 +1,4 @@
-//! The check that a buyer may reserve: the queue token must be theirs, and its position admitted according to
+//! The check that a buyer may hold seats: the queue token must be theirs, and its position admitted according to
 //! the local replica.
 
 use api_types::problem::{Code, Problem};

@@ -142,7 +142,7 @@ fn has_same_terms(record: &EventRecord, order: &Order, now: Timestamp) -> bool {
     used.is_some() == voucher.is_some() && order.held_legs().iter().all(is_unchanged)
 }
 
-/// Checks that another buyer could reserve the seats of `order` as soon as they are available.
+/// Checks that another buyer could hold the seats of `order` as soon as they are available.
 fn check_reserving_again(
     context: &Context,
     record: &EventRecord,

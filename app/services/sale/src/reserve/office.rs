@@ -165,7 +165,7 @@ async fn release_first(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), P
     Ok(())
 }
 
-/// The event as the box office sees it, which can sell free seats that are for the people on the standby list.
+/// The event as the box office sees it, which can sell free seats that are for the people on the waiting list.
 fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
     if record.plan.rules.standby_sections.is_empty() {
         return Cow::Borrowed(record);

@@ -310,7 +310,7 @@ fn best_attempts(
     })
 }
 
-/// Whether free seats of a section are for the people on the standby list.
+/// Whether free seats of a section are for the people on the waiting list.
 fn is_for_standby(record: &EventRecord, section: SectionNo) -> bool {
     record.plan.rules.standby_sections.contains(&section)
 }

@@ -6,7 +6,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `entry` | one event as the API shows it |
-//! | `money` | reservation, payments, receipts and refunds |
+//! | `money` | the hold or reservation, payments, receipts and refunds |
 //! | `exchanges` | the other orders of exchanges |
 //! | `staff` | the actions of staff, from the audit log, and their notes |
 //! | `changes` | the changes that the read model has |

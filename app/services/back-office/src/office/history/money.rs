@@ -1,4 +1,4 @@
-//! History entries for reservation, payments and refunds, from the ledger.
+//! History entries for the hold or reservation, payments and refunds, from the ledger.
 
 use api_types::office::HistoryEntry;
 use api_types::orders::Price;

@@ -25,7 +25,7 @@ pub const REQUEST_BYTES_MAX: usize = 128 << 10;
 /// Leg, and place in the leg.
 pub type Seat = (usize, u8);
 
-/// Changes the names on the tickets of a reserved or paid order.
+/// Changes the names on the tickets of a held or paid order.
 pub async fn change(
     context: &Context,
     caller: Caller,
