@@ -7,11 +7,11 @@ pub enum LoadClass {
     /// Polls of a queue position, an order or a ticket.
     Poll,
     Join,
-    /// Requests that send a mail to somebody who has had it before.
+    /// Requests that resend an email.
     Mail,
-    /// Reservations and new events.
+    /// Holds and new events.
     Reserve,
-    /// Notifications of the payment provider.
+    /// Notices that the payment provider sends through its webhook.
     Webhook,
     /// Other changes. They count towards the sender's budget.
     NeverShed,

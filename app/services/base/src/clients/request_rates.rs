@@ -28,7 +28,7 @@ pub fn sender_of(caller: &Caller) -> Sender {
     }
 }
 
-/// Who is asking.
+/// The sender of a request, to which a budget belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sender {
     /// A person's id, or a hash of their queue token.
@@ -51,7 +51,7 @@ struct Rate {
     burst: u64,
 }
 
-/// What is left of a budget after a request.
+/// The remaining budget after a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
     /// `person`, `program`, `staff` or `network`.
@@ -81,7 +81,7 @@ pub struct Buckets {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Group {
     Read,
-    /// Joining and reserving.
+    /// Joining and holding seats.
     Write,
     /// All other changes but payments.
     Change,
@@ -97,7 +97,7 @@ const PARTS: usize = 16;
 const BURST_S: u64 = 10;
 
 /// A request that changes something costs as much as this number of others. With the default budget, a person can try to
-/// reserve once a second, so a program that waits for free seats is no faster than people.
+/// request a hold once a second, so a program that waits for free seats is no faster than people.
 const WRITE_COST: u64 = 20;
 
 /// With the default budget, a person can change each of the 64 tickets of an order at once.
@@ -121,7 +121,7 @@ const REPORTED_WRONG_CODES: Rate = Rate {
     burst: 600,
 };
 
-/// Somebody who has bought tickets for a group passes them on one after the other.
+/// Allows a buyer to transfer the tickets of a group one after the other.
 const MAIL: Rate = Rate {
     interval_us: 60_000_000,
     burst: 20,
@@ -150,7 +150,7 @@ impl Group {
             LoadClass::Join | LoadClass::Reserve => Some(Self::Write),
             LoadClass::Mail => Some(Self::Mail),
             LoadClass::NeverShed => Some(Self::Change),
-            // Payments are never refused. Webhooks have proof of their sender.
+            // Payments are never refused. The provider's notices are authenticated by their signature.
             LoadClass::Webhook | LoadClass::Pay | LoadClass::Probe => None,
         }
     }
@@ -350,7 +350,7 @@ mod tests {
         assert_eq!(problem.code().error, "RATE_LIMITED");
     }
 
-    /// A box office that books for one account met the limit of a person at its 11th reservation.
+    /// A box office that books for one account met the limit of a person at its 11th hold.
     #[test]
     fn a_program_of_the_operator_can_reserve_as_fast_as_it_works() {
         let rates = rates();

@@ -125,10 +125,10 @@ pub struct TicketKey {
 
 #[derive(Clone, Debug)]
 pub struct Limits {
-    /// Requests that run at the same time, without webhooks. Browsing is shed at 50 % of it, polling at 70 %,
-    /// joining at 85 %, reserving at 100 %; payments never.
+    /// Requests that run at the same time, without the provider's notices. Browsing is shed at 50 % of it, polling at 70 %,
+    /// joining at 85 %, holds at 100 %; payments never.
     pub requests_max: usize,
-    /// Webhooks that run at the same time. They have their own limit, because any client can send half of one: its
+    /// Notices of the payment provider that are handled at the same time. They have their own limit, because any client can send half of one: its
     /// signature can only be checked when the whole body has arrived.
     pub webhooks_max: usize,
     /// Buyers that wait for the next batch of joins, per event.
@@ -163,7 +163,7 @@ impl Default for Limits {
     }
 }
 
-/// What one client address may have at the same time. See [`crate::clients`].
+/// Concurrency limits per client address. See [`crate::clients`].
 #[derive(Clone, Debug)]
 pub struct ClientLimits {
     /// Proxies that report the addresses of their clients. With `None` the limits are not enforced.
@@ -173,7 +173,7 @@ pub struct ClientLimits {
     pub streams_max: usize,
     /// Sign-in codes that it may request within ten minutes.
     pub codes_max: u32,
-    /// Reading requests per second of one person who has signed in. Joining and reserving cost 20 times as much.
+    /// Reading requests per second of one person who has signed in. Joins and holds cost 20 times as much.
     pub person_per_s: u32,
     /// The same for each subject of tokens that a program of the operator has signed.
     pub program_per_s: u32,
@@ -257,7 +257,7 @@ impl ApiConfig {
     }
 }
 
-/// When joining a waiting room takes proof of work ([`super`]).
+/// When joining a waiting room takes proof of work (`sale::queue`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChallengeMode {

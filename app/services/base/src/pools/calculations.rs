@@ -1,6 +1,6 @@
 //! Long calculations that any client can request: searches, routes through halls, exports of plans, the reading of files.
 //!
-//! They run on threads of their own, a few at a time, so that the rest of the machine is left for reserving and paying. Their pool
+//! They run on threads of their own, a few at a time, so that the rest of the machine is left for holds and payments. Their pool
 //! lets houses and callers take turns, so one that asks for many does not keep the others out.
 
 use api_types::problem::{Code, Problem};
@@ -65,7 +65,7 @@ mod tests {
         Some(AddressBlock::of_network([10, 0, number, 1].into()))
     }
 
-    /// One client could ask for so many ways through a hall that the node answered nobody.
+    /// Regression test: one client could request so many paths through a hall that the node stopped answering.
     #[tokio::test]
     async fn a_client_that_asks_for_much_is_refused_and_others_wait_their_turn() {
         let calculations = Calculations::on_one_thread();

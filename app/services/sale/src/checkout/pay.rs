@@ -311,7 +311,7 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
     })
 }
 
-/// Which card a payment method stands for; `None` if the provider does not say.
+/// The card behind a payment method; `None` if the provider does not report it.
 async fn instrument(
     context: &Context,
     order: OrderId,
@@ -355,7 +355,7 @@ async fn start_payment(
             .await?;
         match committed.outcome {
             Ok(_) | Err(Rejection::OrderInPayment) => return Ok(committed.index),
-            // A reservation is answered before the order's home shard has recorded all of its seats as held.
+            // A hold request is answered before the order's home shard has recorded all of its seats as held.
             Err(Rejection::OrderNotHeldYet) if Instant::now() < held_by => {
                 tokio::time::sleep(pause).await;
                 pause = (pause * 2).min(Duration::from_millis(250));

@@ -1,6 +1,6 @@
 //! Seat maps, read from the local replicas.
 //!
-//! No decision depends on a map: reserving checks the seats again.
+//! No decision depends on a map: a hold checks the seats again.
 
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
@@ -162,7 +162,7 @@ pub fn read(
     })
 }
 
-/// What a map shows of a section.
+/// A copy of the state of a section that the seat map shows.
 struct SectionCopy {
     number: SectionNo,
     revision: u64,
@@ -211,7 +211,7 @@ impl SectionCopy {
     }
 }
 
-/// Whether free seats of a section are for the people on the standby list. Everybody else sees them as held.
+/// Whether the available seats of a section are kept for the waiting list. Other buyers see them as held.
 fn is_kept(record: &EventRecord, section: &Section) -> bool {
     let kept = record.plan.rules.kept_sections();
     kept.contains(&section.key().section)
@@ -236,7 +236,7 @@ pub fn standing(name: &str, revision: u64, counts: Counts) -> Value {
     })
 }
 
-/// `None`: the cell has no seat. Pinned seats are shown as held: neither can be reserved.
+/// `None`: the cell has no seat. Pinned seats are shown as held: neither is available.
 pub fn letter(status: Option<SeatStatus>, is_kept: bool) -> char {
     match status {
         None => '-',

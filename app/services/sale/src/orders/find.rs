@@ -19,7 +19,7 @@ use tokio::time::Instant;
 
 use super::reservation;
 
-/// How long to wait for an order whose seats are not all recorded as held yet. A reservation is answered before that.
+/// How long to wait for an order whose seats are not all recorded as held yet. A hold request is answered before that.
 pub(crate) const HELD_WITHIN: Duration = Duration::from_secs(2);
 
 pub enum FoundOrder {
@@ -218,7 +218,7 @@ pub(crate) async fn with_event(
     Ok((order, record.map_err(|_| unknown())?))
 }
 
-/// Finds an order with its event, whoever asks for it.
+/// Finds an order with its event, without checking the caller's rights.
 pub(crate) async fn find_with_event(
     context: &Context,
     id: &str,

@@ -23,7 +23,7 @@ pub struct MailTo {
     pub email: String,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,
-    /// What the order's issued documents state.
+    /// Earlier values, which the order's issued documents state.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]
     pub earlier: Superseded<MailTo>,
     /// The owner's latest erasure before the address was entered, in ms; 0 if there was none. Earlier releases stored nothing.
@@ -31,7 +31,7 @@ pub struct MailTo {
     pub after_erasure_ms: Option<u64>,
 }
 
-/// What the box office keeps about an order, also if it was changed through another node a moment ago.
+/// The box office's file on an order, even if it was changed through another node a moment ago.
 pub async fn order_file_of(
     context: &Context,
     buyer: BuyerId,
@@ -48,7 +48,7 @@ pub async fn order_file_of(
 /// `None`: mails go to the buyer's own address.
 ///
 /// # Errors
-/// As [`open_note`].
+/// Fails if the stored value cannot be decrypted or decoded.
 pub fn open_mail_to(context: &Context, sealed: &[u8]) -> Result<Option<MailTo>, Problem> {
     mail_to_at(context, sealed, PRESENT)
 }
@@ -99,7 +99,7 @@ pub fn recipient_of(
     recipient_at(context, buyer, order, PRESENT)
 }
 
-/// [`recipient`] as it was at a time.
+/// [`recipient_of`] as it was at a time.
 pub(crate) fn recipient_at(
     context: &Context,
     buyer: BuyerId,

@@ -1,4 +1,4 @@
-//! The check that a buyer may reserve: the queue token must be theirs, and its position admitted according to
+//! The check that a buyer may hold seats: the queue token must be theirs, and its position admitted according to
 //! the local replica.
 
 use api_types::problem::{Code, Problem};
@@ -12,7 +12,7 @@ use probes::planted;
 
 use super::position::{Position, Turn};
 
-/// The pass that the reservation will spend; `None` when the event has no waiting room.
+/// The pass that the hold will spend; `None` when the event has no waiting room.
 pub(crate) fn check_pass(
     context: &SaleContext,
     record: &EventRecord,

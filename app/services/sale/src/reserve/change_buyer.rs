@@ -1,6 +1,6 @@
 //! Change of buyer: another account takes over a held order (ADR 0072).
 //!
-//! One command does it (`ledger/src/orders/change_buyer.rs`). Below cluster version 5 the order ends and its seats are reserved again,
+//! One command does it (`ledger/src/orders/change_buyer.rs`). Below cluster version 5 the order ends and its seats are held again,
 //! which is refused beforehand wherever they could not be.
 
 use api_types::orders::OrderView;
@@ -119,7 +119,7 @@ fn has_same_terms(record: &EventRecord, order: &Order, now: Timestamp) -> bool {
         let is_blocked = match (&section.layout, &leg.seats) {
             (Layout::Seated(grid), LegSeats::Numbered(seats)) => {
                 let seats = seats.as_slice();
-                // Seats that are kept for a voucher are blocked for everybody else.
+                // Seats that are kept for a voucher are blocked for other buyers.
                 let kept =
                     voucher.map_or(Vec::new(), |voucher| voucher.kept_of(leg.section, seats));
                 seats
@@ -142,7 +142,7 @@ fn has_same_terms(record: &EventRecord, order: &Order, now: Timestamp) -> bool {
     used.is_some() == voucher.is_some() && order.held_legs().iter().all(is_unchanged)
 }
 
-/// Checks that another buyer could reserve the seats of `order` as soon as they are available.
+/// Checks that another buyer could hold the seats of `order` as soon as they are available.
 fn check_reserving_again(
     context: &Context,
     record: &EventRecord,

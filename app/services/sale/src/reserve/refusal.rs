@@ -1,4 +1,4 @@
-//! The answer to a refused reservation: which seat is taken, and which seats near it are free.
+//! The answer to a refused hold: which seat is taken, and which seats near it are free.
 
 use api_types::problem::{Code, Problem};
 use base::halls::seat_ids::seat_id;
@@ -35,7 +35,7 @@ pub(crate) fn refusal(
     with_alternatives(taken, context, record, order.legs, why)
 }
 
-/// The refusal of a seat that somebody else has.
+/// The refusal of a seat that is already taken.
 pub(crate) fn taken(
     context: &SaleContext,
     record: &EventRecord,

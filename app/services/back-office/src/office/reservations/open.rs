@@ -25,10 +25,10 @@ use super::tickets::{self, Ticket};
 
 /// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
 const ATTEMPTS: u8 = 4;
-/// The bits of an id that are its order number ([`order_name`](crate::mails::order_name)).
+/// The bits of an id that are its order number ([`order_name`](sale::tickets::words::order_name)).
 pub(super) const NUMBER_BITS: u128 = 0xff_ffff;
 
-/// What determines the ids of a request's order.
+/// The inputs that determine the ids of a request's order.
 pub struct Opening<'a> {
     pub request: &'a Request<'a>,
     pub record: &'a EventRecord,

@@ -25,7 +25,7 @@ pub const REQUEST_BYTES_MAX: usize = 128 << 10;
 /// Leg, and place in the leg.
 pub type Seat = (usize, u8);
 
-/// Changes the names on the tickets of a reserved or paid order.
+/// Changes the names on the tickets of a held or paid order.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -95,7 +95,7 @@ pub async fn write(
     Ok(())
 }
 
-/// What the present holder of each ticket has answered.
+/// The answers of each ticket's current holder.
 pub fn of_holders(context: &Context, order: &Order) -> Result<StoredAnswers, Problem> {
     let mut all = answers_of(context, order.buyer, order.id)?;
     for (leg, ordinal) in seats(order) {
