@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use crate::ids::{EventId, ShardId};
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::orders::OrderState;
 use crate::quota::Counter;
 use crate::seats::{LegState, TicketState};
+use crate::state::Ledger;
 
 type Shards<'a> = BTreeMap<ShardId, &'a Ledger>;
 

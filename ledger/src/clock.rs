@@ -1,4 +1,4 @@
-//! The ledger's clock: the latest stamp of a log entry. Only an operator sets it back (`reset_clock.rs`).
+//! The ledger's clock: the latest stamp of a log entry. Only an operator sets it back (`state/reset_clock.rs`).
 
 use crate::ids::Timestamp;
 

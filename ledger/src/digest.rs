@@ -4,6 +4,8 @@
 //! byte strings are preceded by their length, and tables by a name and a count, so different states write
 //! different bytes.
 
+use std::hash::{Hash, Hasher};
+
 use sha2::{Digest as _, Sha256};
 
 use crate::ids::{EventId, LegKey, OrderId, SectionKey, Timestamp};
@@ -83,6 +85,68 @@ impl Digest {
 
     pub fn finish(self) -> [u8; 32] {
         self.hasher.finalize().into()
+    }
+
+    /// Writes a value as its [`Hash`] does.
+    pub(crate) fn put_hash(&mut self, value: &impl Hash) {
+        value.hash(&mut DigestHasher(self));
+    }
+
+    /// Writes the name of a table, its entries, and their number.
+    pub(crate) fn put_all(&mut self, name: &str, entries: impl IntoIterator<Item: Hash>) {
+        let mut count = 0;
+        self.put_bytes(name.as_bytes());
+        for entry in entries {
+            self.put_hash(&entry);
+            count += 1;
+        }
+        self.put_u64(count);
+    }
+
+    /// As [`Self::put_all`], but an empty table adds nothing, so that replicas of releases without it have the same digest.
+    pub(crate) fn put_unless_empty(&mut self, name: &str, entries: impl IntoIterator<Item: Hash>) {
+        let mut entries = entries.into_iter().peekable();
+        if entries.peek().is_some() {
+            self.put_all(name, entries);
+        }
+    }
+}
+
+/// Writes a type's derived [`Hash`] into the digest: numbers and texts in the order of its fields, each in a
+/// fixed width. The order of fields and variants of the hashed types is therefore part of the digest.
+struct DigestHasher<'a>(&'a mut Digest);
+
+impl Hasher for DigestHasher<'_> {
+    fn write(&mut self, bytes: &[u8]) {
+        self.0.put_bytes(bytes);
+    }
+
+    fn write_u8(&mut self, value: u8) {
+        self.0.put_u8(value);
+    }
+
+    fn write_u16(&mut self, value: u16) {
+        self.0.put_u16(value);
+    }
+
+    fn write_u32(&mut self, value: u32) {
+        self.0.put_u32(value);
+    }
+
+    fn write_u64(&mut self, value: u64) {
+        self.0.put_u64(value);
+    }
+
+    fn write_u128(&mut self, value: u128) {
+        self.0.put_u128(value);
+    }
+
+    fn write_usize(&mut self, value: usize) {
+        self.0.put_u64(value as u64);
+    }
+
+    fn finish(&self) -> u64 {
+        unreachable!("only the whole digest is finished")
     }
 }
 

@@ -11,10 +11,10 @@ use crate::due::Due;
 use crate::event::{Layout, Sale};
 use crate::events::EventState;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::payments::{AttemptKey, AttemptState, PaymentKind};
 use crate::seats::{LegState, SeatStatus, Section, TicketState};
+use crate::state::Ledger;
 use crate::vouchers::VoucherUses;
 
 /// Number of entries below which a state is checked after every command.
@@ -95,18 +95,34 @@ impl Ledger {
         let due = size < SMALL_ENTRIES || self.applied.is_multiple_of(LARGE_INTERVAL);
         if due
             && !probes::is_any_planted()
-            && let Err(violation) = self.check_invariants()
+            && let Err(violation) = self
+                .check_invariants()
+                .and_then(|()| self.a_list_has_its_owner_and_version())
         {
             panic!("ledger invariant violated: {violation}");
         }
     }
 
+    /// A list without its order or event would never be archived. One below its version would make replicas of earlier releases differ.
+    fn a_list_has_its_owner_and_version(&self) -> Check {
+        let table = self.table_with_stray_list();
+        require(
+            table.is_none(),
+            "a list belongs to an order or an event of the shard, and exists only from its cluster version on",
+            || format!("{table:?}"),
+        )
+    }
+
     fn an_indexed_mail_belongs_to_an_order(&self) -> Check {
-        let mut due = self.mails_due.events().flat_map(|event| {
-            let slots = self.mails_due.of_event(event);
+        let mut due = self.mail_index.due.events().flat_map(|event| {
+            let slots = self.mail_index.due.of_event(event);
             slots.map(move |slot| self.orders.try_at(slot).filter(|it| it.event == event))
         });
-        let mut refused = self.mails_refused.iter().map(|(_, id)| self.orders.get(id));
+        let mut refused = self
+            .mail_index
+            .refused
+            .iter()
+            .map(|(_, id)| self.orders.get(id));
         require(
             due.all(|it| it.is_some()) && refused.all(|it| it.is_some()),
             "an indexed email belongs to an order",

@@ -10,6 +10,7 @@ use crate::ids::*;
 use crate::journal::Posting;
 use crate::message::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
+use crate::outcome::Rejection;
 use crate::payments::{Attempt, Dispute, Paid};
 use crate::queue::SavedWaitingRoom;
 use crate::quota::{Claimant, Counter};
@@ -18,112 +19,91 @@ use crate::transaction::{Decided, Pending, Prepared};
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 
+/// The digest of a staged restore contains the numbers of its parts, so they never change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[repr(isize)]
 pub enum Part {
     /// Always the first part, and there only.
-    Head(Head),
-    Event(Box<EventPart>),
+    Head(Head) = 0,
+    Event(Box<EventPart>) = 1,
     /// Events that were removed.
-    RemovedEvents(Vec<EventId>),
+    RemovedEvents(Vec<EventId>) = 2,
     /// A waiting room without its roster.
-    WaitingRoom(Box<SavedWaitingRoom>),
+    WaitingRoom(Box<SavedWaitingRoom>) = 3,
     /// A section of a waiting room's roster. A long roster takes several consecutive parts.
-    Roster(RosterPart),
+    Roster(RosterPart) = 4,
     /// Legs that hold, pin or have bought seats.
-    Legs(Vec<Leg>),
+    Legs(Vec<Leg>) = 5,
     /// Legs that may never hold seats again.
-    Ended(Vec<SavedEndedLeg>),
-    Tickets(Vec<Ticket>),
-    Doors(Vec<(EventId, EventDoors)>),
+    Ended(Vec<SavedEndedLeg>) = 6,
+    Tickets(Vec<Ticket>) = 7,
+    Doors(Vec<(EventId, EventDoors)>) = 8,
     /// Tickets that were scanned, got a new code or are no longer their buyer's alone.
-    TicketRecords(Vec<TicketRecord>),
+    TicketRecords(Vec<TicketRecord>) = 9,
     /// The codes that were issued without a key. A long record takes several parts.
-    OldCodes(OldCodes),
+    OldCodes(OldCodes) = 10,
     /// Tickets that other systems have sold.
-    ImportedTickets(Vec<ImportedRecord>),
+    ImportedTickets(Vec<ImportedRecord>) = 11,
     /// Orders that are not closed.
-    Orders(Vec<SavedOrder>),
+    Orders(Vec<SavedOrder>) = 12,
     /// Closed orders, oldest first.
-    Closed(Vec<ClosedOrder>),
+    Closed(Vec<ClosedOrder>) = 13,
     /// Reservations of the box office that can be renewed.
-    Expired(Vec<SavedOrder>),
+    Expired(Vec<SavedOrder>) = 14,
     /// Refused orders, oldest first.
-    Refused(Vec<RefusedOrder>),
-    Buyers(Vec<(BuyerKey, Buyer)>),
+    Refused(Vec<RefusedOrder>) = 15,
+    Buyers(Vec<(BuyerKey, Buyer)>) = 16,
     /// People with unpaid orders.
-    Unpaid(Vec<(BuyerKey, Unpaid)>),
+    Unpaid(Vec<(BuyerKey, Unpaid)>) = 17,
     /// Orders whose payment instrument is known.
-    Instruments(Vec<(OrderId, Paid)>),
-    Attempts(Vec<(OrderId, Attempt)>),
+    Instruments(Vec<(OrderId, Paid)>) = 18,
+    Attempts(Vec<(OrderId, Attempt)>) = 19,
     /// Credit, in minor units.
-    Balances(Vec<(Account, u64)>),
+    Balances(Vec<(Account, u64)>) = 20,
     /// Stored postings by order, each order's oldest first.
-    Postings(Vec<(OrderId, Posting)>),
+    Postings(Vec<(OrderId, Posting)>) = 21,
     /// By order, each order's oldest first.
-    Disputes(Vec<(OrderId, Dispute)>),
+    Disputes(Vec<(OrderId, Dispute)>) = 22,
     /// By event, each event's oldest first.
-    EarlierTerms(Vec<(EventId, EarlierTerms)>),
+    EarlierTerms(Vec<(EventId, EarlierTerms)>) = 23,
     /// Unacknowledged messages to one shard. A full outbox takes several consecutive parts.
-    Outbox(OutboxPart),
+    Outbox(OutboxPart) = 24,
     /// Events that the shard was asked to seal.
-    ArchiveMarks(Vec<(EventId, ArchiveMark)>),
+    ArchiveMarks(Vec<(EventId, ArchiveMark)>) = 25,
     /// How often the shard has dropped an event, unless it never has.
-    Drops(u64),
+    Drops(u64) = 26,
     /// A piece of a restore that is not complete.
-    StagedPiece(Box<RestoreEvent>),
-    Homes(Vec<(EventId, Claimant, ShardId)>),
+    StagedPiece(Box<RestoreEvent>) = 27,
+    Homes(Vec<(EventId, Claimant, ShardId)>) = 28,
     /// Tickets of other shards for the counters that this one keeps. Shard 0 stands for prepared steps.
-    Counts(Vec<(EventId, Counter, ShardId, u32)>),
+    Counts(Vec<(EventId, Counter, ShardId, u32)>) = 29,
     /// Number of the last transaction, unless the shard has begun none.
-    LastTransaction(u64),
-    Pending(Vec<Pending>),
-    Prepared(Vec<Prepared>),
-    Decided(Vec<Decided>),
+    LastTransaction(u64) = 30,
+    Pending(Vec<Pending>) = 31,
+    Prepared(Vec<Prepared>) = 32,
+    Decided(Vec<Decided>) = 33,
     /// Only while the shard is being repaired.
-    ClosedSince(Timestamp),
+    ClosedSince(Timestamp) = 34,
 }
 
-impl Part {
-    /// Number of records in this part. The sum over a table does not depend on how it is split into parts.
-    pub(crate) fn entries(&self) -> usize {
-        match self {
-            Self::Head(_)
-            | Self::Event(_)
-            | Self::WaitingRoom(_)
-            | Self::Drops(_)
-            | Self::LastTransaction(_)
-            | Self::ClosedSince(_)
-            | Self::StagedPiece(_) => 1,
-            Self::Roster(part) => part.buyers.len(),
-            Self::OldCodes(codes) => codes.unsold.len() + codes.revisions.len(),
-            Self::Outbox(part) => part.messages.len(),
-            Self::RemovedEvents(list) => list.len(),
-            Self::Legs(list) => list.len(),
-            Self::Ended(list) => list.len(),
-            Self::Tickets(list) => list.len(),
-            Self::Doors(list) => list.len(),
-            Self::TicketRecords(list) => list.len(),
-            Self::ImportedTickets(list) => list.len(),
-            Self::Orders(list) => list.len(),
-            Self::Closed(list) => list.len(),
-            Self::Expired(list) => list.len(),
-            Self::Refused(list) => list.len(),
-            Self::Buyers(list) => list.len(),
-            Self::Unpaid(list) => list.len(),
-            Self::Instruments(list) => list.len(),
-            Self::Attempts(list) => list.len(),
-            Self::Balances(list) => list.len(),
-            Self::Postings(list) => list.len(),
-            Self::Disputes(list) => list.len(),
-            Self::EarlierTerms(list) => list.len(),
-            Self::ArchiveMarks(list) => list.len(),
-            Self::Homes(list) => list.len(),
-            Self::Counts(list) => list.len(),
-            Self::Pending(list) => list.len(),
-            Self::Prepared(list) => list.len(),
-            Self::Decided(list) => list.len(),
-        }
-    }
+/// The parts contradict each other: the snapshot is damaged.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RestoreError {
+    #[error("the first part, and only the first, must be the head")]
+    Head,
+    #[error("leg {leg:?} does not fit its event: {why}")]
+    Leg { leg: LegKey, why: Rejection },
+    #[error("order {order} contradicts itself")]
+    Order { order: OrderId },
+    #[error("the scans of ticket {ticket:?} do not fit its event")]
+    Ticket { ticket: TicketId },
+    #[error("the plan of event {event:?} breaks a limit")]
+    Event { event: EventId },
+    /// The event is missing, or there is a gap in the roster.
+    #[error("the waiting room of event {event:?} is incomplete")]
+    WaitingRoom { event: EventId },
+    #[error("messages to shard {to} have a gap at {first}")]
+    Outbox { to: ShardId, first: u64 },
 }
 
 /// The content of [`Command::RestoreEvent`](crate::Command::RestoreEvent).
@@ -182,3 +162,49 @@ pub struct OutboxPart {
     pub first: u64,
     pub messages: Vec<Message>,
 }
+
+/// The content of a [`Part`].
+pub(crate) trait Content: Sized {
+    /// Number of records. The sum over a table does not depend on how it is split into parts.
+    fn entries(&self) -> usize {
+        1
+    }
+
+    /// Removes the second half of the records. `None` if the content cannot be divided.
+    fn split_off_half(&mut self) -> Option<Self> {
+        None
+    }
+}
+
+impl<T> Content for Vec<T> {
+    fn entries(&self) -> usize {
+        self.len()
+    }
+
+    fn split_off_half(&mut self) -> Option<Self> {
+        let middle = self.len() / 2;
+        (middle > 0).then(|| self.split_off(middle))
+    }
+}
+
+impl Content for RosterPart {
+    fn entries(&self) -> usize {
+        self.buyers.len()
+    }
+}
+
+impl Content for OldCodes {
+    fn entries(&self) -> usize {
+        self.unsold.len() + self.revisions.len()
+    }
+}
+
+impl Content for OutboxPart {
+    fn entries(&self) -> usize {
+        self.messages.len()
+    }
+}
+
+impl<T> Content for Box<T> {}
+impl Content for u64 {}
+impl Content for Timestamp {}

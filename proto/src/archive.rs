@@ -44,7 +44,7 @@ pub fn restore_commands(slice: &Ledger, event: EventId, seal: u64) -> Vec<Comman
     while let Some(mut part) = rest.pop() {
         let size = encode_part(&part, 0, 0).encoded_len();
         if size > PIECE_BYTES
-            && let Some(second) = split(&mut part)
+            && let Some(second) = part.split_off_half()
         {
             rest.extend([second, part]);
             continue;
@@ -68,18 +68,4 @@ pub fn restore_commands(slice: &Ledger, event: EventId, seal: u64) -> Vec<Comman
         }))
     };
     (0..).zip(pieces).map(command).collect()
-}
-
-/// Takes the second half out of a part whose entries can be large.
-fn split(part: &mut Part) -> Option<Part> {
-    fn half<T>(entries: &mut Vec<T>) -> Option<Vec<T>> {
-        let middle = entries.len() / 2;
-        (middle > 0).then(|| entries.split_off(middle))
-    }
-    match part {
-        Part::TicketRecords(records) => half(records).map(Part::TicketRecords),
-        Part::ImportedTickets(records) => half(records).map(Part::ImportedTickets),
-        Part::Orders(orders) => half(orders).map(Part::Orders),
-        _ => None,
-    }
 }

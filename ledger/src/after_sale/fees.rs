@@ -4,10 +4,10 @@
 //! beyond that.
 
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::Rejection;
 use crate::payments::{AttemptKey, AttemptState, RefundDetails};
+use crate::state::Ledger;
 
 /// What the organizer keeps of the price of returned tickets.
 #[derive(Clone, Copy, Debug, Default)]

@@ -2,7 +2,6 @@
 //!
 //! Their effects on the status of seats are in `seats/` (`owners.rs`, `on_sale.rs`, `moved.rs`), which alone changes it.
 
-mod dry_run;
 mod fees;
 mod move_prices;
 mod move_tickets;

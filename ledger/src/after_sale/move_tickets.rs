@@ -9,13 +9,13 @@ use super::resale_refunds::{CheckedRefunds, PlannedRefunds};
 use crate::change::Change;
 use crate::command::{HoldLeg, LegWant, MoveTickets, MovedPrice};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::mail::MailReason;
 use crate::office::Till;
 use crate::orders::{Order, OrderLeg, OrderState, SeatPrice, check_group_legs, check_legs, mask};
 use crate::outcome::{HeldLeg, Outcome, Rejection};
 use crate::seats::{Ownership, Pins, SeatMask, ticket_id};
+use crate::state::Ledger;
 use crate::step::{Grant, HeldTicket, ResaleRefund, Step, TicketChange};
 use crate::version;
 

@@ -4,11 +4,10 @@
 //! catalogue has, so the catalogue keeps the earlier ones.
 
 use super::rules::{EarlierTerms, ReturnTerms};
-use crate::clock::Rewind;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::EARLIER_TERMS_MAX;
 use crate::orders::Order;
+use crate::state::Ledger;
 use crate::version;
 
 impl ReturnTerms {
@@ -54,14 +53,5 @@ impl Ledger {
             true => later,
             false => best,
         })
-    }
-
-    /// After a reset of the clock, terms that were replaced must not apply to new orders.
-    pub(crate) fn rewind_return_terms(&mut self, rewind: Rewind) {
-        let events = self.earlier_terms.iter_mut();
-        let open = events.filter(|(event, _)| !self.archive.is_sealed(**event));
-        for terms in open.flat_map(|(_, terms)| terms) {
-            terms.until = terms.until.min(rewind.to);
-        }
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::command::{HoldLeg, LegWant, Want};
 use crate::ids::{LegKey, TicketId, Timestamp};
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
 use crate::quota::Claimant;
 use crate::seats::{Ownership, Pins, SeatMask};
+use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket};
 
 impl Ledger {

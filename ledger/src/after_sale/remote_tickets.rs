@@ -2,10 +2,10 @@
 //! transferred or used.
 
 use crate::ids::{BuyerId, EventId, ShardId, TicketId, Timestamp};
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
 use crate::quota::{Claimant, Counter};
 use crate::seats::{Ownership, SeatMask, Ticket};
+use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket, Step, TicketChange, by_shard};
 use crate::transactions::Lock;
 

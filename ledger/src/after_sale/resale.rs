@@ -7,10 +7,10 @@ use super::ReturnTerms;
 use super::returns::Returned;
 use super::rules::kept_part;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{HeldLeg, LegSeats, Outcome, Receipt, Rejection};
 use crate::seats::{Pins, Resale, Ticket};
+use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step};
 
 /// Interval between attempts to remove an expired listing while another order holds its seat.

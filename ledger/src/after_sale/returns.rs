@@ -5,10 +5,10 @@ use super::rules::{ReturnTerms, WHOLE, kept_part};
 use crate::credit::Credit;
 use crate::event::Sale;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{place_mask, seats_of_tickets, unreturned_seats};
+use crate::state::Ledger;
 use crate::step::TicketChange;
 use crate::version;
 

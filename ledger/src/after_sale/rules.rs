@@ -1,5 +1,6 @@
 //! An event's rules for transfers, returns and resale.
 
+use crate::clock::Rewind;
 use crate::ids::Timestamp;
 
 /// Hundredths of a percent.
@@ -35,6 +36,13 @@ pub struct EarlierTerms {
     pub until: Timestamp,
     /// `None`: buyers could not return tickets.
     pub returns: Option<ReturnTerms>,
+}
+
+impl EarlierTerms {
+    /// After a reset of the clock, terms that were replaced must not apply to new orders.
+    pub(crate) fn rewind(&mut self, rewind: Rewind) {
+        self.until = self.until.min(rewind.to);
+    }
 }
 
 /// Jurisdictions with laws about the transfer and resale of tickets.

@@ -4,12 +4,12 @@
 
 use crate::change::Change;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::quota::Counter;
 use crate::scan::Movement;
 use crate::seats::{Ownership, Ticket, TicketOffer, TicketState};
+use crate::state::Ledger;
 use crate::step::{HeldTicket, TicketChange};
 
 impl Ledger {

@@ -5,9 +5,9 @@ use probes::planted;
 use super::subject::Subject;
 use crate::command::Command;
 use crate::ids::{EventId, OrderId};
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Refuses a command that could change the slice of a sealed event.

@@ -23,7 +23,6 @@ mod obstacle;
 mod rehearse;
 mod restore;
 mod seal;
-mod slice;
 mod state;
 mod subject;
 

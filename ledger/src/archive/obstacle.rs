@@ -5,8 +5,8 @@
 use super::subject::Subject;
 use crate::event::Sale;
 use crate::ids::EventId;
-use crate::ledger::Ledger;
 use crate::mail::OrderMail;
+use crate::state::Ledger;
 
 use crate::orders::{Order, OrderState};
 use crate::payments::AttemptKey;

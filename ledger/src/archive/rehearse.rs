@@ -3,8 +3,8 @@
 use super::subject::Subject;
 use crate::command::{Command, RefundScope};
 use crate::ids::{OrderId, Timestamp};
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 
 impl Ledger {
     /// For a ledger that was made of [`Ledger::event_parts`]: the outcome of a command that changes nothing. `None` if it would

@@ -2,9 +2,9 @@
 
 use super::mark::MarkState;
 use crate::ids::{EventId, OrderId};
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::part::{Part, RestoreEvent};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent).
@@ -17,7 +17,7 @@ impl Ledger {
             Some(MarkState::Open) => return Ok(Receipt::EventRestoring { received: count }),
             Some(MarkState::Sealed) | None => return Err(Rejection::SealStale),
         }
-        if piece.number >= count || !piece.parts.iter().all(belongs_in_slice) {
+        if piece.number >= count || !piece.parts.iter().all(Part::belongs_in_slice) {
             return Err(Rejection::Malformed);
         }
         let staged = self
@@ -56,7 +56,7 @@ impl Ledger {
         }
         drop(slice);
         if self.add_parts(parts.into_iter().skip(1)).is_err() {
-            self.forget_slice(event);
+            self.forget_event(event);
             return Err(Rejection::Malformed);
         }
         let orders: Vec<OrderId> = self.orders_of(event).map(|order| order.id).collect();
@@ -93,45 +93,5 @@ impl Ledger {
         slice.orders_of(event).any(|order| is_used(order.id))
             || legs.any(|leg| self.seats.leg(leg.key).is_some())
             || tickets.any(|ticket| self.tickets().get(ticket.id).is_some())
-    }
-}
-
-fn belongs_in_slice(part: &Part) -> bool {
-    match part {
-        Part::Head(_)
-        | Part::Event(_)
-        | Part::WaitingRoom(_)
-        | Part::Roster(_)
-        | Part::Legs(_)
-        | Part::Tickets(_)
-        | Part::Doors(_)
-        | Part::TicketRecords(_)
-        | Part::OldCodes(_)
-        | Part::ImportedTickets(_)
-        | Part::Orders(_)
-        | Part::Buyers(_)
-        | Part::Unpaid(_)
-        | Part::Instruments(_)
-        | Part::Attempts(_)
-        | Part::Postings(_)
-        | Part::Disputes(_)
-        | Part::Homes(_)
-        | Part::Counts(_)
-        | Part::EarlierTerms(_) => true,
-        Part::RemovedEvents(_)
-        | Part::Ended(_)
-        | Part::Closed(_)
-        | Part::Expired(_)
-        | Part::Refused(_)
-        | Part::Balances(_)
-        | Part::Outbox(_)
-        | Part::ArchiveMarks(_)
-        | Part::Drops(_)
-        | Part::LastTransaction(_)
-        | Part::Pending(_)
-        | Part::Prepared(_)
-        | Part::Decided(_)
-        | Part::ClosedSince(_)
-        | Part::StagedPiece(_) => false,
     }
 }

@@ -3,8 +3,8 @@
 use super::mark::{ArchiveMark, MarkState};
 use crate::due::Due;
 use crate::ids::{EventId, Timestamp};
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

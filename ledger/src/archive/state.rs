@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::mark::{ArchiveMark, MarkState};
 use crate::ids::EventId;
-use crate::part::{PART_ENTRIES_MAX, Part, RestoreEvent};
+use crate::part::RestoreEvent;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Archive {
@@ -45,19 +45,6 @@ impl Archive {
     pub(crate) fn is_dropped(&self, event: EventId) -> bool {
         let mark = self.mark(event);
         mark.is_some_and(|mark| mark.state == MarkState::Dropped)
-    }
-
-    /// The parts of a snapshot.
-    pub(crate) fn parts(&self) -> impl Iterator<Item = Part> + '_ {
-        let mut marks = self.marks();
-        let marks = std::iter::from_fn(move || {
-            let some: Vec<_> = marks.by_ref().take(PART_ENTRIES_MAX).collect();
-            (!some.is_empty()).then_some(Part::ArchiveMarks(some))
-        });
-        let drops = (self.drops > 0).then_some(Part::Drops(self.drops));
-        let staged = self.staged.values().flatten();
-        let staged = staged.map(|piece| Part::StagedPiece(Box::new(piece.clone())));
-        marks.chain(drops).chain(staged)
     }
 
     /// Whether the shard has never taken part in archiving, as below cluster version 5.

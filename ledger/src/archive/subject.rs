@@ -2,8 +2,8 @@
 
 use crate::command::Command;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
+use crate::state::Ledger;
 use crate::step::Step;
 
 #[derive(Clone, Copy, Debug)]

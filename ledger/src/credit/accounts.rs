@@ -56,10 +56,6 @@ impl Balances {
         balances.iter().map(|(account, amount)| (*account, *amount))
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     pub(crate) fn add(&mut self, account: Account, amount: u64) {
         if amount > 0 {
             let balance = self.0.entry(account).or_default();

@@ -8,10 +8,10 @@ use probes::planted;
 use super::accounts::{Account, Balances, OrderCredit};
 use crate::after_sale::kept_part;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 
 impl Order {
     /// The credit that is refunded for the seats in the mask `places`, after the fee.

@@ -2,11 +2,11 @@
 //!
 //! Orders keep their seats and the prices that were shown. A seat that an order has is taken out of the sale when it becomes free.
 
-use super::install::{may_follow, valid_rules, valid_sections};
+use super::validate::{may_follow, valid_rules, valid_sections};
 use crate::event::EventPlan;
 use crate::ids::Timestamp;
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::version;
 
 impl EventPlan {

@@ -3,9 +3,10 @@
 mod correct;
 mod install;
 mod remove;
+mod validate;
 mod waiting_room;
 
-pub(crate) use install::valid_sections;
+pub(crate) use validate::valid_sections;
 
 use crate::event::EventPlan;
 use crate::ids::Timestamp;

@@ -1,9 +1,8 @@
 //! Removes an event that was deleted from the catalogue, if this shard has nothing of it.
 
-use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 
 impl Ledger {
     pub(crate) fn remove_event(&mut self, event: EventId) -> Outcome {
@@ -16,27 +15,6 @@ impl Ledger {
         self.removed_events.insert(event);
         self.forget_event(event);
         Ok(Receipt::EventRemoved)
-    }
-
-    /// Removes an event of which the shard has no orders and no legs.
-    pub(crate) fn forget_event(&mut self, event: EventId) {
-        if let Some(at) = self
-            .events
-            .remove(&event)
-            .and_then(|it| it.waiting_room_due)
-        {
-            self.due.clear(at, Due::WaitingRoom(event));
-        }
-        self.orders.set_cancelled(event, false);
-        self.waiting_rooms.remove(&event);
-        self.earlier_terms.remove(&event);
-        self.buyers.forget_event(event);
-        self.quotas.forget_event(event);
-        self.unpaid.forget_event(event);
-        self.expired.forget_event(event);
-        self.doors.forget_event(event);
-        self.imported.forget_event(event);
-        self.seats.remove_event(event, &mut self.due);
     }
 
     /// Whether the shard has removed the event.

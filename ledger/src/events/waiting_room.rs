@@ -6,12 +6,12 @@
 use crate::change::Change;
 use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::queue::WaitingRoom;
 use crate::queue::beacon::Beacon;
 use crate::seats::Stock;
+use crate::state::Ledger;
 
 impl Ledger {
     pub(crate) fn join_queue(

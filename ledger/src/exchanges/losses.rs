@@ -6,10 +6,10 @@
 use super::link::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
 use crate::ids::*;
 use crate::journal::Account;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{Attempt, AttemptKey, AttemptState, DisputeStatus, RefundDetails, Share};
+use crate::state::Ledger;
 use crate::version;
 
 /// Ids of the disputes that stand for those of the old order.

@@ -86,10 +86,6 @@ impl DoorTable {
         events.iter().map(|(event, doors)| (*event, doors))
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     /// The number of a door, which is added if it is new. `None` if the event has too many.
     pub(super) fn number_of(&mut self, event: EventId, name: &Text) -> Option<DoorNo> {
         self.0.entry(event).or_default().number_of(name)

@@ -3,10 +3,10 @@
 use super::{ImportedRecord, ImportedTickets};
 use crate::change::Change;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::*;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::scan::ImportedTicket;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::ImportTickets`](crate::Command::ImportTickets).

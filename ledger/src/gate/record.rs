@@ -2,11 +2,11 @@
 
 use super::decide::{Effect, Question, decide};
 use crate::change::Change;
-use crate::ledger::Ledger;
 use crate::limits::{DOOR_NAME_BYTES_MAX, SCANS_PER_COMMAND_MAX};
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::scan::*;
 use crate::seats::TicketState;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::RecordScans`](crate::Command::RecordScans).

@@ -2,10 +2,10 @@
 
 use crate::change::Change;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::seats::TicketState;
 use crate::shard_generation;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::RenewTicket`](crate::Command::RenewTicket).

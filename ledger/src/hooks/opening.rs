@@ -3,9 +3,9 @@
 use crate::command::{OfficeOrder, OpenOrder, Want};
 use crate::event::{EventPlan, Sale};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::vouchers::Redemption;
 
 /// The rights of a new order beyond those of an ordinary buyer. Most orders have none.

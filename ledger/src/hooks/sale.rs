@@ -2,8 +2,8 @@
 
 use crate::after_sale::CheckedRefunds;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::mail::MailReason;
+use crate::state::Ledger;
 
 use crate::outcome::Rejection;
 

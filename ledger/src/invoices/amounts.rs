@@ -5,8 +5,8 @@ use probes::planted;
 use super::invoice::{Correction, ExactAmount, FurtherInvoice, Invoice, Issued};
 use crate::after_sale::kept_part;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
+use crate::state::Ledger;
 
 impl Invoice {
     /// The invoice that a correction belongs to, and what it takes back.
@@ -50,7 +50,7 @@ impl Ledger {
         let mut left = invoice.remainders(order, first);
         let mut excess = left.iter().sum::<u64>().saturating_sub(invoiced);
         let mut corrections = order.corrections().to_vec();
-        let series = self.invoices.entry(order.event).or_default();
+        let series = self.invoice_counts.entry(order.event).or_default();
         let issued = corrections.iter_mut().zip(&invoice.corrections).skip(first);
         for (stored, correction) in issued {
             let listed = invoice.corrected(order, correction);

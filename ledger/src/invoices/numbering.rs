@@ -11,8 +11,8 @@ use probes::planted;
 
 use super::invoice::{Correction, FurtherInvoice, Invoice, Issued};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::{Order, mask};
+use crate::state::Ledger;
 use crate::version;
 
 impl Order {
@@ -56,7 +56,7 @@ impl Ledger {
             return;
         }
         let event = self.events.get(&order.event);
-        let series = self.invoices.entry(order.event).or_default();
+        let series = self.invoice_counts.entry(order.event).or_default();
         let facts = event.map_or(0, |event| event.plan.rules.invoice_facts);
         order.set_invoice(Issued::next(&mut series.invoices, now), facts);
         planted!(InvoiceNumberSkipped => series.invoices += u32::from(id.0.is_multiple_of(8)));
@@ -76,7 +76,7 @@ impl Ledger {
         }
         let returned = places.unwrap_or_else(|| order.places_left());
         let invoices = order.save_invoice().seats();
-        let series = self.invoices.entry(order.event).or_default();
+        let series = self.invoice_counts.entry(order.event).or_default();
         let mut corrections = order.corrections().to_vec();
         for seats in &invoices {
             let seats = returned & seats;
@@ -118,7 +118,7 @@ impl Ledger {
             return;
         }
         let event = self.events.get(&order.event);
-        let series = self.invoices.entry(order.event).or_default();
+        let series = self.invoice_counts.entry(order.event).or_default();
         let follows_unsettled = order.has_unsettled_correction();
         let mut further = order.further_invoices().to_vec();
         further.push(FurtherInvoice {
@@ -135,17 +135,21 @@ impl Ledger {
     }
 
     /// Counts the invoice of an order that a snapshot contains.
-    pub(crate) fn count_invoice(&mut self, order: &Order) {
-        if let Some(invoice) = order.invoice()
+    pub(crate) fn count_invoice(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id)
+            && let Some(invoice) = order.invoice()
             && !planted!(InvoicesCountedAnew)
         {
-            self.invoices.entry(order.event).or_default().note(&invoice);
+            self.invoice_counts
+                .entry(order.event)
+                .or_default()
+                .note(&invoice);
         }
     }
 
     /// The last numbers of an event's invoices and corrections in this shard.
     pub fn last_invoices(&self, event: EventId) -> [u32; 2] {
-        let series = self.invoices.get(&event).copied().unwrap_or_default();
+        let series = self.invoice_counts.get(&event).copied().unwrap_or_default();
         [series.invoices, series.corrections]
     }
 }

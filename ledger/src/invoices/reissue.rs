@@ -2,9 +2,9 @@
 
 use super::invoice::{Issued, Reissue};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::INVOICE_RECIPIENTS_MAX;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::ReissueInvoices`](crate::Command::ReissueInvoices).
@@ -21,7 +21,7 @@ impl Ledger {
             return Err(Rejection::OrderInvalid);
         }
         let now = self.clock.now;
-        let series = self.invoices.entry(order.event).or_default();
+        let series = self.invoice_counts.entry(order.event).or_default();
         for (number, _) in (0..=u8::MAX).zip(left).filter(|(_, left)| *left > 0) {
             invoice.reissues.push(Reissue {
                 invoice: number,

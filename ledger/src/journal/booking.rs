@@ -5,10 +5,10 @@ use super::posting::{Account, Posting};
 use crate::change::Change;
 use crate::ids::*;
 use crate::invoices::Issued;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::LegSeats;
 use crate::payments::AttemptState;
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -9,9 +9,9 @@ use super::posting::{Account, Posting, PostingKind};
 use super::totals::Flow;
 use crate::exchanges::ExchangeLink;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::payments::{Attempt, AttemptState, DisputeStatus, PaymentKind};
+use crate::state::Ledger;
 
 /// Postings of one order while they are collected.
 struct Derived<'a> {

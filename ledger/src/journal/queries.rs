@@ -7,8 +7,8 @@ use super::index::{Entry, Index};
 use super::posting::Posting;
 use super::totals::Totals;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
+use crate::state::Ledger;
 
 /// The orders of an event in an index, by id.
 pub(crate) fn of_event(

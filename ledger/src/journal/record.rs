@@ -12,8 +12,8 @@ use super::posting::{Posting, PostingKind};
 use super::state::Before;
 use super::totals::{Flow, OrderMoney, Totals, unsigned};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

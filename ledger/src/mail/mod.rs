@@ -1,8 +1,8 @@
 //! Emails about orders: tickets, changes of the event, refunds. The ledger records which are due; a worker sends them.
 
-mod due_index;
+mod index;
 mod schedule;
 mod state;
 
-pub(crate) use due_index::DueIndex;
+pub(crate) use index::MailIndex;
 pub use state::{MailNumber, MailReason, MailResult, OrderMail};

@@ -8,9 +8,9 @@ use probes::planted;
 use super::state::{MailNumber, MailReason, MailResult, OrderMail};
 use crate::ids::*;
 use crate::journal::of_event;
-use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
@@ -34,8 +34,8 @@ impl Ledger {
                 }
             }
             order.mail = OrderMail::Due(reason);
-            self.mails_refused.remove(&(order.event, id));
-            self.mails_due.insert(order.event, slot);
+            self.mail_index.refused.remove(&(order.event, id));
+            self.mail_index.due.insert(order.event, slot);
         }
     }
 
@@ -50,12 +50,26 @@ impl Ledger {
         }
     }
 
+    /// Adds a restored order to the indexes of emails.
+    pub(crate) fn index_mail(&mut self, id: OrderId) {
+        if let Some(slot) = self.orders.find(&id) {
+            let order = self.orders.at(slot);
+            match order.mail {
+                OrderMail::Due(_) => self.mail_index.due.insert(order.event, slot),
+                OrderMail::Undeliverable => {
+                    self.mail_index.refused.insert((order.event, id));
+                }
+                OrderMail::None | OrderMail::Sent => {}
+            }
+        }
+    }
+
     /// Removes an order that is about to be deleted from the indexes of emails.
     pub(crate) fn forget_mail(&mut self, id: OrderId) {
         if let Some(slot) = self.orders.find(&id) {
             let event = self.orders.at(slot).event;
-            self.mails_due.remove(event, slot);
-            self.mails_refused.remove(&(event, id));
+            self.mail_index.due.remove(event, slot);
+            self.mail_index.refused.remove(&(event, id));
         }
     }
 
@@ -85,9 +99,9 @@ impl Ledger {
                     false => OrderMail::Undeliverable,
                 };
                 if !result.is_sent {
-                    self.mails_refused.insert((order.event, order.id));
+                    self.mail_index.refused.insert((order.event, order.id));
                 }
-                self.mails_due.remove(order.event, slot);
+                self.mail_index.due.remove(order.event, slot);
             }
         }
         Ok(Receipt::Acknowledged)
@@ -101,13 +115,13 @@ impl Ledger {
 
     /// The events for which [`Self::mails_due_of`] can have orders.
     pub fn events_with_mails_due(&self) -> impl Iterator<Item = EventId> {
-        self.mails_due.events()
+        self.mail_index.due.events()
     }
 
     /// Those of [`Self::mails_due`] that belong to an event.
     pub fn mails_due_of(&self, event: EventId) -> impl Iterator<Item = (&Order, MailReason)> {
         let is_withheld = self.closed_since.is_some() || self.archive.is_sealed(event);
-        let slots = (!is_withheld).then(|| self.mails_due.of_event(event));
+        let slots = (!is_withheld).then(|| self.mail_index.due.of_event(event));
         let slots = slots.into_iter().flatten();
         let orders = slots.filter_map(|slot| self.orders.try_at(slot));
         orders.filter_map(|order| match order.mail {
@@ -118,10 +132,10 @@ impl Ledger {
 
     /// Orders of an event whose latest mail could not be delivered, by id.
     pub fn mails_refused(&self, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
-        of_event(&self.mails_refused, event)
+        of_event(&self.mail_index.refused, event)
     }
 
     pub fn mails_due_count(&self) -> usize {
-        self.mails_due.count()
+        self.mail_index.due.count()
     }
 }

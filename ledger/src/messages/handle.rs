@@ -3,11 +3,11 @@
 use probes::planted;
 
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::MESSAGES_PER_DELIVERY_MAX;
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::seats::Stock;
+use crate::state::Ledger;
 
 impl Ledger {
     pub(crate) fn deliver(

@@ -4,10 +4,10 @@ use crate::buyers::BuyerKey;
 use crate::command::{LegWant, OfficeOrder, OpenOrder, Want};
 use crate::event::EventPlan;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::{OFFICE_HOLD_MS_MAX, SEATS_PER_ORDER_MAX};
 use crate::orders::{Admission, check_group_legs, check_order};
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -5,8 +5,8 @@
 
 use crate::change::Change;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -4,10 +4,10 @@ use super::commands::PayOut;
 use super::till::{OfficeWay, Till};
 use crate::ids::*;
 use crate::journal::{Account, PostingKind};
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{AttemptKey, AttemptState};
+use crate::state::Ledger;
 use crate::version;
 
 /// Money that is owed to the buyer of an order.

@@ -4,11 +4,11 @@ use super::commands::{OfficeRefund, RefundScope};
 use crate::after_sale::Fee;
 use crate::ids::*;
 use crate::journal::{Cause, Posting, PostingKind, Totals};
-use crate::ledger::Ledger;
 use crate::mail::MailReason;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{AttemptKey, AttemptState, place_mask, seats_of_tickets, unreturned_seats};
+use crate::state::Ledger;
 use crate::version;
 
 /// The highest amounts for the scopes of a refund, in minor units. Credit is also limited by the buyer's balance.

@@ -5,21 +5,21 @@
 
 use crate::command::{CloseReason, OpenOrder};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::mail::OrderMail;
 use crate::orders::{ClosedOrder, Order, OrderState, ProviderTime};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
     /// An expired reservation as it was last held. `None` if a repeated request has opened an order with its id since.
     pub fn expired_reservation(&self, id: OrderId) -> Option<&Order> {
-        let expired = self.expired.get(id)?;
+        let expired = self.expired_reservations.get(id)?;
         self.orders.get(&id).is_none().then_some(expired)
     }
 
     /// The expired reservations of an event, the earliest deadline first.
     pub fn expired_reservations_of(&self, event: EventId) -> impl Iterator<Item = &Order> {
-        let ids = self.expired.of_event(event);
+        let ids = self.expired_reservations.of_event(event);
         ids.filter_map(|id| self.expired_reservation(id))
     }
 
@@ -33,7 +33,7 @@ impl Ledger {
         if !order.is_by_office() || self.version < version::RESERVATIONS_RENEWED {
             return;
         }
-        self.expired.remove(order.id);
+        self.expired_reservations.remove(order.id);
         let has_lapsed = matches!(
             why,
             CloseReason::Expired | CloseReason::Declined | CloseReason::PaymentCancelled
@@ -61,14 +61,14 @@ impl Ledger {
             saved.shown_prices = prices;
         }
         if let Some(expired) = Order::restored(&saved) {
-            self.expired.insert(expired);
+            self.expired_reservations.insert(expired);
         }
     }
 
     /// Ends an expired reservation that another order continues, and returns whether there was one. It is a closed order for another
     /// retention period, so that the request can be repeated.
     pub(crate) fn close_expired(&mut self, id: OrderId, now: Timestamp) -> bool {
-        let Some(order) = self.expired.remove(id) else {
+        let Some(order) = self.expired_reservations.remove(id) else {
             return false;
         };
         self.closed

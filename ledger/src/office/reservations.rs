@@ -6,11 +6,11 @@
 use crate::command::{CloseReason, OfficeOrder, OpenOrder, VoucherCode};
 use crate::event::EventPlan;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::OFFICE_HOLD_MS_MAX;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::seats::SeatMask;
+use crate::state::Ledger;
 use crate::version;
 use crate::vouchers::VoucherUse;
 

@@ -9,9 +9,9 @@ use crate::buyers::BuyerKey;
 use crate::change::OrderRef;
 use crate::command::SplitOrder;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::{Order, Part, RemoteLegs, mask};
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 use crate::version;
 use crate::vouchers::VoucherUse;
 

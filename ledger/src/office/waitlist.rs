@@ -6,8 +6,8 @@ use probes::planted;
 use crate::command::{OpenOrder, Want};
 use crate::event::EventPlan;
 use crate::ids::SectionNo;
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::version;
 use crate::vouchers::Redemption;
 

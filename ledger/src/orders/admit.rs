@@ -5,8 +5,8 @@ use crate::buyers::{BuyerKey, Session};
 use crate::command::{OpenOrder, Pass};
 use crate::hooks::Privileges;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::version;
 
 /// The terms of an order that has passed the checks.

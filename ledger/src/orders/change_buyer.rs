@@ -9,9 +9,9 @@ use crate::buyers::BuyerKey;
 use crate::change::OrderRef;
 use crate::command::{ChangeBuyer, CloseReason};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
 use crate::quota::Counter;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer).

@@ -8,9 +8,9 @@ use crate::change::Change;
 use crate::command::CloseReason;
 use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
@@ -42,7 +42,7 @@ impl Ledger {
 
     /// Ends an unpaid order. The caller is responsible for its payment.
     pub(crate) fn end_order(&mut self, id: OrderId, why: CloseReason, now: Timestamp) {
-        self.forget_mail(id);
+        self.forget_closed_order(id);
         let Some(order) = self.orders.remove(&id) else {
             return;
         };
@@ -50,7 +50,6 @@ impl Ledger {
             self.due.clear(at, Due::Order(id));
         }
         self.count_unpaid(&order, why, now);
-        self.instruments.forget(id);
         self.on_order_closed(&order);
         self.release_legs(&order, now);
         self.record_change(Change::OrderClosed {

@@ -9,8 +9,8 @@ use super::OrderState;
 use crate::buyers::BuyerKey;
 use crate::command::{CloseReason, OpenOrder};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -5,9 +5,9 @@ use super::OrderState;
 use crate::command::CloseReason;
 use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::DEADLINES_PER_TICK_MAX;
 use crate::outcome::{Outcome, Receipt};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles a bounded number of passed deadlines in the order of the due index.

@@ -10,11 +10,11 @@ use probes::planted;
 use crate::change::Change;
 use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::{HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS, OUTAGE_MS_MIN};
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt};
 use crate::seats::LegState;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Extends every hold that was live at `before`, the last time before the outage.

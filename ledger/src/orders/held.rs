@@ -5,9 +5,9 @@ use super::{Order, OrderState};
 use crate::change::Change;
 use crate::command::{CloseReason, HoldLeg};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::outcome::{HeldLeg, OrderPhase, Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles the API server's report that legs are held.

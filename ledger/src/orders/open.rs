@@ -15,9 +15,9 @@ use crate::change::{Change, OrderRef};
 use crate::command::{CloseReason, HoldLeg, OpenOrder};
 use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::PASS_DURATION_MS;
 use crate::outcome::{HeldLeg, Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -7,9 +7,9 @@ use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::due::Due;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{HeldLeg, LegSeats, Receipt, Rejection};
 use crate::seat_list::SeatList;
+use crate::state::Ledger;
 use crate::vouchers::VoucherUse;
 
 /// Some seats of an order, leg by leg.

@@ -3,9 +3,9 @@
 use super::{Order, SeatPrice};
 use crate::event::EventPlan;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::HeldLeg;
 use crate::seats::SeatMask;
+use crate::state::Ledger;
 use crate::vouchers::VoucherUse;
 
 impl Order {

@@ -9,8 +9,8 @@ use super::closed::request_hash;
 use super::refused::RefusedOrder;
 use crate::command::OpenOrder;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -9,9 +9,9 @@ use crate::change::OrderRef;
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::hooks::Privileges;
 use crate::ids::{Generation, LegKey, SeatNo, SectionKey, ShardId, Timestamp};
-use crate::ledger::Ledger;
 use crate::outcome::{HeldLeg, Rejection};
 use crate::seats::{LegState, SeatMask};
+use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, by_shard};
 
 /// The legs that other shards have granted.

@@ -1,14 +1,14 @@
-//! Deadlines of orders after a reset of the clock (`reset_clock.rs`).
+//! Deadlines of orders after a reset of the clock (`state/reset_clock.rs`).
 
 use super::{Order, OrderState, ProviderTime};
 use crate::change::Change;
 use crate::clock::Rewind;
-use crate::ledger::Ledger;
 use crate::limits::{
     BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_UNKNOWN_TIMEOUT_MS,
     PINNING_TIMEOUT_MS,
 };
 use crate::payment::BuyerAction;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Legs keep their later deadlines, because the order's own one ends them.
@@ -29,11 +29,6 @@ impl Ledger {
                 self.feed.record(&mut self.seats.changes, moved);
             }
         }
-        let to = rewind.to;
-        self.closed
-            .change_all(|order| order.closed_at = order.closed_at.min(to));
-        self.refused
-            .change_all(|order| order.refused_at = order.refused_at.min(to));
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::{Order, OrderState};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::SetTicketTypes`](crate::Command::SetTicketTypes).

@@ -9,7 +9,6 @@ use super::attempt::{AttemptKey, AttemptState};
 use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::{
     BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_ATTEMPTS_MAX,
     PAYMENT_METHOD_BYTES_MAX, PAYMENT_UNKNOWN_TIMEOUT_MS,
@@ -17,6 +16,7 @@ use crate::limits::{
 use crate::orders::OrderState;
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{BuyerAction, PaymentResult};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

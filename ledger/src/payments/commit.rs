@@ -5,11 +5,11 @@ use probes::planted;
 use crate::change::Change;
 use crate::command::{CloseReason, Command};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::PINNING_TIMEOUT_MS;
 use crate::message::Message;
 use crate::orders::OrderState;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 
 impl Ledger {
     /// THE COMMIT POINT: one log entry of the home shard decides that the whole order is sold (P2).

@@ -10,7 +10,6 @@ use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::journal::Account;
-use crate::ledger::Ledger;
 use crate::limits::{
     DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX,
 };
@@ -18,6 +17,7 @@ use crate::mail::MailReason;
 use crate::message::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 /// Keeps sums of disputes from overflowing. Minor units.

@@ -2,7 +2,7 @@
 //!
 //! Each payment [`Attempt`] is stored apart from its order, because the order may end before the money is
 //! settled. The pending call to the provider follows from the attempt's state alone. A new leader therefore
-//! only reads [`Ledger::payments_due`](crate::ledger::Ledger::payments_due).
+//! only reads [`Ledger::payments_due`](crate::Ledger::payments_due).
 //!
 //! ```text
 //!  Authorizing ──done──► Capturing ──done──► Captured ──StartRefund──► Refunding ──done──► Refunded

@@ -7,11 +7,11 @@ use crate::after_sale::{Fee, kept_part};
 use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::seats::SeatMask;
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

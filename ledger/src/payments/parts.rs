@@ -7,9 +7,9 @@ use super::kind::PaymentKind;
 use super::rare_fields::{RareFields, RefundDetails};
 use super::table::Payments;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::text::Text;
 use crate::version;
 

@@ -13,12 +13,12 @@ use super::table::keys_of_order;
 use super::unclaimed::unclaimed_receipt;
 use crate::ids::*;
 use crate::journal::Account;
-use crate::ledger::Ledger;
 use crate::limits::*;
 use crate::mail::{MailReason, OrderMail};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{PaymentResult, PaymentStep};
+use crate::state::Ledger;
 use crate::version;
 
 impl Attempt {

@@ -9,12 +9,12 @@ use super::rare_fields::{RareFields, RefundDetails};
 use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::*;
 use crate::message::Message;
 use crate::orders::OrderState;
 use crate::outcome::{Outcome, Rejection};
 use crate::quota::Counter;
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

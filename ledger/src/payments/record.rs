@@ -6,11 +6,11 @@ use super::unclaimed::unclaimed_receipt;
 use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::*;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{PaymentDue, PaymentResult, PaymentStep};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

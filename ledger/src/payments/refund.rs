@@ -4,9 +4,9 @@ use super::attempt::{AttemptKey, AttemptState};
 use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {

@@ -19,9 +19,9 @@ use super::table::keys_of_order;
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::journal::{Account, Posting, PostingKind};
-use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 use crate::version;
 
 /// What the sum of a payment's refunds means.

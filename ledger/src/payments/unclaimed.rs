@@ -10,9 +10,9 @@ use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
 use crate::command::CloseReason;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{OrderPhase, Outcome, Receipt, Rejection};
 use crate::payment::{PaymentResult, PaymentStep};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Makes the return of a payment pending. The worker looks the payment up first, because the report may be wrong,

@@ -3,10 +3,10 @@
 use probes::planted;
 
 use crate::ids::{BuyerId, EventId, ShardId};
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::outcome::Rejection;
 use crate::quota::{Claimant, Counter};
+use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step};
 
 impl Ledger {

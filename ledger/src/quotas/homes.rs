@@ -7,10 +7,10 @@ use probes::planted;
 
 use crate::command::Command;
 use crate::ids::{EventId, ShardId};
-use crate::ledger::Ledger;
 use crate::limits::CLAIMS_PER_COMMAND_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::quota::{Claimant, Counter};
+use crate::state::Ledger;
 
 impl Ledger {
     /// `None` if this shard has not applied a claim of the claimant.

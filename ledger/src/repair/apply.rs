@@ -4,13 +4,13 @@ use crate::after_sale::{Fee, WHOLE};
 use crate::archive::Subject;
 use crate::command::{CloseReason, HoldLeg, RepairStep};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::limits::{PAYMENT_ATTEMPTS_MAX, PROVIDER_REFERENCE_BYTES_MAX};
 use crate::message::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::payments::{AttemptKey, AttemptState};
 use crate::seats::LegState;
+use crate::state::Ledger;
 use crate::transactions::Lock;
 use crate::{shard_generation, version};
 

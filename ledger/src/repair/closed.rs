@@ -5,12 +5,11 @@ use probes::planted;
 use crate::command::Command;
 use crate::event::Sale;
 use crate::feed::Feed;
-use crate::ids::{Generation, OrderId, Timestamp};
-use crate::ledger::Ledger;
+use crate::ids::{OrderId, Timestamp};
 use crate::limits::PAYMENT_UNKNOWN_TIMEOUT_MS;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Receipt, Rejection};
-use crate::payments::AttemptKey;
+use crate::state::Ledger;
 use crate::{shard_generation, version};
 
 impl Ledger {
@@ -26,35 +25,9 @@ impl Ledger {
 
     /// Turns a copy of a lost shard into the first state of a later generation. The feed reports nothing about it.
     pub fn begin_generation(&mut self, generation: u8) {
-        let base = shard_generation::base(generation);
         self.set_version(version::REPAIRS);
-        self.closed_since.get_or_insert(self.clock.now);
-        self.feed = Feed::restored(base);
-        let (_, hold_ms_longest) = self.seats.marks();
-        self.seats.restore_marks(Generation(base), hold_ms_longest);
-        for event in self.seats.event_ids() {
-            if let Some(mut saved) = self.seats.save_event(event) {
-                saved.revisions.fill(base);
-                self.seats.restore_event(&saved, &mut self.due);
-            }
-        }
-        for event in self.archive.sealed().clone() {
-            self.suspend_deadlines(event);
-        }
-        // The shard's messages to itself lack nothing. Their numbers change, so that no replica of the old generation can add any.
-        let (own, epoch) = (self.shard, 2 * generation);
-        let received = self.inboxes.last(own);
-        self.inboxes
-            .restore(own, shard_generation::rebase(received, epoch));
-        self.outboxes.restart(own, epoch, received, |_| true);
-        // They may have been committed, so they are not aborted. `messages.rs` decides about their steps.
-        self.transactions.pending.clear();
-        self.transactions.subjects.clear();
-        self.transactions.last = base;
-        let unfinished: Vec<AttemptKey> = self.payments.unfinished().collect();
-        for key in unfinished {
-            self.payments.change(key, |attempt| attempt.unknown = true);
-        }
+        self.feed = Feed::restored(shard_generation::base(generation));
+        self.begin_generation_of_tables(generation);
     }
 
     /// Refuses what a closed shard could decide wrongly.

@@ -10,11 +10,11 @@ use probes::planted;
 use super::shards::{Round, Shards};
 use crate::command::{HoldLeg, RepairStep, Want};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{HeldLeg, LegSeats};
 use crate::seats::{Leg, LegState, SeatMask, TicketState, ticket_id};
+use crate::state::Ledger;
 
 /// Frees the legs that no order has.
 pub(super) fn free_orphans(shards: &Shards<'_>, round: &mut Round) {

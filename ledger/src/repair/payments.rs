@@ -7,10 +7,10 @@ use super::shards::{Round, Shards};
 use crate::command::RepairStep;
 use crate::event::Sale;
 use crate::ids::{EventId, LegKey, OrderId};
-use crate::ledger::Ledger;
 use crate::limits::LEGS_PER_ORDER_MAX;
 use crate::payments::PaymentKind;
 use crate::seats::Leg;
+use crate::state::Ledger;
 
 /// A payment whose money the provider has reserved or taken, or may still reserve.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use super::{counters, legs, messages, payments, standing};
 use crate::command::RepairStep;
 use crate::event::EventPlan;
 use crate::ids::ShardId;
-use crate::ledger::Ledger;
 use crate::quota::Claimant;
+use crate::state::Ledger;
 
 /// The shard that decides about the home of a buyer or card.
 pub type Registrar = fn(&EventPlan, Claimant) -> ShardId;

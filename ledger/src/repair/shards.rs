@@ -6,10 +6,10 @@ use super::finding::Finding;
 use crate::command::RepairStep;
 use crate::event::EventPlan;
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::message::Message;
 use crate::orders::Order;
 use crate::seats::{Leg, LegState};
+use crate::state::Ledger;
 
 /// One round of a repair. Its findings have to take effect before its steps, which are applied in order.
 #[derive(Debug, Default)]

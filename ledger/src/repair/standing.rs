@@ -4,8 +4,8 @@ use super::finding::Finding;
 use super::shards::{Round, Shards};
 use crate::event::Layout;
 use crate::ids::{SectionKey, SectionNo};
-use crate::ledger::Ledger;
 use crate::seats::{Leg, LegState};
+use crate::state::Ledger;
 
 pub(super) fn compare(shards: &Shards<'_>, round: &mut Round) {
     for ledger in shards.closed() {

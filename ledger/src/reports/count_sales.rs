@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 
 use super::takings::{Sold, Takings, minute_of};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::mail::MailReason;
 use crate::orders::Order;
 use crate::payments::AttemptState;
 use crate::seats::SeatMask;
+use crate::state::Ledger;
 
 /// Bounds the search for tickets that are still to be emailed.
 const MAILS_SCANNED_MAX: usize = 1_000;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::ids::*;
-use crate::ledger::Ledger;
+use crate::state::Ledger;
 
 impl Ledger {
     /// The card, or another payment instrument, of each order of these events that has one. Only for orders of this home shard.

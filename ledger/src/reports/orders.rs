@@ -1,10 +1,10 @@
 //! Queries over the orders of an event, for reports and for refunds after its cancellation.
 
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::OrderPhase;
 use crate::slab::PART_RECORDS;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Visits one part of the orders that are not closed, in no particular order. Returns `false` after the last part. The caller lets

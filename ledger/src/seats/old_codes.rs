@@ -9,8 +9,8 @@ use super::legs::{LegRecord, LegState};
 use super::seat::LegNo;
 use super::{Leg, Ticket};
 use crate::ids::{Generation, TicketId};
-use crate::ledger::Ledger;
-use crate::snapshot::PART_ENTRIES_MAX;
+use crate::part::PART_ENTRIES_MAX;
+use crate::state::Ledger;
 use crate::version;
 
 /// The tickets of a shard at the moment when its codes became keyed. Empty if it had none.

@@ -1,4 +1,4 @@
-//! Deadlines of seats after a reset of the clock (`reset_clock.rs`).
+//! Deadlines of seats after a reset of the clock (`state/reset_clock.rs`).
 
 use std::collections::BTreeSet;
 

@@ -2,9 +2,9 @@
 
 use super::on_sale::OnSale;
 use super::{Counts, SeatStatus, SeatTable, Section};
-use crate::Ledger;
 use crate::event::EventPlan;
 use crate::ids::*;
+use crate::state::Ledger;
 
 /// It has no method about legs or tickets, which a [`SeatsCopy`] lacks.
 #[derive(Clone, Copy)]

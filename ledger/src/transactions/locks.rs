@@ -3,8 +3,8 @@
 use super::Lock;
 use crate::archive::Subject;
 use crate::command::Command;
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 
 impl Ledger {
     pub(crate) fn check_locks(&self, command: &Command) -> Result<(), Rejection> {

@@ -2,8 +2,8 @@
 
 use crate::ids::{ShardId, Timestamp};
 use crate::journal::Cause;
-use crate::ledger::Ledger;
 use crate::message::Message;
+use crate::state::Ledger;
 use crate::step::{Answer, Step};
 use crate::transaction::Prepared;
 

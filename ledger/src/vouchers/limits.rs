@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::{Voucher, VoucherCode};
 use crate::ids::{BuyerId, EventId};
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::Rejection;
 use crate::quota::Counter;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Tickets for which a code is still good.

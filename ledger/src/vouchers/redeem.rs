@@ -8,10 +8,10 @@ use super::voucher_use::VoucherUse;
 use crate::command::{OpenOrder, Want};
 use crate::event::{EventPlan, Sale};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{LegSeats, Outcome, Rejection};
 use crate::seats::SeatMask;
+use crate::state::Ledger;
 use crate::version;
 
 /// A voucher with which an order is opened.

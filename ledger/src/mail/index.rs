@@ -1,8 +1,16 @@
-//! Index of the orders about which an email is due, by event. It follows from the orders.
+//! Indexes of the orders by the state of their latest email. They follow from the orders.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::ids::EventId;
+use crate::ids::{EventId, OrderId};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MailIndex {
+    /// The orders about which an email is due.
+    pub(crate) due: DueIndex,
+    /// The orders whose latest email could not be delivered.
+    pub(crate) refused: BTreeSet<(EventId, OrderId)>,
+}
 
 /// Slots of orders, without empty sets.
 #[derive(Clone, Debug, Default)]

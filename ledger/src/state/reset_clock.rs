@@ -11,9 +11,9 @@
 //!
 //! The command walks over all orders, buyers and payments once, which is acceptable for a repair.
 
+use super::{Ledger, tables};
 use crate::clock::Rewind;
-use crate::ids::{EventId, Timestamp};
-use crate::ledger::Ledger;
+use crate::ids::Timestamp;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::version;
 
@@ -27,29 +27,8 @@ impl Ledger {
         if to >= from {
             return Ok(Receipt::ClockReset);
         }
-        let rewind = Rewind { from, to };
-        self.rewind_orders(rewind);
-        self.transactions.rewind(rewind);
-        self.rewind_return_terms(rewind);
-        let sealed = self.archive.sealed();
-        self.seats.rewind(rewind, sealed, &mut self.due);
-        self.payments.rewind(rewind);
-        self.unpaid.rewind(rewind, sealed);
-        let is_open = |event: &EventId| !sealed.contains(event);
-        for event in self.events.keys().copied().filter(is_open) {
-            for (key, mut buyer) in self.buyers.sorted_of(event).collect::<Vec<_>>() {
-                if let Some(session) = &mut buyer.session {
-                    session.until = rewind.keep_remaining(session.until);
-                    self.buyers.set(key, buyer);
-                }
-            }
-        }
-        let events: Vec<EventId> = self.waiting_rooms.keys().copied().filter(is_open).collect();
-        for event in events {
-            if let Some(room) = self.waiting_rooms.get_mut(&event) {
-                room.rewind(to);
-            }
-            self.schedule_waiting_room(event, to);
+        for rewind in tables().filter_map(|table| table.rewind) {
+            rewind(self, Rewind { from, to });
         }
         Ok(Receipt::ClockReset)
     }

@@ -1,0 +1,82 @@
+//! [`Ledger::apply`], and the work before and after every command.
+
+use crate::command::{Command, Stamp};
+use crate::ids::Timestamp;
+use crate::journal::Cause;
+use crate::outcome::{Outcome, Receipt};
+use crate::payments::AttemptKey;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// Applies one command. The same commands with the same stamps always give the same outcomes and state.
+    ///
+    /// # Errors
+    ///
+    /// A [`Rejection`] means that the command changed nothing but the clock.
+    pub fn apply(&mut self, stamp: Stamp, command: &Command) -> Outcome {
+        let before = self.clock.now;
+        let now = self.clock.advance(stamp.at);
+        self.entropy = stamp.entropy;
+        if self.closed_since.is_none() {
+            self.forget_ended_orders(now);
+        }
+        self.transactions.forget_old_outcomes(now);
+        let outcome = self.run(command, stamp.at, before);
+        self.applied += 1;
+        if cfg!(debug_assertions) {
+            self.check_invariants_sampled();
+        }
+        outcome
+    }
+
+    /// Decides a command, and completes or drops what follows from its changes.
+    pub(crate) fn run(
+        &mut self,
+        command: &Command,
+        stamped: Timestamp,
+        before: Timestamp,
+    ) -> Outcome {
+        let checkpoint = self.feed.checkpoint();
+        let outcome = self.decide(command, stamped, before, self.clock.now);
+        if outcome.is_err() {
+            self.forget_changed_counters();
+        }
+        self.complete_changes(Cause::of(command));
+        if outcome.is_err() {
+            self.feed.roll_back(checkpoint, &mut self.seats.changes);
+        }
+        self.end_run(command, outcome)
+    }
+
+    /// Blocks freed seats again, and records the postings, facts and counts of the changes so far.
+    pub(crate) fn complete_changes(&mut self, cause: Cause) {
+        self.seats.settle();
+        if !self.journal.open.is_empty() {
+            self.finish_postings(cause);
+        }
+        self.feed.record_all(&mut self.seats.changes);
+        self.report_counts();
+    }
+
+    pub(crate) fn set_version(&mut self, version: u16) -> Receipt {
+        self.record_old_codes(version);
+        self.store_unfinished_postings(version);
+        self.version = self.version.max(version);
+        Receipt::VersionSet {
+            version: self.version,
+        }
+    }
+
+    fn forget_ended_orders(&mut self, now: Timestamp) {
+        self.refused.prune(now, |_| {});
+        let payments = &mut self.payments;
+        self.closed.prune(now, |closed| {
+            for attempt in 1..=closed.attempts {
+                payments.remove_settled(AttemptKey {
+                    order: closed.id,
+                    attempt,
+                });
+            }
+        });
+    }
+}

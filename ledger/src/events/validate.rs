@@ -1,0 +1,90 @@
+//! Checks of an event's plan against the limits, and against its earlier version.
+
+use crate::event::{DrawRules, EventRules, Grid, Layout, SectionPlan};
+use crate::ids::SeatNo;
+use crate::limits::*;
+use crate::vouchers::{Voucher, VoucherCodes};
+
+/// Whether all sections keep to the limits. Sections that do not must not be installed.
+pub(crate) fn valid_sections(sections: &[SectionPlan]) -> bool {
+    !sections.is_empty()
+        && sections.len() <= SECTIONS_PER_EVENT_MAX
+        && sections.iter().all(valid_section)
+}
+
+fn valid_section(section: &SectionPlan) -> bool {
+    section.type_prices.len() < TICKET_TYPES_MAX
+        && match &section.layout {
+            Layout::Seated(grid) => valid_grid(grid),
+            Layout::Standing { capacity } => (1..=STANDING_CAPACITY_MAX).contains(capacity),
+        }
+}
+
+fn valid_grid(grid: &Grid) -> bool {
+    let cells = grid.cells();
+    let listed = |seats: &[SeatNo]| {
+        seats.windows(2).all(|pair| pair[0] < pair[1])
+            && seats.last().is_none_or(|last| u32::from(last.0) < cells)
+    };
+    (1..=SEATS_PER_SECTION_MAX).contains(&cells)
+        && [&grid.blocked, &grid.accessible, &grid.absent]
+            .into_iter()
+            .all(|seats| listed(seats))
+        && (grid.absent.len() as u32) < cells
+        && grid.best_row < grid.rows
+        && grid
+            .blocked
+            .iter()
+            .chain(&grid.accessible)
+            .all(|seat| grid.has_seat(*seat))
+}
+
+pub(super) fn valid_rules(rules: &EventRules) -> bool {
+    (HOLD_MS_MIN..=HOLD_MS_MAX).contains(&rules.hold_ms)
+        && (1..=SEATS_PER_ORDER_MAX).contains(&rules.order_seats_max)
+        && rules.buyer_seats_max >= 1
+        && rules.release_window_ms <= RELEASE_WINDOW_MS_MAX
+        && rules.currency.iter().all(u8::is_ascii_uppercase)
+        && match rules.queue.as_ref().map(|queue| &queue.draw) {
+            Some(DrawRules::Secret { public_value, .. }) => {
+                public_value.len() <= PUBLIC_VALUE_BYTES_MAX
+            }
+            Some(DrawRules::Public { .. }) | None => true,
+        }
+        && valid_vouchers(&rules.vouchers)
+        && rules.after_sale.is_valid()
+}
+
+fn valid_vouchers(vouchers: &[Voucher]) -> bool {
+    let seats = vouchers.iter().flat_map(|voucher| &voucher.seats);
+    let is_valid = |voucher: &Voucher| {
+        let code = match &voucher.codes {
+            VoucherCodes::Common(code) => code.len(),
+            VoucherCodes::Single { count, .. } if *count > SINGLE_CODES_MAX => return false,
+            VoucherCodes::Single { .. } => 0,
+        };
+        code.max(voucher.name.len()) <= VOUCHER_TEXT_BYTES_MAX
+    };
+    vouchers.len() <= VOUCHERS_PER_EVENT_MAX
+        && vouchers
+            .windows(2)
+            .all(|pair| pair[0].number < pair[1].number)
+        && vouchers.iter().all(is_valid)
+        && seats.map(|kept| kept.seats.len()).sum::<usize>() <= VOUCHER_SEATS_MAX
+}
+
+/// Whether `new` keeps what buyers rely on: the currency, the waiting room's shard, their homes, and what decides the draw.
+pub(super) fn may_follow(old: &EventRules, new: &EventRules) -> bool {
+    let draw = |rules: &EventRules| match rules.queue.as_ref().map(|queue| queue.draw.clone()) {
+        // Earlier releases let the public value change until the draw.
+        Some(DrawRules::Secret { secret, .. }) => Some(DrawRules::Secret {
+            secret,
+            public_value: Vec::new(),
+        }),
+        draw => draw,
+    };
+    old.currency == new.currency
+        && old.waiting_room_shard == new.waiting_room_shard
+        && old.claimed_homes == new.claimed_homes
+        && draw(old) == draw(new)
+}

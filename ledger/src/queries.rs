@@ -1,0 +1,202 @@
+//! Queries about the state of a shard, and access to its feed.
+
+use crate::buyers::{Buyer, BuyerKey};
+use crate::change::Change;
+use crate::due::Due;
+use crate::events::EventState;
+use crate::ids::*;
+use crate::limits::CLOCK_INTERVAL_MS_MAX;
+use crate::messages::Outbox;
+use crate::orders::{ClosedOrder, Order};
+use crate::payments::{Attempt, AttemptKey};
+use crate::queue::WaitingRoom;
+use crate::seats::{Counts, SeatTable, Tickets};
+use crate::state::Ledger;
+
+/// Number of entries in each table of a shard, for metrics.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sizes {
+    pub events: usize,
+    /// Legs that hold, pin or have bought seats.
+    pub legs: usize,
+    /// Void tickets included.
+    pub tickets: usize,
+    /// Orders that are not closed.
+    pub orders: usize,
+    /// Closed orders that are still remembered.
+    pub orders_closed: usize,
+    /// Refused orders that are still remembered.
+    pub orders_refused: usize,
+    pub buyers: usize,
+    /// Payment attempts.
+    pub payments: usize,
+    /// Unacknowledged messages.
+    pub messages: usize,
+    pub deadlines: usize,
+}
+
+impl Ledger {
+    /// When the leader should next propose a `Tick`; `None` while there is no deadline.
+    ///
+    /// While holds exist, this is at most [`CLOCK_INTERVAL_MS_MAX`] ahead, so that a larger gap in the clock
+    /// indicates an outage.
+    pub fn next_due(&self) -> Option<Timestamp> {
+        let all = [
+            self.due.next(),
+            self.refund_due(),
+            self.transactions.next_deadline(),
+        ];
+        let due = all.into_iter().flatten().min();
+        let due = due.filter(|_| self.closed_since.is_none())?;
+        let holds_exist = self
+            .due
+            .iter()
+            .any(|(_, due)| matches!(due, Due::Order(_) | Due::Leg(_)));
+        Some(if holds_exist {
+            due.min(self.clock.now.plus_ms(CLOCK_INTERVAL_MS_MAX))
+        } else {
+            due
+        })
+    }
+
+    pub fn shard(&self) -> ShardId {
+        self.shard
+    }
+
+    /// The cluster version by which this shard decides.
+    pub fn version(&self) -> u16 {
+        self.version
+    }
+
+    /// The ledger's clock: the latest stamp applied.
+    pub fn now(&self) -> Timestamp {
+        self.clock.now
+    }
+
+    pub fn event(&self, event: EventId) -> Option<&EventState> {
+        self.events.get(&event)
+    }
+
+    /// Whether the event's seats are in several shards, and commands can reach them.
+    pub(crate) fn is_spread(&self, event: EventId) -> bool {
+        self.has_transactions() && self.event(event).is_some_and(|it| it.plan.is_spread())
+    }
+
+    /// All installed events, by id.
+    pub fn events(&self) -> impl Iterator<Item = &EventState> + '_ {
+        self.events.values()
+    }
+
+    /// An order that is not closed.
+    pub fn order(&self, order: OrderId) -> Option<&Order> {
+        self.orders.get(&order)
+    }
+
+    /// A closed order, while it is remembered.
+    pub fn closed_order(&self, order: OrderId) -> Option<&ClosedOrder> {
+        self.closed.get(order)
+    }
+
+    /// The remembered closed orders, oldest first.
+    pub fn closed_orders(&self) -> impl Iterator<Item = &ClosedOrder> + '_ {
+        self.closed.iter()
+    }
+
+    /// Orders that are not closed, sorted by id on each call.
+    pub fn orders(&self) -> Vec<&Order> {
+        self.orders.sorted()
+    }
+
+    /// A buyer's used allowance and session at an event. Only the buyer's home shard knows them.
+    pub fn buyer(&self, event: EventId, buyer: BuyerId) -> Buyer {
+        self.buyers.get(BuyerKey { event, buyer })
+    }
+
+    /// Until when a buyer cannot open orders for an event because of unpaid ones. Only the buyer's home shard knows it.
+    pub fn paused_until(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
+        let key = BuyerKey { event, buyer };
+        self.unpaid.paused_until(key, self.clock.now)
+    }
+
+    /// A payment attempt of an order, by its number from 1.
+    pub fn attempt(&self, order: OrderId, attempt: u8) -> Option<&Attempt> {
+        self.payments.get(AttemptKey { order, attempt })
+    }
+
+    pub fn seats(&self) -> &SeatTable {
+        &self.seats
+    }
+
+    /// The tickets of this shard's seats.
+    pub fn tickets(&self) -> Tickets<'_> {
+        Tickets {
+            table: &self.tickets,
+            seats: &self.seats,
+        }
+    }
+
+    /// An event's waiting room; `None` if another shard keeps it.
+    pub fn waiting_room(&self, event: EventId) -> Option<&WaitingRoom> {
+        self.waiting_rooms.get(&event)
+    }
+
+    /// Unacknowledged messages to one shard.
+    pub fn outbox(&self, to: ShardId) -> Option<&Outbox> {
+        self.outboxes.get(to)
+    }
+
+    /// All outboxes by receiver, including empty ones and the one to this shard itself.
+    pub fn outboxes(&self) -> impl Iterator<Item = (ShardId, &Outbox)> + '_ {
+        self.outboxes.iter()
+    }
+
+    /// Number of the last message applied from a shard; 0 before the first.
+    pub fn received_through(&self, from: ShardId) -> u64 {
+        self.inboxes.last(from)
+    }
+
+    /// Seats of an event in this shard, by status.
+    pub fn counts(&self, event: EventId) -> Counts {
+        self.seats.counts(event)
+    }
+
+    pub fn sizes(&self) -> Sizes {
+        Sizes {
+            events: self.events.len(),
+            legs: self.seats.legs_count(),
+            tickets: self.tickets().len(),
+            orders: self.orders.len(),
+            orders_closed: self.closed.len(),
+            orders_refused: self.refused.len(),
+            buyers: self.buyers.len(),
+            payments: self.payments.len(),
+            messages: self.outboxes.iter().map(|(_, outbox)| outbox.len()).sum(),
+            deadlines: self.due.len(),
+        }
+    }
+
+    /// Number of commands ever applied; snapshots keep it.
+    pub fn applied(&self) -> u64 {
+        self.applied
+    }
+
+    /// Sets whether changes are buffered until [`Ledger::take_changes`]. Off by default and after a restore.
+    pub fn keep_changes(&mut self, keep: bool) {
+        self.feed.set_buffering(keep);
+    }
+
+    /// Removes and returns the buffered changes, oldest first. The last one has the number
+    /// [`Ledger::feed_sequence`].
+    pub fn take_changes(&mut self) -> std::vec::Drain<'_, Change> {
+        self.feed.drain()
+    }
+
+    /// Number of the last change ever recorded; 0 before the first.
+    pub fn feed_sequence(&self) -> u64 {
+        self.feed.recorded()
+    }
+
+    pub(crate) fn record_change(&mut self, change: Change) {
+        self.feed.record(&mut self.seats.changes, change);
+    }
+}

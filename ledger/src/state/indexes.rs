@@ -1,0 +1,55 @@
+//! The tables that follow from others, so that no snapshot contains them.
+
+use super::Ledger;
+use super::table::{Scope, Slice, Table, no_parts};
+use crate::ids::OrderId;
+
+/// Each table with deadlines restores, drops and rewinds its own entries.
+pub(super) const DUE: Table = Table {
+    save: no_parts,
+    digest: |ledger, digest| digest.put_all("due", ledger.due.iter()),
+    scope: Scope::Shard,
+    close: None,
+    dry_run: None,
+    rewind: None,
+    repair: None,
+};
+
+pub(super) const MAILS: Table = Table {
+    close: Some(Ledger::forget_mail),
+    ..of_orders(Ledger::index_mail, |ledger, slice| {
+        slice.orders.iter().for_each(|id| ledger.forget_mail(*id));
+    })
+};
+
+/// They also need the payments, so [`Ledger::count_order`] adds each order after the last part.
+pub(super) const TAKINGS: Table = of_orders(
+    |_, _| {},
+    |ledger, slice| drop(ledger.takings.remove(&slice.event)),
+);
+
+pub(super) const INVOICE_COUNTS: Table = of_orders(Ledger::count_invoice, |ledger, slice| {
+    ledger.invoice_counts.remove(&slice.event);
+});
+
+pub(super) const VOUCHER_USES: Table = of_orders(
+    |ledger, id| {
+        if let Some(order) = ledger.orders.get(&id) {
+            ledger.vouchers.add(order);
+        }
+    },
+    |ledger, slice| ledger.vouchers.forget_event(slice.event),
+);
+
+/// An index of orders, which is not hashed either. See [`Scope::Index`].
+const fn of_orders(add: fn(&mut Ledger, OrderId), drop: fn(&mut Ledger, &Slice)) -> Table {
+    Table {
+        save: no_parts,
+        digest: |_, _| {},
+        scope: Scope::Index { add, drop },
+        close: None,
+        dry_run: None,
+        rewind: None,
+        repair: None,
+    }
+}

@@ -1,0 +1,128 @@
+//! The state of one shard: the declaration of its tables (ADR 0129).
+//!
+//! A row is a field of [`Ledger`]. Snapshots, the digest, slices, the removal of events and orders, dry runs, resets of the clock and
+//! repairs all walk the rows. A row has one of two forms:
+//!
+//! | row | for |
+//! |---|---|
+//! | `field: Lists<OrderId, Entry> as Variant { name, since, rewind };` | a list for each order, or with `EventId` for each event. See [`Lists`] |
+//! | `field: Type => TABLE { Variant => restore, … };` | any other table. `TABLE` is a [`Table`], and `restore` adds one part to a ledger |
+//!
+//! `Variant` is a variant of [`Part`]. Tables are saved and restored from top to bottom, and dropped from bottom to top, so a row stands
+//! below those that it needs. A new row can stand anywhere else; moving an existing one changes snapshots and digests.
+
+#[macro_use]
+mod declare;
+mod digest;
+mod events;
+mod indexes;
+mod lists;
+mod money;
+mod orders;
+mod reset_clock;
+mod seats;
+mod shard;
+mod table;
+mod walk;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use self::lists::Lists;
+use self::table::{Scope, Table};
+use crate::after_sale::EarlierTerms;
+use crate::archive::Archive;
+use crate::buyers::{Buyers, UnpaidOrders};
+use crate::clock::Clock;
+use crate::credit::Balances;
+use crate::due::DueIndex;
+use crate::events::EventState;
+use crate::feed::Feed;
+use crate::gate::{DoorTable, ImportedTickets};
+use crate::ids::*;
+use crate::invoices::InvoiceCounts;
+use crate::journal::Journal;
+use crate::mail::MailIndex;
+use crate::messages::{Inboxes, Outboxes};
+use crate::office::ExpiredReservations;
+use crate::orders::{ClosedOrders, OrderTable, RefusedOrder, Remembered};
+use crate::part::{Content, Part, RestoreError};
+use crate::payments::{Dispute, Instruments, Payments};
+use crate::queue::WaitingRoom;
+use crate::quotas::Quotas;
+use crate::reports::Takings;
+use crate::seats::{SeatTable, TicketTable};
+use crate::transactions::Transactions;
+use crate::version;
+use crate::vouchers::VoucherUses;
+
+declare_tables! {
+    events: BTreeMap<EventId, EventState> => events::EVENTS { Event => events::restore_event };
+    /// Events that were removed. A late `InstallEvent` must not install them again.
+    removed_events: BTreeSet<EventId> => events::REMOVED { RemovedEvents => events::restore_removed };
+    /// The waiting rooms that this shard keeps.
+    waiting_rooms: BTreeMap<EventId, WaitingRoom> => events::WAITING_ROOMS {
+        WaitingRoom => events::restore_waiting_room,
+        Roster => events::restore_roster,
+    };
+
+    seats: SeatTable => seats::SEATS {
+        Legs => seats::restore_legs,
+        Ended => seats::restore_ended,
+        Tickets => seats::restore_tickets,
+    };
+    doors: DoorTable => seats::DOORS { Doors => seats::restore_doors };
+    tickets: TicketTable => seats::TICKETS {
+        TicketRecords => seats::restore_records,
+        OldCodes => seats::restore_old_codes,
+    };
+    imported: ImportedTickets => seats::IMPORTED { ImportedTickets => seats::restore_imported };
+
+    /// Orders of this home shard that are not closed, paid and refunded ones included.
+    orders: OrderTable => orders::ORDERS { Orders => orders::restore_orders };
+    closed: ClosedOrders => orders::CLOSED { Closed => orders::restore_closed };
+    expired_reservations: ExpiredReservations => orders::EXPIRED { Expired => orders::restore_expired };
+    refused: Remembered<RefusedOrder> => orders::REFUSED { Refused => orders::restore_refused };
+    buyers: Buyers => orders::BUYERS { Buyers => orders::restore_buyers };
+    unpaid: UnpaidOrders => orders::UNPAID { Unpaid => orders::restore_unpaid };
+
+    instruments: Instruments => money::INSTRUMENTS { Instruments => money::restore_instruments };
+    payments: Payments => money::PAYMENTS { Attempts => money::restore_attempts };
+    balances: Balances => money::BALANCES { Balances => money::restore_balances };
+    journal: Journal => money::JOURNAL { Postings => money::restore_postings };
+
+    /// Oldest first.
+    disputes: Lists<OrderId, Dispute> as Disputes { name: "disputes", since: version::JOURNAL, rewind: None };
+    /// Oldest first.
+    earlier_terms: Lists<EventId, EarlierTerms> as EarlierTerms {
+        name: "earlier terms", since: version::JOURNAL, rewind: Some(EarlierTerms::rewind),
+    };
+
+    archive: Archive => shard::ARCHIVE {
+        ArchiveMarks => shard::restore_marks,
+        Drops => shard::restore_drops,
+        StagedPiece => shard::restore_staged_piece,
+    };
+    quotas: Quotas => shard::QUOTAS { Homes => shard::restore_homes, Counts => shard::restore_counts };
+    transactions: Transactions => shard::TRANSACTIONS {
+        LastTransaction => shard::restore_last_transaction,
+        Pending => shard::restore_pending,
+        Prepared => shard::restore_prepared,
+        Decided => shard::restore_decided,
+    };
+    /// See [`Ledger::closed_since`].
+    closed_since: Option<Timestamp> => shard::CLOSED_SINCE { ClosedSince => shard::restore_closed_since };
+    outboxes: Outboxes => shard::OUTBOXES { Outbox => shard::restore_outbox };
+    inboxes: Inboxes => shard::INBOXES {};
+
+    due: DueIndex => indexes::DUE {};
+    mail_index: MailIndex => indexes::MAILS {};
+    /// The valid tickets of `orders`, by time and section.
+    takings: BTreeMap<EventId, Takings> => indexes::TAKINGS {};
+    /// The last numbers of invoices.
+    invoice_counts: InvoiceCounts => indexes::INVOICE_COUNTS {};
+    vouchers: VoucherUses => indexes::VOUCHER_USES {};
+}
+
+fn tables() -> impl DoubleEndedIterator<Item = &'static Table> {
+    TABLES.iter().map(|(_, table)| table)
+}

@@ -1,0 +1,82 @@
+//! Operations on all tables of a ledger.
+
+use super::table::{Scope, Slice};
+use super::{Ledger, tables};
+use crate::ids::{EventId, OrderId};
+use crate::part::Part;
+
+impl Ledger {
+    /// The parts of a snapshot after its head. A table is read when its first part is requested.
+    pub(crate) fn table_parts(&self) -> impl Iterator<Item = Part> + '_ {
+        tables().flat_map(move |table| (table.save)(self))
+    }
+
+    /// Adds the parts of an event's slice after its head.
+    pub(crate) fn add_slice(&self, event: EventId, parts: &mut Vec<Part>) {
+        let mut wanted = self.slice(event);
+        wanted.orders.sort_unstable();
+        for table in tables() {
+            if let Scope::Archived { slice, .. } = table.scope {
+                parts.extend(slice(self, &wanted));
+            }
+        }
+    }
+
+    /// Removes an event without holds, with all that follows from it.
+    pub(crate) fn forget_event(&mut self, event: EventId) {
+        let slice = self.slice(event);
+        for table in tables().rev() {
+            match table.scope {
+                Scope::Shard => {}
+                Scope::Archived { drop, .. }
+                | Scope::Discarded { drop }
+                | Scope::Index { drop, .. } => drop(self, &slice),
+            }
+        }
+    }
+
+    fn slice(&self, event: EventId) -> Slice {
+        let orders = self.orders_of(event).map(|order| order.id).collect();
+        Slice { event, orders }
+    }
+
+    /// Adds an order that has just been restored to the indexes.
+    pub(super) fn index_order(&mut self, id: OrderId) {
+        for table in tables() {
+            if let Scope::Index { add, .. } = table.scope {
+                add(self, id);
+            }
+        }
+    }
+
+    /// Removes an order that ends unpaid from the other tables.
+    pub(crate) fn forget_closed_order(&mut self, id: OrderId) {
+        for close in tables().filter_map(|table| table.close) {
+            close(self, id);
+        }
+    }
+
+    /// A ledger with these orders, their payments and their lists. It has no seats, events or buyers, so steps skip what concerns those.
+    ///
+    /// Each refund and each kept fee takes one of an order's few payment numbers, and how many a command needs depends on all of its
+    /// earlier steps. So the command first runs those steps on such a copy, and changes the ledger only if they succeed there.
+    pub(crate) fn dry_run_copy(&self, orders: impl IntoIterator<Item = OrderId>) -> Self {
+        let mut copy = Self::new(self.shard);
+        copy.version = self.version;
+        copy.clock = self.clock;
+        for order in orders.into_iter().filter_map(|id| self.orders.get(&id)) {
+            if copy.orders.get(&order.id).is_none() {
+                for add in tables().filter_map(|table| table.dry_run) {
+                    add(self, order, &mut copy);
+                }
+            }
+        }
+        copy
+    }
+
+    pub(crate) fn begin_generation_of_tables(&mut self, generation: u8) {
+        for repair in tables().filter_map(|table| table.repair) {
+            repair(self, generation);
+        }
+    }
+}
