@@ -13,9 +13,9 @@ use crate::events::EventState;
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
 use crate::payments::{AttemptKey, AttemptState, PaymentKind};
+use crate::quotas::VoucherUses;
 use crate::seats::{LegState, SeatStatus, Section, TicketState};
 use crate::state::Ledger;
-use crate::vouchers::VoucherUses;
 
 /// Number of entries below which a state is checked after every command.
 const SMALL_ENTRIES: usize = 2_000;

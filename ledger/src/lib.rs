@@ -5,27 +5,34 @@
 //! any point. Deliberately absent are async code, clocks, randomness, floats, iteration in hash order,
 //! encoding and I/O. Time and randomness arrive as data in the [`Stamp`].
 //!
-//! Files in this folder hold plain data types and collections. Folders hold the state of one area together
-//! with the `impl Ledger` blocks of the commands that change it:
+//! Files in this folder hold plain data types and collections. A folder holds the state of one area together with the `impl Ledger`
+//! blocks of the commands that change it. `xtask/tests/ledger_hooks.rs` reads the three tables below.
+//!
+//! # Core
+//!
+//! It stores and reads the plain values that side features keep in plans, commands and orders. It never calls a side feature, and
+//! never touches its tables (ADR 0129).
 //!
 //! | promise | where |
 //! |---|---|
-//! | P1 a seat is sold to at most one order | `seats/` |
-//! | P2 an order is all or nothing | `orders/`, `transactions/` |
-//! | P4 at most one charge per order | `payments/` |
+//! | P1 a seat is sold to at most one order | `seats/`, `events/` |
+//! | P2 an order is all or nothing | `orders/`, `transactions/`, `messages/` |
+//! | P3 a sealed event does not change, and returns as it was dropped | `archive/` |
+//! | P4 at most one charge per order; refunds, fees, debts and losses | `payments/` |
 //! | P5 holds end on time | `due.rs`, `orders/`, `seats/` |
 //! | P6 a fair draw | `queue/` |
-//! | P7 purchase limits per buyer | `buyers/`, `quotas/` |
+//! | P7 limits per buyer, card and promo code | `buyers/`, `quotas/` |
 //! | P8 every command can be repeated | ids chosen by the caller, `orders/` |
 //! | P11 a ticket admits once | `gate/` |
 //! | P13 money is posted once, and postings never change | `journal/` |
 //!
-//! Side features need the same log entry as the order that they change. The core reaches them through `hooks/`:
+//! # Side features
+//!
+//! They need the same log entry as the order that they change. They may call the core and each other.
 //!
 //! | feature | where |
 //! |---|---|
 //! | transfers, returns, resale, seat changes | `after_sale/` |
-//! | sealing, dropping and restoring finished events | `archive/` |
 //! | store credit | `credit/` |
 //! | exchanges for another event | `exchanges/` |
 //! | invoice numbers | `invoices/` |
@@ -34,6 +41,15 @@
 //! | repair of a lost shard | `repair/` |
 //! | sales figures and queries | `reports/` |
 //! | promo codes | `vouchers/` |
+//!
+//! # Wiring
+//!
+//! | list | where |
+//! |---|---|
+//! | the moments at which the core lets side features take part | `hooks/` |
+//! | the handler of each command, message, step and deadline | `dispatch/` |
+//! | all tables, for snapshots, the digest and the archive | `state/` |
+//! | all invariants | `invariants.rs` |
 
 pub mod after_sale;
 pub mod agreement;

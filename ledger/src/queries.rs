@@ -8,10 +8,12 @@ use crate::ids::*;
 use crate::limits::CLOCK_INTERVAL_MS_MAX;
 use crate::messages::Outbox;
 use crate::orders::{ClosedOrder, Order};
+use crate::outcome::Rejection;
 use crate::payments::{Attempt, AttemptKey};
 use crate::queue::WaitingRoom;
-use crate::seats::{Counts, SeatTable, Tickets};
+use crate::seats::{Counts, SeatTable, Ticket, TicketState, Tickets};
 use crate::state::Ledger;
+use crate::{shard_generation, version};
 
 /// Number of entries in each table of a shard, for metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -68,6 +70,16 @@ impl Ledger {
         self.version
     }
 
+    /// 0 until the shard's first repair.
+    pub fn generation(&self) -> u8 {
+        shard_generation::of(self.feed_sequence())
+    }
+
+    /// The clock of the copy from which the shard is being repaired; `None` unless it is closed.
+    pub fn closed_since(&self) -> Option<Timestamp> {
+        self.closed_since
+    }
+
     /// The ledger's clock: the latest stamp applied.
     pub fn now(&self) -> Timestamp {
         self.clock.now
@@ -92,6 +104,21 @@ impl Ledger {
         self.orders.get(&order)
     }
 
+    /// An order that is paid or was refunded, for commands of cluster version 5.
+    pub(crate) fn paid_order(&self, id: OrderId) -> Result<&Order, Rejection> {
+        if self.version < version::JOURNAL {
+            return Err(Rejection::VersionOld);
+        }
+        let Some(order) = self.orders.get(&id) else {
+            let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
+            return Err(Rejection::OrderClosed { why: closed.why });
+        };
+        match order.was_paid() {
+            true => Ok(order),
+            false => Err(Rejection::RefundImpossible),
+        }
+    }
+
     /// A closed order, while it is remembered.
     pub fn closed_order(&self, order: OrderId) -> Option<&ClosedOrder> {
         self.closed.get(order)
@@ -105,6 +132,11 @@ impl Ledger {
     /// Orders that are not closed, sorted by id on each call.
     pub fn orders(&self) -> Vec<&Order> {
         self.orders.sorted()
+    }
+
+    /// The orders of an event that are not closed, in no particular order.
+    pub fn orders_of(&self, event: EventId) -> impl Iterator<Item = &Order> {
+        self.orders.of_event(event, 0).map(|(_, order)| order)
     }
 
     /// A buyer's used allowance and session at an event. Only the buyer's home shard knows them.
@@ -133,6 +165,12 @@ impl Ledger {
             table: &self.tickets,
             seats: &self.seats,
         }
+    }
+
+    pub(crate) fn valid_ticket(&self, id: TicketId) -> Result<Ticket, Rejection> {
+        let ticket = self.tickets().get(id);
+        let valid = ticket.filter(|ticket| ticket.state == TicketState::Valid);
+        valid.ok_or(Rejection::TicketUnknown)
     }
 
     /// An event's waiting room; `None` if another shard keeps it.

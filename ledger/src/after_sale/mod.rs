@@ -2,7 +2,6 @@
 //!
 //! Their effects on the status of seats are in `seats/` (`owners.rs`, `on_sale.rs`, `moved.rs`), which alone changes it.
 
-mod fees;
 mod move_prices;
 mod move_tickets;
 mod moves;
@@ -15,8 +14,9 @@ mod returns;
 mod rules;
 mod transfer;
 
-pub(crate) use fees::Fee;
 pub use moves::Move;
 pub(crate) use resale_refunds::CheckedRefunds;
 pub use returns::Returned;
-pub use rules::{AfterSale, EarlierTerms, Law, ReturnTerms, WHOLE, kept_part};
+pub use rules::{AfterSale, EarlierTerms, Law, ReturnTerms};
+
+pub use crate::payments::{WHOLE, kept_part};

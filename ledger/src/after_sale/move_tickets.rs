@@ -11,9 +11,9 @@ use crate::command::{HoldLeg, LegWant, MoveTickets, MovedPrice};
 use crate::ids::*;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::mail::MailReason;
-use crate::office::Till;
 use crate::orders::{Order, OrderLeg, OrderState, SeatPrice, check_group_legs, check_legs, mask};
 use crate::outcome::{HeldLeg, Outcome, Rejection};
+use crate::payments::Till;
 use crate::seats::{Ownership, Pins, SeatMask, ticket_id};
 use crate::state::Ledger;
 use crate::step::{Grant, HeldTicket, ResaleRefund, Step, TicketChange};
@@ -343,15 +343,6 @@ impl Ledger {
 }
 
 impl Order {
-    /// The places whose tickets have other seats now.
-    pub fn moved_places(&self) -> u64 {
-        mask(
-            self.moves()
-                .iter()
-                .flat_map(|moved| moved.from.iter().copied()),
-        )
-    }
-
     /// Notes a move to seats that the order has already. A voucher counts for the new seats as for the earlier ones.
     fn add_move(&mut self, moved: Move) {
         if let Some(mut used) = self.voucher() {

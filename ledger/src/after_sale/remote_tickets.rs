@@ -1,7 +1,7 @@
 //! Tickets in other shards as steps of a transaction. They are locked until it is decided, so a ticket is never both returned and
 //! transferred or used.
 
-use crate::ids::{BuyerId, EventId, ShardId, TicketId, Timestamp};
+use crate::ids::{BuyerId, ShardId, TicketId, Timestamp};
 use crate::outcome::Rejection;
 use crate::quota::{Claimant, Counter};
 use crate::seats::{Ownership, SeatMask, Ticket};
@@ -121,20 +121,6 @@ impl Ledger {
                 .changed
                 .extend(tickets.iter().map(|it| (it.event, Counter::person(to))));
         }
-    }
-
-    pub(crate) fn tickets_being_accepted(&self, event: EventId, to: BuyerId) -> u32 {
-        if self.transactions.locks.is_empty() {
-            return 0;
-        }
-        let accept = TicketChange::Accept { to };
-        let steps = self
-            .prepared_steps()
-            .filter(|it| matches!(it.step, Step::Tickets { change, .. } if change == accept));
-        let tickets = steps.flat_map(|it| &it.grant.tickets);
-        tickets
-            .filter(|it| it.event == event && it.buyer != to)
-            .count() as u32
     }
 
     pub(super) fn held_ticket(&self, id: TicketId) -> Option<HeldTicket> {

@@ -5,10 +5,10 @@
 
 use super::ReturnTerms;
 use super::returns::Returned;
-use super::rules::kept_part;
 use crate::ids::*;
 use crate::orders::Order;
 use crate::outcome::{HeldLeg, LegSeats, Outcome, Receipt, Rejection};
+use crate::payments::kept_part;
 use crate::seats::{Pins, Resale, Ticket};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step};

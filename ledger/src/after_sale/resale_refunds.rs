@@ -5,11 +5,11 @@
 
 use probes::planted;
 
-use super::Fee;
 use crate::ids::{EventId, LegKey, OrderId, SectionKey, SectionNo, Timestamp};
 use crate::mail::MailReason;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{LegSeats, Rejection};
+use crate::payments::Fee;
 use crate::seats::{Pins, SeatMask, Ticket};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, ResaleRefund, Step, by_shard};

@@ -1,13 +1,12 @@
 //! Self-service returns under the rules of the event, for money or for credit.
 
-use super::fees::Fee;
-use super::rules::{ReturnTerms, WHOLE, kept_part};
+use super::rules::ReturnTerms;
 use crate::credit::Credit;
 use crate::event::Sale;
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{place_mask, seats_of_tickets, unreturned_seats};
+use crate::payments::{Fee, WHOLE, kept_part, place_mask, seats_of_tickets, unreturned_seats};
 use crate::state::Ledger;
 use crate::step::TicketChange;
 use crate::version;

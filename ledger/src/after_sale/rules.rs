@@ -2,9 +2,7 @@
 
 use crate::clock::Rewind;
 use crate::ids::Timestamp;
-
-/// Hundredths of a percent.
-pub const WHOLE: u16 = 10_000;
+use crate::payments::WHOLE;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AfterSale {
@@ -63,24 +61,5 @@ impl AfterSale {
 
     pub fn has_ended(&self, now: Timestamp) -> bool {
         self.ends_at > Timestamp(0) && now >= self.ends_at
-    }
-}
-
-/// The part of a price that the organizer keeps, rounded in favour of the buyer.
-pub fn kept_part(price: u64, kept_share: u16) -> u64 {
-    let kept = u128::from(price) * u128::from(kept_share) / u128::from(WHOLE);
-    u64::try_from(kept).unwrap_or(price)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_organizer_keeps_no_more_than_the_stated_part() {
-        assert_eq!(kept_part(4_500, 0), 0);
-        assert_eq!(kept_part(4_500, 1_000), 450);
-        assert_eq!(kept_part(999, 1_000), 99);
-        assert_eq!(kept_part(u64::MAX, WHOLE), u64::MAX);
     }
 }

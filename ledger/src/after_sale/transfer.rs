@@ -8,7 +8,7 @@ use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::quota::Counter;
 use crate::scan::Movement;
-use crate::seats::{Ownership, Ticket, TicketOffer, TicketState};
+use crate::seats::{Ownership, Ticket, TicketOffer};
 use crate::state::Ledger;
 use crate::step::{HeldTicket, TicketChange};
 
@@ -192,12 +192,6 @@ impl Ledger {
         revision
     }
 
-    pub(crate) fn valid_ticket(&self, id: TicketId) -> Result<Ticket, Rejection> {
-        let ticket = self.tickets().get(id);
-        let valid = ticket.filter(|ticket| ticket.state == TicketState::Valid);
-        valid.ok_or(Rejection::TicketUnknown)
-    }
-
     /// When the event's tickets can no longer be transferred; 0 without such a time.
     fn check_transfer(&self, ticket: &Ticket, now: Timestamp) -> Result<Timestamp, Rejection> {
         let event = self.events.get(&ticket.section.event);
@@ -212,16 +206,6 @@ impl Ledger {
             true => Err(Rejection::TicketUsed),
             false => Ok(rules.ends_at),
         }
-    }
-
-    /// Number of the valid tickets of an event in this shard that a person has received from others.
-    pub(crate) fn received_tickets(&self, event: EventId, person: BuyerId) -> u16 {
-        let received = self.tickets().handed_to(person).filter(|(known, own)| {
-            known.section.event == event
-                && known.state == TicketState::Valid
-                && own.holder == Some(person)
-        });
-        u16::try_from(received.count()).unwrap_or(u16::MAX)
     }
 
     /// Checks the purchase limit for tickets whose transfer other shards have prepared. Their reports include these already.

@@ -6,21 +6,11 @@
 use probes::planted;
 
 use super::accounts::{Account, Balances, OrderCredit};
-use crate::after_sale::kept_part;
 use crate::ids::*;
 use crate::message::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::state::Ledger;
-
-impl Order {
-    /// The credit that is refunded for the seats in the mask `places`, after the fee.
-    pub fn credit_of(&self, places: u64, kept_share: u16) -> u64 {
-        let seats = self.prices_of(places);
-        let back = seats.map(|seat| seat.credit - kept_part(seat.credit, kept_share));
-        back.sum()
-    }
-}
 
 impl Ledger {
     pub fn balances(&self) -> &Balances {
@@ -68,7 +58,7 @@ impl Ledger {
             return;
         };
         let mut prices: Vec<_> = order.prices_of(u64::MAX).collect();
-        let account = issuer.and_then(|issuer| self.account(order, issuer));
+        let account = issuer.and_then(|issuer| self.credit_account(order, issuer));
         if let Some((before, credit)) = self.spent_by(order) {
             self.balances.add(before, credit);
         }
@@ -124,7 +114,7 @@ impl Ledger {
             granted: 0,
         });
         // A dry run has no events.
-        if let Some(account) = self.account(order, credit.issuer) {
+        if let Some(account) = self.credit_account(order, credit.issuer) {
             self.balances.add(account, amount);
         }
         probes::reached(probes::Mark::CreditGranted);
@@ -140,7 +130,7 @@ impl Ledger {
         else {
             return;
         };
-        if let Some(account) = self.account(order, credit.issuer) {
+        if let Some(account) = self.credit_account(order, credit.issuer) {
             let balance = self.balances.take(account);
             self.balances.add(account, balance.saturating_sub(amount));
         }
@@ -166,23 +156,25 @@ impl Ledger {
     /// The account to which an order has granted credit; `None` if it has granted none.
     pub fn granted_to(&self, order: &Order) -> Option<Account> {
         let credit = order.credit().filter(|credit| credit.granted > 0)?;
-        self.account(order, credit.issuer)
+        self.credit_account(order, credit.issuer)
     }
 
     /// What this shard has in the account to which an order grants credit, in minor units.
     pub(crate) fn credit_balance(&self, order: &Order) -> u64 {
-        let account = order.credit().and_then(|it| self.account(order, it.issuer));
+        let account = order
+            .credit()
+            .and_then(|it| self.credit_account(order, it.issuer));
         account.map_or(0, |account| self.balances.of(account))
     }
 
     /// The account from which an unpaid order has taken credit, and how much.
     fn spent_by(&self, order: &Order) -> Option<(Account, u64)> {
         let credit = order.credit()?;
-        Some((self.account(order, credit.issuer)?, credit.spent))
+        Some((self.credit_account(order, credit.issuer)?, credit.spent))
     }
 
     /// `None` if the event is unknown. One with orders is not removed.
-    pub(crate) fn account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
+    pub(crate) fn credit_account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
         Some(Account {
             buyer: order.buyer,
             issuer,

@@ -69,16 +69,9 @@ impl Ledger {
         if !valid_rules(rules) || !may_follow(&plan.rules, rules) {
             return Err(Rejection::EventInvalid);
         }
-        let has_notice = rules.notice > plan.rules.notice;
-        let (before, after) = (plan.rules.after_sale, rules.after_sale);
         plan.version = version;
-        plan.rules = rules.clone();
-        if (before.returns, before.ends_at) != (after.returns, after.ends_at) {
-            self.keep_return_terms(event, before.returns);
-        }
-        if has_notice {
-            self.schedule_change_mails(event);
-        }
+        let before = std::mem::replace(&mut plan.rules, rules.clone());
+        self.on_rules_changed(event, &before, rules);
         self.seats.set_rules(event, rules);
         self.orders
             .set_cancelled(event, rules.sale == Sale::Cancelled);

@@ -7,10 +7,9 @@
 //! ```
 //!
 //! Both sides calculate these amounts from the command alone (`terms`). Afterwards, no command needs both orders; a loss at the
-//! payment provider is passed on by a second one (`losses`).
+//! payment provider is passed on by a second one (`payments/carried_losses.rs`).
 
 mod link;
-mod losses;
 mod sale;
 mod terms;
 mod trade_in;

@@ -2,7 +2,7 @@
 
 use crate::credit::Credit;
 use crate::ids::*;
-use crate::office::OfficeWay;
+use crate::payments::OfficeWay;
 use crate::reservation::LegWant;
 
 /// The content of [`Command::ExchangeTickets`](crate::Command::ExchangeTickets).

@@ -91,11 +91,11 @@ impl Ledger {
                     _ => self.tickets.record_scan(&ticket, leg, scan),
                 }
                 if effect == Effect::Record(Movement::Entry) {
-                    self.end_resale(id);
+                    self.on_ticket_admitted(id);
                 }
             }
         }
-        // Nobody has come in with a scan that is precluded.
+        // A precluded scan has admitted no visitor.
         if !matches!(effect, Effect::Preclude(_)) {
             self.doors.count(event, &scan);
             self.record_change(Change::TicketScanned {

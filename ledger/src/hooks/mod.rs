@@ -1,20 +1,29 @@
-//! The points at which side features take part in the life of an order.
+//! The moments at which side features take part in the life of an event, an order or a ticket (ADR 0129).
 //!
-//! `orders/` and `payments/` call a hook, and the hook calls the features. All of it happens within the same log entry.
+//! The core calls a hook, and the hook calls the features. All of it happens within the same log entry.
 //!
-//! | step | hook | features |
+//! | moment | hook | features |
 //! |---|---|---|
-//! | admission | `privileges`, `check_reserved_sections` | box office, presale, waiting list |
+//! | rules of an event change | `on_rules_changed` | return terms, email |
+//! | admission | `privileges`, `special_terms`, `check_reserved_sections` | box office, presale, waiting list |
 //! | holding seats | `before_seats_held`, `confirm_privileges` | blocked seats, seats of a voucher |
-//! | order opened | `on_order_opened` | box office, voucher |
-//! | order closed unpaid | `on_order_closed` | voucher, credit |
-//! | commit point | `prepare_commit`, `on_seats_sold` | resale |
-//! | order paid | `on_order_paid` | takings, invoice, email |
-//! | refund | `on_order_refunded`, `on_tickets_refunded` | surcharges, credit, invoice, voucher, email |
-//!
-//! Any change of a paid order also runs inside `Ledger::recount_sale`, which updates the takings.
+//! | order opened | `on_order_opened` | box office, voucher, renewal |
+//! | other ticket types | `on_prices_changed` | credit |
+//! | order replaced | `check_replacement`, `on_order_replaced` | voucher, credit |
+//! | another buyer | `check_buyer_change`, `confirm_buyer_change` | voucher |
+//! | order closed unpaid | `on_order_closed` | credit, expired reservations |
+//! | pin and commit point | `on_pin_requested`, `commit_may_ask`, `prepare_commit`, `on_seats_sold` | resale |
+//! | order paid | `on_order_paid` | invoice, email |
+//! | entry | `on_ticket_admitted` | resale |
+//! | refund | `on_order_refunded`, `on_tickets_refunded`, `on_refund_failed` | credit, invoice, email |
+//! | loss at the provider | `on_dashboard_refund`, `on_payment_disputed`, `on_payment_bounced` | credit, resale, email |
+//! | any change of a paid order | `before_paid_order_changes`, `on_postings_appended`, `on_order_counted` | takings, invoice |
 
+mod events;
+mod hold;
 mod opening;
+mod postings;
+mod refunds;
 mod sale;
 
 pub(crate) use opening::Privileges;

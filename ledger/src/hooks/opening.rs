@@ -1,9 +1,9 @@
-//! Hooks for opening and closing an unpaid order.
+//! Hooks for the opening of an order.
 
 use crate::command::{OfficeOrder, OpenOrder, Want};
 use crate::event::{EventPlan, Sale};
 use crate::ids::*;
-use crate::orders::Order;
+use crate::orders::{Admission, Order};
 use crate::outcome::Rejection;
 use crate::state::Ledger;
 use crate::vouchers::Redemption;
@@ -74,6 +74,18 @@ impl Ledger {
         }
     }
 
+    /// The terms of an order to which the pass and the limits of buyers do not apply; `None` for all others.
+    pub(crate) fn special_terms(
+        &self,
+        plan: &EventPlan,
+        open: &OpenOrder,
+        privileges: &Privileges,
+        now: Timestamp,
+    ) -> Result<Option<Admission>, Rejection> {
+        let admit = |office| self.admit_office(plan, open, office, now);
+        privileges.office().map(admit).transpose()
+    }
+
     /// Asks other shards about the privileges that they limit. Returns whether the order has to be checked again.
     pub(crate) fn confirm_privileges(
         &mut self,
@@ -115,31 +127,24 @@ impl Ledger {
 
     pub(crate) fn on_order_opened(
         &mut self,
-        id: OrderId,
+        open: &OpenOrder,
         replaced: Option<&Order>,
         privileges: &Privileges,
+        now: Timestamp,
     ) {
+        let (id, renewed) = (open.order, self.renewed_by(open).cloned());
         if let Some(office) = &privileges.office
             && let Some(order) = self.orders.get_mut(&id)
         {
             order.set_by_office(true);
-            self.price_reservation(id, replaced, office);
+            self.price_reservation(id, renewed.as_ref().or(replaced), office);
         }
         if let Some(voucher) = &privileges.voucher {
             self.redeem_voucher(id, voucher);
         }
-    }
-
-    /// `earlier` has ended, and has returned its credit. A changed reservation spends it again.
-    pub(crate) fn on_order_replaced(&mut self, earlier: &Order, open: &OpenOrder) {
-        if let Some(credit) = earlier.credit().filter(|_| open.has_tickets()) {
-            self.spend_credit(open.order, Some(credit.issuer));
+        if let Some(expired) = renewed {
+            self.close_expired(expired.id, now);
+            self.on_order_replaced(&expired, open);
         }
-    }
-
-    /// `order` has ended unpaid, and was removed.
-    pub(crate) fn on_order_closed(&mut self, order: &Order) {
-        self.vouchers.give_back(order, order.voucher_tickets());
-        self.release_credit(order);
     }
 }

@@ -1,8 +1,9 @@
-//! Hooks for the commit point, the completed sale and refunds.
+//! Hooks for the commit point, the completed sale, and the entry of a ticket.
 
 use crate::after_sale::CheckedRefunds;
 use crate::ids::*;
 use crate::mail::MailReason;
+use crate::message::Message;
 use crate::state::Ledger;
 
 use crate::outcome::Rejection;
@@ -13,6 +14,14 @@ pub(crate) struct PreparedCommit {
 }
 
 impl Ledger {
+    /// This shard has handled the request to pin a leg, and its answer follows.
+    pub(crate) fn on_pin_requested(&mut self, leg: LegKey) {
+        if self.may_buy_listed(leg) {
+            self.outboxes
+                .send(leg.order.home(), Message::LegListed { leg });
+        }
+    }
+
     /// Whether [`Self::prepare_commit`] can need other shards, or has to wait for them: an exchange locks a seller's order at any event.
     pub(crate) fn commit_may_ask(&self, id: OrderId) -> bool {
         self.orders.get(&id).is_some_and(|order| {
@@ -47,28 +56,8 @@ impl Ledger {
         self.schedule_mail(id, MailReason::Tickets);
     }
 
-    /// The refund of all remaining tickets has begun. `kept_share` is the organizer's fee, in hundredths of a percent.
-    pub(crate) fn on_order_refunded(&mut self, id: OrderId, kept_share: u16, now: Timestamp) {
-        let Some(order) = self.orders.get(&id) else {
-            return;
-        };
-        let places = order.places_left();
-        self.vouchers.give_back(order, order.voucher_tickets());
-        self.refund_surcharges(id, now);
-        self.refund_credit(id, places, kept_share);
-        self.correct_invoice(id, None, kept_share);
-        self.schedule_mail(id, MailReason::Refund);
-    }
-
-    /// The refund of the tickets in the mask `places` has begun, and others stay valid.
-    pub(crate) fn on_tickets_refunded(&mut self, id: OrderId, places: u64, kept_share: u16) {
-        let Some(order) = self.orders.get(&id) else {
-            return;
-        };
-        let with_voucher = order.voucher().map_or(0, |used| used.places & places);
-        self.vouchers.give_back(order, with_voucher.count_ones());
-        self.refund_credit(id, places, kept_share);
-        self.correct_invoice(id, Some(places), kept_share);
-        self.schedule_mail(id, MailReason::Refund);
+    /// A ticket of this shard has been scanned for entry.
+    pub(crate) fn on_ticket_admitted(&mut self, id: TicketId) {
+        self.end_resale(id);
     }
 }

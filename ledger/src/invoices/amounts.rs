@@ -3,9 +3,9 @@
 use probes::planted;
 
 use super::invoice::{Correction, ExactAmount, FurtherInvoice, Invoice, Issued};
-use crate::after_sale::kept_part;
 use crate::ids::*;
 use crate::orders::Order;
+use crate::payments::kept_part;
 use crate::state::Ledger;
 
 impl Invoice {

@@ -44,6 +44,6 @@ pub struct BookedPayment {
     /// Further calls to the provider do not change it: a refund is `Refunding` until it is done or fails, and `RefundFailed` while it is
     /// tried again.
     pub state: AttemptState,
-    /// The provider's id of the payment, or the [`Till`](crate::office::Till) that has taken it.
+    /// The provider's id of the payment, or the [`Till`](crate::payments::Till) that has taken it.
     pub reference: Box<str>,
 }

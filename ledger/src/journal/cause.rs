@@ -2,7 +2,7 @@
 
 use crate::command::{Command, MovedPrice};
 use crate::ids::BuyerId;
-use crate::office::Till;
+use crate::payments::Till;
 
 /// The origin of a command, for its postings.
 #[derive(Clone, Copy, Debug, Default)]

@@ -1,7 +1,7 @@
 //! Accounts and postings. A posting moves one amount between two accounts, so its lines always sum to zero.
 
 use crate::ids::{BuyerId, Timestamp};
-use crate::office::{Till, exchanged_method};
+use crate::payments::{Till, exchanged_method};
 
 /// An account of the organizer. Amounts are in the currency of the order's event, and include tax.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

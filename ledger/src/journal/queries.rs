@@ -72,7 +72,7 @@ impl Ledger {
             let entry = self.index_entry(order, self.postings(order).into_owned());
             self.journal.index.add(&entry);
         }
-        self.count_sale(id);
+        self.on_order_counted(id);
     }
 
     /// `derived`: the postings that follow from the order's state.
@@ -82,7 +82,7 @@ impl Ledger {
             let entry = self.index_entry(order, postings.to_vec());
             self.journal.index.remove(&entry);
         }
-        self.uncount_sale(id);
+        self.before_paid_order_changes(id);
     }
 
     /// Removes the orders of an event that leaves the shard from the index.

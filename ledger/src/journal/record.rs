@@ -112,7 +112,7 @@ impl Ledger {
         }
         if is_corrected {
             let invoiced = unsigned(Totals::of(&after).invoiced());
-            self.settle_corrections(before.order, before.corrections, invoiced);
+            self.on_postings_appended(before.order, before.corrections, invoiced);
         }
         if is_changed {
             self.report_booking(before.order, earlier_postings, &before.payments);

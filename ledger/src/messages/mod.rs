@@ -5,8 +5,9 @@
 //! skips earlier messages as repeats, and refuses later ones after a gap. A shard's messages to itself take
 //! the same way.
 
-mod handle;
+mod deliver;
 mod inbox;
+mod legs;
 mod outbox;
 
 pub use outbox::{Outbox, Outboxes};

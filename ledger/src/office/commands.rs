@@ -1,7 +1,7 @@
 //! Contents of the commands with which clerks refund and pay out.
 
-use super::till::OfficeWay;
 use crate::ids::*;
+use crate::payments::OfficeWay;
 
 /// The content of [`Command::OfficeRefund`](crate::Command::OfficeRefund).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,39 +1,13 @@
-//! Payouts of debts. Money that a till has taken, or that the provider cannot refund, is owed until a clerk records its payout.
+//! Payouts of debts by clerks.
 
 use super::commands::PayOut;
-use super::till::{OfficeWay, Till};
 use crate::ids::*;
 use crate::journal::{Account, PostingKind};
-use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{AttemptKey, AttemptState};
+use crate::payments::{AttemptState, Debt, OfficeWay, Till};
 use crate::state::Ledger;
-use crate::version;
-
-/// Money that is owed to the buyer of an order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Debt {
-    pub key: AttemptKey,
-    /// Minor units.
-    pub amount: u64,
-    /// How the money was paid; `None` at the payment provider, or with several methods before an exchange.
-    pub way: Option<OfficeWay>,
-    pub since: Timestamp,
-}
 
 impl Ledger {
-    pub fn debts_of(&self, order: &Order) -> Vec<Debt> {
-        let attempts = self.payments.of_order(order);
-        let owed = attempts.filter(|(_, attempt)| attempt.state == AttemptState::Owed);
-        owed.map(|(key, attempt)| Debt {
-            key,
-            amount: attempt.amount,
-            way: attempt.office_way(),
-            since: attempt.since,
-        })
-        .collect()
-    }
-
     /// Whether [`Command::PayOut`](crate::Command::PayOut) would pay out debts now. `false` for a repetition.
     ///
     /// # Errors
@@ -110,20 +84,5 @@ impl Ledger {
             attempt.rare.change_refund(|it| it.paid_by = Some(till));
         });
         self.refund_ended(debt.key);
-    }
-
-    /// An order that is paid or was refunded, for commands of cluster version 5.
-    pub(crate) fn paid_order(&self, id: OrderId) -> Result<&Order, Rejection> {
-        if self.version < version::JOURNAL {
-            return Err(Rejection::VersionOld);
-        }
-        let Some(order) = self.orders.get(&id) else {
-            let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
-            return Err(Rejection::OrderClosed { why: closed.why });
-        };
-        match order.was_paid() {
-            true => Ok(order),
-            false => Err(Rejection::RefundImpossible),
-        }
     }
 }

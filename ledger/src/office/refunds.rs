@@ -1,13 +1,14 @@
 //! Refunds by a clerk: of tickets less a fee, of any amount, and of credit that an order has granted.
 
 use super::commands::{OfficeRefund, RefundScope};
-use crate::after_sale::Fee;
 use crate::ids::*;
 use crate::journal::{Cause, Posting, PostingKind, Totals};
 use crate::mail::MailReason;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{AttemptKey, AttemptState, place_mask, seats_of_tickets, unreturned_seats};
+use crate::payments::{
+    AttemptKey, AttemptState, Fee, place_mask, seats_of_tickets, unreturned_seats,
+};
 use crate::state::Ledger;
 use crate::version;
 

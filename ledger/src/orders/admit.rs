@@ -1,21 +1,14 @@
 //! Admission checks for a new order: the state of the sale, the pass of the waiting room, and the buyer's limits.
 
+use super::terms::Admission;
 use super::validate::check_order;
-use crate::buyers::{BuyerKey, Session};
+use crate::buyers::BuyerKey;
 use crate::command::{OpenOrder, Pass};
 use crate::hooks::Privileges;
 use crate::ids::*;
 use crate::outcome::Rejection;
 use crate::state::Ledger;
 use crate::version;
-
-/// The terms of an order that has passed the checks.
-pub(crate) struct Admission {
-    pub seats: u16,
-    /// The turn that begins or goes on; `None` without a waiting room.
-    pub session: Option<Session>,
-    pub until: Timestamp,
-}
 
 impl Ledger {
     /// Changes nothing.
@@ -38,8 +31,8 @@ impl Ledger {
         if open.order.home() != self.shard {
             return Err(Rejection::WrongShard);
         }
-        if let Some(office) = privileges.office() {
-            return self.admit_office(plan, open, office, now);
+        if let Some(terms) = self.special_terms(plan, open, privileges, now)? {
+            return Ok(terms);
         }
         let seats = check_order(plan, open, plan.rules.order_seats_max)?;
         if is_presale {

@@ -69,7 +69,7 @@ impl Ledger {
         if left < seats {
             return Err(Rejection::BuyerSeatsMax { left });
         }
-        self.check_voucher_limit(order, order.voucher_tickets(), buyer)
+        self.confirm_buyer_change(order, buyer)
     }
 
     /// Checks the limits of another buyer for the seats and the voucher of an order, as far as this shard knows them.
@@ -85,10 +85,6 @@ impl Ledger {
         // The box office can reserve more seats than a buyer can.
         let max = rules.buyer_seats_max.max(seats);
         self.buyers.check_allowance(key, seats, max)?;
-        let limit = self.shared_code_limit(order, buyer);
-        match limit.map(|limit| self.quota_left(event, &[limit])) {
-            Some(left) if left < order.voucher_tickets() => Err(Rejection::VoucherUsedUp { left }),
-            _ => Ok(()),
-        }
+        self.check_buyer_change(order, buyer)
     }
 }

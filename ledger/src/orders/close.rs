@@ -50,7 +50,8 @@ impl Ledger {
             self.due.clear(at, Due::Order(id));
         }
         self.count_unpaid(&order, why, now);
-        self.on_order_closed(&order);
+        self.vouchers.give_back(&order, order.voucher_tickets());
+        self.on_order_closed(&order, why, now);
         self.release_legs(&order, now);
         self.record_change(Change::OrderClosed {
             order: order.reference(),
@@ -63,7 +64,6 @@ impl Ledger {
             },
             order.seat_count(),
         );
-        self.keep_expired(&order, why, now);
         self.closed.remember(ClosedOrder::new(&order, why, now));
     }
 

@@ -42,7 +42,7 @@ impl Ledger {
         }
         self.check_unpinned(order)?;
         let order = &order.clone();
-        self.check_voucher_seats(order, open)?;
+        self.check_replacement(order, open)?;
         let legs: Vec<LegKey> = (0..order.legs.len())
             .map(|leg| order.leg_key(leg))
             .collect();
@@ -55,9 +55,9 @@ impl Ledger {
         );
         let lent = self.seats.lend(&legs, &open.legs, now, &mut self.due);
         self.buyers.give_back(key, seats);
-        let opened = self.with_voucher_released(earlier, |ledger| {
-            ledger.open_new_order(open, Some(order), now)
-        });
+        self.vouchers.give_back(order, order.voucher_tickets());
+        let opened = self.open_new_order(open, Some(order), now);
+        self.vouchers.add(order);
         self.buyers.take(key, seats, None);
         match opened {
             Ok(_) => {

@@ -47,11 +47,11 @@ mod saved;
 mod seat_price;
 mod sold;
 mod table;
+mod terms;
 mod ticket_prices;
 mod ticket_types;
 mod validate;
 
-pub(crate) use admit::Admission;
 pub use closed::{ClosedOrder, ClosedOrders};
 pub use leg::{LegList, OrderLeg};
 pub use opened_at::OpenedAt;
@@ -66,4 +66,5 @@ pub(crate) use remote_legs::RemoteLegs;
 pub use saved::{SavedOrder, SavedOrderLeg, SavedWant};
 pub use seat_price::SeatPrice;
 pub(crate) use table::OrderTable;
+pub(crate) use terms::Admission;
 pub(crate) use validate::{check_group_legs, check_legs, check_order};

@@ -6,8 +6,8 @@
 
 use probes::planted;
 
-use super::admit::Admission;
 use super::remote_legs::RemoteLegs;
+use super::terms::Admission;
 use super::validate::check_leg;
 use super::{LegList, Order, OrderLeg, OrderState};
 use crate::buyers::BuyerKey;
@@ -99,14 +99,7 @@ impl Ledger {
         }
         let receipt = order.receipt();
         self.orders.insert(order);
-        match self.renewed_by(open).cloned() {
-            None => self.on_order_opened(open.order, replaced, &privileges),
-            Some(expired) => {
-                self.on_order_opened(open.order, Some(&expired), &privileges);
-                self.close_expired(expired.id, now);
-                self.on_order_replaced(&expired, open);
-            }
-        }
+        self.on_order_opened(open, replaced, &privileges, now);
         Ok(receipt)
     }
 

@@ -61,6 +61,15 @@ impl Order {
         }
     }
 
+    /// The places whose tickets have other seats now.
+    pub fn moved_places(&self) -> u64 {
+        mask(
+            self.moves()
+                .iter()
+                .flat_map(|moved| moved.from.iter().copied()),
+        )
+    }
+
     /// The places of a paid or refunded order whose tickets are void, and were not replaced by others.
     pub fn void_places(&self) -> u64 {
         mask(0..self.places() as u8) & !self.valid_places() & !self.moved_places()

@@ -3,6 +3,7 @@
 use super::Order;
 use super::seat_price::SeatPrice;
 use crate::ids::TicketId;
+use crate::payments::kept_part;
 use crate::seats::SeatMask;
 
 impl Order {
@@ -54,5 +55,12 @@ impl Order {
             .ordinals()
             .filter_map(|ordinal| self.seat_price(leg, ordinal));
         prices.fold(0, |sum, seat| sum.saturating_add(seat.price))
+    }
+
+    /// The credit that is refunded for the seats in the mask `places`, after the fee.
+    pub fn credit_of(&self, places: u64, kept_share: u16) -> u64 {
+        let seats = self.prices_of(places);
+        let back = seats.map(|seat| seat.credit - kept_part(seat.credit, kept_share));
+        back.sum()
     }
 }

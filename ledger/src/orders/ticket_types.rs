@@ -19,7 +19,7 @@ impl Ledger {
         let voucher = order.voucher();
         let priced = order.set_prices(&state.plan, types, voucher);
         priced.ok_or(Rejection::OrderInvalid)?;
-        self.spend_credit_again(id);
+        self.on_prices_changed(id);
         self.payment_receipt(id)
     }
 

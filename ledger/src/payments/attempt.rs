@@ -8,8 +8,8 @@ use probes::planted;
 
 use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
+use super::till::{OfficeWay, Till, exchanged_method};
 use crate::ids::{OrderId, Timestamp};
-use crate::office::{OfficeWay, Till, exchanged_method};
 use crate::orders::OpenedAt;
 use crate::payment::{PaymentResult, PaymentStep};
 use crate::version;

@@ -3,7 +3,7 @@
 //! The amount first replaces refunds that the provider has not made, and then leaves what can still be refunded. So the buyer does not
 //! get it a second time. After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void,
 //! and credit that the payment had become is withdrawn. Both end the order's resale listings. Money that exchanges have carried
-//! away takes part in all of this (`exchanges/losses.rs`).
+//! away takes part in all of this (`carried_losses.rs`).
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
@@ -13,8 +13,6 @@ use crate::journal::Account;
 use crate::limits::{
     DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX,
 };
-use crate::mail::MailReason;
-use crate::message::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
@@ -137,22 +135,13 @@ impl Ledger {
         let order = self.paid_order(id)?;
         let carried: u64 = order.later_exchanges().map(|link| link.loss.failed).sum();
         let (is_paid, is_own) = (order.is_paid(), carried < self.disputed_amount(id));
-        for ticket in order.tickets().collect::<Vec<_>>() {
-            match ticket.shard() == self.shard {
-                true => self.end_resale(ticket),
-                false => self
-                    .outboxes
-                    .send(ticket.shard(), Message::EndListing { ticket }),
-            }
-        }
+        self.on_payment_disputed(id);
         if status == DisputeStatus::Bounced {
-            match (is_paid, is_own) {
-                (true, _) => drop(self.start_refund(id, now)?),
-                (false, true) => self.schedule_mail(id, MailReason::Refund),
-                // The orders that have the money inform the buyer.
-                (false, false) => {}
+            if is_paid {
+                self.start_refund(id, now)?;
             }
-            self.withdraw_unpaid_credit(id);
+            // Without money of its own at stake, the orders that have the money inform the buyer.
+            self.on_payment_bounced(id, !is_paid && is_own);
             self.change_carried_losses(id, |loss| loss.voids_tickets = true);
         }
         Ok(())

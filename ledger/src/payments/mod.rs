@@ -22,10 +22,14 @@
 
 mod attempt;
 mod buyer_action;
+mod carried_losses;
 mod commit;
+mod debts;
 mod dispute_types;
 mod disputes;
+mod fees;
 mod instruments;
+mod kept_share;
 mod kind;
 mod partial_refund;
 mod parts;
@@ -36,16 +40,23 @@ mod record;
 mod refund;
 mod returned_at_provider;
 mod share;
+mod surcharges;
 mod table;
+mod till;
 mod unclaimed;
 
 pub use attempt::{Attempt, AttemptKey, AttemptState};
+pub use debts::Debt;
 pub use dispute_types::{Dispute, DisputeStatus, RecordDispute};
+pub(crate) use fees::Fee;
 pub(crate) use instruments::Instruments;
 pub use instruments::Paid;
+pub use kept_share::{WHOLE, kept_part};
 pub use kind::PaymentKind;
 pub(crate) use partial_refund::{place_mask, seats_of_tickets, unreturned_seats};
 pub use rare_fields::{RareFields, RefundDetails};
 pub use returned_at_provider::ReturnedSum;
 pub(crate) use share::Share;
 pub(crate) use table::Payments;
+pub use till::{OfficeWay, Till, is_office_method};
+pub(crate) use till::{exchange_reference, exchanged_method};

@@ -3,7 +3,8 @@
 //! The log entry that begins the refund also frees the seats. The money that is returned becomes a payment attempt of its
 //! own, which only has to be refunded, and the order's attempt accounts for the rest.
 
-use crate::after_sale::{Fee, kept_part};
+use super::fees::Fee;
+use super::kept_share::kept_part;
 use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
@@ -79,6 +80,10 @@ impl Ledger {
         for (leg, seats) in chosen.iter().enumerate() {
             order.return_seats(leg, *seats);
         }
+        let with_voucher = order
+            .voucher()
+            .map_or(0, |used| used.places & returned_places);
+        self.vouchers.give_back(order, with_voucher.count_ones());
         self.on_tickets_refunded(id, returned_places, fee.share);
         let order = self.orders.get(&id).expect("it was found above");
         let buyer = BuyerKey {

@@ -14,7 +14,6 @@ use super::unclaimed::unclaimed_receipt;
 use crate::ids::*;
 use crate::journal::Account;
 use crate::limits::*;
-use crate::mail::{MailReason, OrderMail};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{PaymentResult, PaymentStep};
@@ -123,20 +122,9 @@ impl Ledger {
         if self.paid_order(key.order).is_ok_and(is_failed) {
             self.payments
                 .change(key, |attempt| attempt.enter(AttemptState::Owed, now));
-            self.announce_refund_state(key.order);
+            self.on_refund_failed(key.order);
         }
         Ok(receipt)
-    }
-
-    /// Sends the mail about a sold order again. Every mail states what has become of its refunds.
-    pub(crate) fn announce_refund_state(&mut self, id: OrderId) {
-        if let Some(order) = self.orders.get(&id).filter(|order| order.is_sold()) {
-            let reason = match order.mail {
-                OrderMail::Due(waiting) => waiting,
-                _ => MailReason::Again,
-            };
-            self.schedule_mail(id, reason);
-        }
     }
 
     /// The provider has accepted a refund and carries it out later.
@@ -166,7 +154,7 @@ impl Ledger {
         self.cover_disputes(key.order);
         let is_first = |it: &Attempt| it.has_refund_failed() && it.refund_failures() == 1;
         if self.payments.get(key).is_some_and(is_first) {
-            self.announce_refund_state(key.order);
+            self.on_refund_failed(key.order);
         }
         self.refund_receipt(key)
     }

@@ -81,8 +81,10 @@ impl Ledger {
         self.instruments.forget(id);
         let order = self.orders.remove(&id).expect("the order was found above");
         self.release_legs(&order, now);
+        self.vouchers.give_back(&order, order.voucher_tickets());
         self.orders.insert(order);
-        self.on_order_refunded(id, kept_share, now);
+        self.refund_surcharges(id, now);
+        self.on_order_refunded(id, kept_share);
         self.payment_receipt(id)
     }
 

@@ -8,7 +8,7 @@
 //! From cluster version 5 on, the sum contains no refund that has failed, and what people have returned first settles what the
 //! provider could not refund. Credit whose money they have returned is withdrawn. So the buyer does not get that money twice.
 //!
-//! From version 6 on, money that exchanges have carried away counts as if the order still had it (`exchanges/losses.rs`), and a
+//! From version 6 on, money that exchanges have carried away counts as if the order still had it (`carried_losses.rs`), and a
 //! refund of money that a clerk has paid out already is a loss. Below, carried money is taken last, and its order keeps its tickets.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
@@ -288,7 +288,7 @@ impl Ledger {
             .post_foreign_refund(paid, foreign, is_rest, carried)?;
         let receipt = self.post_foreign_refund(paid, foreign, is_rest, carried)?;
         if self.version >= version::JOURNAL {
-            self.withdraw_unpaid_credit(key.order);
+            self.on_dashboard_refund(key.order);
         }
         Ok(receipt)
     }

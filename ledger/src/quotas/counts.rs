@@ -6,8 +6,9 @@ use crate::ids::{BuyerId, EventId, ShardId};
 use crate::message::Message;
 use crate::outcome::Rejection;
 use crate::quota::{Claimant, Counter};
+use crate::seats::TicketState;
 use crate::state::Ledger;
-use crate::step::{Answer, Grant, Step};
+use crate::step::{Answer, Grant, Step, TicketChange};
 
 impl Ledger {
     /// The sum over all shards if this shard is the counter's keeper, and otherwise [`Self::own_count`].
@@ -35,6 +36,30 @@ impl Ledger {
         let elsewhere = u16::try_from(elsewhere).unwrap_or(u16::MAX);
         self.received_tickets(event, person)
             .saturating_add(elsewhere)
+    }
+
+    /// Number of the valid tickets of an event in this shard that a person has received from others.
+    fn received_tickets(&self, event: EventId, person: BuyerId) -> u16 {
+        let received = self.tickets().handed_to(person).filter(|(known, own)| {
+            known.section.event == event
+                && known.state == TicketState::Valid
+                && own.holder == Some(person)
+        });
+        u16::try_from(received.count()).unwrap_or(u16::MAX)
+    }
+
+    fn tickets_being_accepted(&self, event: EventId, to: BuyerId) -> u32 {
+        if self.transactions.locks.is_empty() {
+            return 0;
+        }
+        let accept = TicketChange::Accept { to };
+        let steps = self
+            .prepared_steps()
+            .filter(|it| matches!(it.step, Step::Tickets { change, .. } if change == accept));
+        let tickets = steps.flat_map(|it| &it.grant.tickets);
+        tickets
+            .filter(|it| it.event == event && it.buyer != to)
+            .count() as u32
     }
 
     /// The keeper of a counter, unless it is this shard.

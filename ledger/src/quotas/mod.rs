@@ -6,5 +6,7 @@
 mod counts;
 mod homes;
 mod state;
+mod voucher_uses;
 
 pub(crate) use state::Quotas;
+pub(crate) use voucher_uses::{VoucherUses, voucher_counters};

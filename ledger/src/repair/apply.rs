@@ -1,6 +1,5 @@
 //! The effect of each [`RepairStep`].
 
-use crate::after_sale::{Fee, WHOLE};
 use crate::archive::Subject;
 use crate::command::{CloseReason, HoldLeg, RepairStep};
 use crate::ids::*;
@@ -8,7 +7,7 @@ use crate::limits::{PAYMENT_ATTEMPTS_MAX, PROVIDER_REFERENCE_BYTES_MAX};
 use crate::message::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Receipt, Rejection};
-use crate::payments::{AttemptKey, AttemptState};
+use crate::payments::{AttemptKey, AttemptState, Fee, WHOLE};
 use crate::seats::LegState;
 use crate::state::Ledger;
 use crate::transactions::Lock;

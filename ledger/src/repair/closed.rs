@@ -13,16 +13,6 @@ use crate::state::Ledger;
 use crate::{shard_generation, version};
 
 impl Ledger {
-    /// 0 until the shard's first repair.
-    pub fn generation(&self) -> u8 {
-        shard_generation::of(self.feed_sequence())
-    }
-
-    /// The clock of the copy from which the shard is being repaired; `None` unless it is closed.
-    pub fn closed_since(&self) -> Option<Timestamp> {
-        self.closed_since
-    }
-
     /// Turns a copy of a lost shard into the first state of a later generation. The feed reports nothing about it.
     pub fn begin_generation(&mut self, generation: u8) {
         self.set_version(version::REPAIRS);

@@ -74,7 +74,7 @@ pub(super) fn compare_credit(shards: &Shards<'_>, round: &mut Round) {
         }
         for order in ledger.orders() {
             if let Some(credit) = order.credit()
-                && let Some(account) = ledger.account(order, credit.issuer)
+                && let Some(account) = ledger.credit_account(order, credit.issuer)
             {
                 add(
                     account,

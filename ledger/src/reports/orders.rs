@@ -13,11 +13,6 @@ impl Ledger {
         self.orders.visit_part(part, visit)
     }
 
-    /// The orders of an event that are not closed, in no particular order.
-    pub fn orders_of(&self, event: EventId) -> impl Iterator<Item = &Order> {
-        self.orders.of_event(event, 0).map(|(_, order)| order)
-    }
-
     /// Visits one part of [`Ledger::orders_of`]; `cursor` is 0 for the first one. Returns the cursor of the next part, if there is
     /// one. The caller lets commands through between two parts.
     pub fn visit_orders_of(

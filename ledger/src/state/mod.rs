@@ -48,12 +48,11 @@ use crate::orders::{ClosedOrders, OrderTable, RefusedOrder, Remembered};
 use crate::part::{Content, Part, RestoreError};
 use crate::payments::{Dispute, Instruments, Payments};
 use crate::queue::WaitingRoom;
-use crate::quotas::Quotas;
+use crate::quotas::{Quotas, VoucherUses};
 use crate::reports::Takings;
 use crate::seats::{SeatTable, TicketTable};
 use crate::transactions::Transactions;
 use crate::version;
-use crate::vouchers::VoucherUses;
 
 declare_tables! {
     events: BTreeMap<EventId, EventState> => events::EVENTS { Event => events::restore_event };

@@ -7,7 +7,20 @@ use crate::ids::{BuyerId, EventId};
 use crate::orders::Order;
 use crate::outcome::Rejection;
 use crate::quota::Counter;
+use crate::quotas::voucher_counters;
 use crate::state::Ledger;
+
+impl Voucher {
+    /// [`Self::tickets_max`] and [`Self::tickets_each_max`] with their counters.
+    pub(super) fn limits(&self, code: VoucherCode, buyer: BuyerId) -> [(Counter, u32); 2] {
+        let [all, each] = voucher_counters(code, buyer);
+        let tickets_max = match probes::planted!(VoucherUsedTooOften) {
+            true => u32::MAX,
+            false => self.tickets_max,
+        };
+        [(all, tickets_max), (each, self.tickets_each_max.into())]
+    }
+}
 
 impl Ledger {
     /// Tickets for which a code is still good.

@@ -109,22 +109,6 @@ impl Ledger {
         }
     }
 
-    /// Runs `open` while the tickets of the order `id` do not count towards the limits of its voucher.
-    pub(crate) fn with_voucher_released<R>(
-        &mut self,
-        id: OrderId,
-        open: impl FnOnce(&mut Self) -> R,
-    ) -> R {
-        let order = self.orders.get(&id);
-        let Some(order) = order.filter(|order| order.voucher().is_some()).cloned() else {
-            return open(self);
-        };
-        self.vouchers.give_back(&order, order.voucher_tickets());
-        let result = open(self);
-        self.vouchers.add(&order);
-        result
-    }
-
     /// Counts a voucher in place of the one that a held order had, and sets the prices.
     fn set_voucher(&mut self, id: OrderId, used: Option<VoucherUse>) {
         let Some(order) = self.orders.get_mut(&id) else {
@@ -267,6 +251,21 @@ impl Order {
 
     fn voucher_in<'a>(&self, plan: &'a EventPlan) -> Option<&'a Voucher> {
         plan.rules.voucher(self.voucher()?.code.voucher)
+    }
+
+    /// Those of the order's places for which a voucher can count, at most `left`.
+    fn places_for(&self, voucher: &Voucher, left: u32) -> u64 {
+        let mut places = 0_u64;
+        let mut at = 0;
+        for leg in self.held_legs() {
+            for _ in 0..leg.seats.count() {
+                if voucher.counts_in(leg.section) && places.count_ones() < left {
+                    places |= 1 << at;
+                }
+                at += 1;
+            }
+        }
+        places
     }
 }
 

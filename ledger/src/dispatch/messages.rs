@@ -1,62 +1,16 @@
-//! Applies messages from other shards. Answers go to the outbox.
+//! The handler of each [`Message`].
 
-use probes::planted;
-
-use crate::ids::*;
-use crate::limits::MESSAGES_PER_DELIVERY_MAX;
+use crate::ids::{ShardId, Timestamp};
 use crate::message::Message;
-use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::seats::Stock;
 use crate::state::Ledger;
 
 impl Ledger {
-    pub(crate) fn deliver(
-        &mut self,
-        from: ShardId,
-        first: u64,
-        messages: &[Message],
-        now: Timestamp,
-    ) -> Outcome {
-        if messages.len() > MESSAGES_PER_DELIVERY_MAX || first == 0 {
-            return Err(Rejection::Malformed);
-        }
-        let repeats = self.inboxes.accept(from, first, messages.len())?;
-        for message in &messages[repeats..] {
-            self.break_seal(message);
-            self.handle(from, message, now);
-        }
-        Ok(Receipt::Delivered {
-            through: self.inboxes.last(from),
-        })
-    }
-
     pub(crate) fn handle(&mut self, from: ShardId, message: &Message, now: Timestamp) {
         match message {
-            // For the shard of a leg. The answer goes to the home shard that the order id names.
-            Message::Hold(hold) => {
-                let answer = match self.hold_leg(hold, now) {
-                    Ok(Receipt::LegHeld(held)) => Message::LegHeld {
-                        order: hold.leg.order,
-                        held,
-                    },
-                    Ok(Receipt::LegRefused(why)) | Err(why) => {
-                        Message::LegRefused { leg: hold.leg, why }
-                    }
-                    Ok(_) => return,
-                };
-                self.answer(hold.leg, answer);
-            }
-            Message::Pin { leg, generation } => {
-                let answer = match self.seats.pin(*leg, *generation, now, &mut self.due) {
-                    Ok(()) => Message::LegPinned { leg: *leg },
-                    Err(_) if planted!(PinRefusalSwallowed) => Message::LegPinned { leg: *leg },
-                    Err(_) => Message::PinRefused { leg: *leg },
-                };
-                if self.may_buy_listed(*leg) {
-                    self.answer(*leg, Message::LegListed { leg: *leg });
-                }
-                self.answer(*leg, answer);
-            }
+            // For the shard of a leg.
+            Message::Hold(hold) => self.answer_hold(hold, now),
+            Message::Pin { leg, generation } => self.answer_pin(*leg, *generation, now),
             Message::Unpin { leg, until } => {
                 let until = self.leg_until(*leg, *until);
                 self.seats.unpin(*leg, until, now, &mut self.due);
@@ -120,18 +74,6 @@ impl Ledger {
                 };
                 self.update_stock(from, *event, stock, now);
             }
-        }
-    }
-
-    fn answer(&mut self, leg: LegKey, answer: Message) {
-        self.outboxes.send(leg.order.home(), answer);
-    }
-
-    /// Handles [`Message::Sell`]. It follows the commit point, so the leg is pinned: only the home shard
-    /// unpins legs.
-    fn sell_leg(&mut self, leg: LegKey, now: Timestamp) {
-        if let Ok(tickets) = self.seats.sell(leg, now, &mut self.tickets, &mut self.due) {
-            self.answer(leg, Message::LegSold { leg, tickets });
         }
     }
 }

@@ -3,12 +3,12 @@
 //! The order that the provider has charged divides the loss as if it still had all tickets, and notes each exchange's part in its
 //! link. The new order then records that part like a report of a provider, against the account `Exchanges`, and divides it in turn.
 
-use super::link::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
+use super::{Attempt, AttemptKey, AttemptState, DisputeStatus, RefundDetails, Share};
+use crate::exchanges::{CarriedLoss, CarriedMoney, CarryLoss, ExchangeLink};
 use crate::ids::*;
 use crate::journal::Account;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{Attempt, AttemptKey, AttemptState, DisputeStatus, RefundDetails, Share};
 use crate::state::Ledger;
 use crate::version;
 
@@ -217,7 +217,7 @@ impl Ledger {
             amount -= self.uncarry_refund(key, amount)?;
         }
         if amount > 0 {
-            self.announce_refund_state(id);
+            self.on_refund_failed(id);
         }
         for part in parts(self, is_refunded) {
             amount -= undo(self, part, amount, AttemptState::Owed)?;
@@ -293,7 +293,7 @@ impl Ledger {
         if amount > 0 || known.voids_tickets != loss.voids_tickets {
             let own = self.paid_order(id)?.payment_key();
             self.post_foreign_refund(own, amount, loss.voids_tickets, &report.carried)?;
-            self.withdraw_unpaid_credit(id);
+            self.on_dashboard_refund(id);
         }
         let order = self.orders.get_mut(&id).ok_or(Rejection::OrderUnknown)?;
         order.change_losses(|link| link.places == 0, |recorded| *recorded = loss);

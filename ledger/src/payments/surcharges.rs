@@ -2,12 +2,10 @@
 //!
 //! Each is a payment beside the buyer's own, because the box office refunds it and not the payment provider.
 
+use super::{Attempt, AttemptKey, AttemptState, PaymentKind, Payments, RareFields, RefundDetails};
 use crate::ids::*;
 use crate::orders::Order;
 use crate::outcome::Rejection;
-use crate::payments::{
-    Attempt, AttemptKey, AttemptState, PaymentKind, Payments, RareFields, RefundDetails,
-};
 use crate::state::Ledger;
 use crate::text::Text;
 use crate::version;

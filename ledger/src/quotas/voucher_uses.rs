@@ -4,10 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use super::voucher::{Voucher, VoucherCode};
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
 use crate::quota::Counter;
+use crate::vouchers::VoucherCode;
 
 /// The tickets of this shard's orders.
 #[derive(Clone, Debug, Default)]
@@ -19,25 +19,13 @@ pub(crate) struct VoucherUses {
 }
 
 /// The counter of a whole voucher, and that of the single code or else the buyer.
-fn counters(code: VoucherCode, buyer: BuyerId) -> [Counter; 2] {
+pub(crate) fn voucher_counters(code: VoucherCode, buyer: BuyerId) -> [Counter; 2] {
     let holder = match code.single {
         0 => buyer.0,
         single => single.into(),
     };
     let voucher = code.voucher;
     [Counter::Voucher(voucher), Counter::Code { voucher, holder }]
-}
-
-impl Voucher {
-    /// [`Self::tickets_max`] and [`Self::tickets_each_max`] with their counters.
-    pub(super) fn limits(&self, code: VoucherCode, buyer: BuyerId) -> [(Counter, u32); 2] {
-        let [all, each] = counters(code, buyer);
-        let tickets_max = match probes::planted!(VoucherUsedTooOften) {
-            true => u32::MAX,
-            false => self.tickets_max,
-        };
-        [(all, tickets_max), (each, self.tickets_each_max.into())]
-    }
 }
 
 impl VoucherUses {
@@ -80,7 +68,7 @@ impl VoucherUses {
         let Some(code) = code.filter(|code| *code != VoucherCode::COMPLIMENTARY) else {
             return;
         };
-        for key in counters(code, order.buyer).map(|counter| (order.event, counter)) {
+        for key in voucher_counters(code, order.buyer).map(|counter| (order.event, counter)) {
             let count = change(self.counts.remove(&key).unwrap_or(0));
             if count > 0 {
                 self.counts.insert(key, count);
@@ -105,21 +93,6 @@ impl Order {
             before += u32::from(leg.count());
         }
         (used.places & !returned).count_ones()
-    }
-
-    /// Those of the order's places for which a voucher can count, at most `left`.
-    pub(super) fn places_for(&self, voucher: &Voucher, left: u32) -> u64 {
-        let mut places = 0_u64;
-        let mut at = 0;
-        for leg in self.held_legs() {
-            for _ in 0..leg.seats.count() {
-                if voucher.counts_in(leg.section) && places.count_ones() < left {
-                    places |= 1 << at;
-                }
-                at += 1;
-            }
-        }
-        places
     }
 }
 

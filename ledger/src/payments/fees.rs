@@ -3,10 +3,10 @@
 //! A fee is a payment in the state [`AttemptState::Kept`]. It comes from the checkout payment as far as possible, and from surcharges
 //! beyond that.
 
+use super::{AttemptKey, AttemptState, RefundDetails};
 use crate::ids::*;
 use crate::orders::Order;
 use crate::outcome::Rejection;
-use crate::payments::{AttemptKey, AttemptState, RefundDetails};
 use crate::state::Ledger;
 
 /// What the organizer keeps of the price of returned tickets.

@@ -1,0 +1,35 @@
+//! The handler of each kind of deadline (P5). Handling one late is harmless, because every decision compares the deadline
+//! with the clock again.
+
+use crate::due::Due;
+use crate::ids::Timestamp;
+use crate::limits::DEADLINES_PER_TICK_MAX;
+use crate::outcome::{Outcome, Receipt};
+use crate::state::Ledger;
+
+impl Ledger {
+    /// Handles a bounded number of passed deadlines in the order of the due index.
+    pub(crate) fn tick(&mut self, now: Timestamp) -> Outcome {
+        let mut swept = 0;
+        while swept < probes::limit(DEADLINES_PER_TICK_MAX, 3) {
+            let Some((_, due)) = self.due.pop_due(now) else {
+                break;
+            };
+            swept += 1;
+            match due {
+                Due::Order(order) => self.order_due(order, now),
+                // Fallback for an order of another home shard that sends no messages.
+                Due::Leg(leg) => {
+                    self.seats.expire(leg, now, &mut self.due);
+                }
+                Due::WaitingRoom(event) => self.waiting_room_due(event, now),
+                Due::Stock(event) => self.stock_due(event, now),
+                Due::Resale(ticket) => self.resale_due(ticket, now),
+            }
+        }
+        swept += self.continue_refunds(now) + self.abort_overdue(now);
+        Ok(Receipt::Ticked {
+            swept: swept as u32,
+        })
+    }
+}

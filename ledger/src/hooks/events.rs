@@ -1,0 +1,23 @@
+//! The hook for changes of an event.
+
+use crate::event::EventRules;
+use crate::ids::EventId;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// The event's plan has the rules `after` now.
+    pub(crate) fn on_rules_changed(
+        &mut self,
+        event: EventId,
+        before: &EventRules,
+        after: &EventRules,
+    ) {
+        let returns = |rules: &EventRules| (rules.after_sale.returns, rules.after_sale.ends_at);
+        if returns(before) != returns(after) {
+            self.keep_return_terms(event, before.after_sale.returns);
+        }
+        if after.notice > before.notice {
+            self.schedule_change_mails(event);
+        }
+    }
+}

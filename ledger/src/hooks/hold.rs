@@ -1,0 +1,58 @@
+//! Hooks for changes of a held order, and for its end without a sale.
+
+use crate::command::{CloseReason, OpenOrder};
+use crate::ids::*;
+use crate::orders::Order;
+use crate::outcome::Rejection;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// The seats of a held order have just been given new prices, in which nothing is paid yet.
+    pub(crate) fn on_prices_changed(&mut self, id: OrderId) {
+        self.spend_credit_again(id);
+    }
+
+    /// Checks that a new order may take the place of `earlier`, with its seats.
+    pub(crate) fn check_replacement(
+        &self,
+        earlier: &Order,
+        open: &OpenOrder,
+    ) -> Result<(), Rejection> {
+        self.check_voucher_seats(earlier, open)
+    }
+
+    /// `earlier` has ended, and has returned its credit. A changed reservation spends it again.
+    pub(crate) fn on_order_replaced(&mut self, earlier: &Order, open: &OpenOrder) {
+        if let Some(credit) = earlier.credit().filter(|_| open.has_tickets()) {
+            self.spend_credit(open.order, Some(credit.issuer));
+        }
+    }
+
+    /// Checks that another buyer may have the privileges of an order, as far as this shard knows.
+    pub(crate) fn check_buyer_change(
+        &self,
+        order: &Order,
+        buyer: BuyerId,
+    ) -> Result<(), Rejection> {
+        let limit = self.shared_code_limit(order, buyer);
+        match limit.map(|limit| self.quota_left(order.event, &[limit])) {
+            Some(left) if left < order.voucher_tickets() => Err(Rejection::VoucherUsedUp { left }),
+            _ => Ok(()),
+        }
+    }
+
+    /// As [`Self::check_buyer_change`], in the shards that keep the counts.
+    pub(crate) fn confirm_buyer_change(
+        &mut self,
+        order: &Order,
+        buyer: BuyerId,
+    ) -> Result<(), Rejection> {
+        self.check_voucher_limit(order, order.voucher_tickets(), buyer)
+    }
+
+    /// `order` has ended unpaid, and was removed.
+    pub(crate) fn on_order_closed(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
+        self.release_credit(order);
+        self.keep_expired(order, why, now);
+    }
+}

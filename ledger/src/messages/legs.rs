@@ -1,0 +1,47 @@
+//! Requests about a leg of this shard that need an answer. It goes to the home shard that the order id names.
+
+use probes::planted;
+
+use crate::command::HoldLeg;
+use crate::ids::{Generation, LegKey, Timestamp};
+use crate::message::Message;
+use crate::outcome::Receipt;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// Handles [`Message::Hold`].
+    pub(crate) fn answer_hold(&mut self, hold: &HoldLeg, now: Timestamp) {
+        let answer = match self.hold_leg(hold, now) {
+            Ok(Receipt::LegHeld(held)) => Message::LegHeld {
+                order: hold.leg.order,
+                held,
+            },
+            Ok(Receipt::LegRefused(why)) | Err(why) => Message::LegRefused { leg: hold.leg, why },
+            Ok(_) => return,
+        };
+        self.answer(hold.leg, answer);
+    }
+
+    /// Handles [`Message::Pin`].
+    pub(crate) fn answer_pin(&mut self, leg: LegKey, generation: Generation, now: Timestamp) {
+        let answer = match self.seats.pin(leg, generation, now, &mut self.due) {
+            Ok(()) => Message::LegPinned { leg },
+            Err(_) if planted!(PinRefusalSwallowed) => Message::LegPinned { leg },
+            Err(_) => Message::PinRefused { leg },
+        };
+        self.on_pin_requested(leg);
+        self.answer(leg, answer);
+    }
+
+    /// Handles [`Message::Sell`]. It follows the commit point, so the leg is pinned: only the home shard
+    /// unpins legs.
+    pub(crate) fn sell_leg(&mut self, leg: LegKey, now: Timestamp) {
+        if let Ok(tickets) = self.seats.sell(leg, now, &mut self.tickets, &mut self.due) {
+            self.answer(leg, Message::LegSold { leg, tickets });
+        }
+    }
+
+    fn answer(&mut self, leg: LegKey, answer: Message) {
+        self.outboxes.send(leg.order.home(), answer);
+    }
+}

@@ -1,0 +1,32 @@
+//! Debts: money that a till has taken, or that the provider cannot refund, is owed until a clerk records its payout.
+
+use super::attempt::{AttemptKey, AttemptState};
+use super::till::OfficeWay;
+use crate::ids::Timestamp;
+use crate::orders::Order;
+use crate::state::Ledger;
+
+/// Money that is owed to the buyer of an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Debt {
+    pub key: AttemptKey,
+    /// Minor units.
+    pub amount: u64,
+    /// How the money was paid; `None` at the payment provider, or with several methods before an exchange.
+    pub way: Option<OfficeWay>,
+    pub since: Timestamp,
+}
+
+impl Ledger {
+    pub fn debts_of(&self, order: &Order) -> Vec<Debt> {
+        let attempts = self.payments.of_order(order);
+        let owed = attempts.filter(|(_, attempt)| attempt.state == AttemptState::Owed);
+        owed.map(|(key, attempt)| Debt {
+            key,
+            amount: attempt.amount,
+            way: attempt.office_way(),
+            since: attempt.since,
+        })
+        .collect()
+    }
+}
