@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::ids::{EventId, ShardId};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::OrderState;
-use crate::quota::Counter;
+use crate::quotas::Counter;
 use crate::seats::{LegState, TicketState};
 use crate::state::Ledger;
 

@@ -1,17 +1,17 @@
 //! The commands that change a ledger. Nothing else does.
 
 use crate::credit::{Account, Credit};
-use crate::event::{EventPlan, EventRules};
+use crate::events::{EventPlan, EventRules};
 pub use crate::exchanges::{CarriedMoney, CarryLoss, ExchangeTickets};
 use crate::ids::*;
 use crate::mail::MailResult;
-use crate::message::Message;
+use crate::messages::Message;
 pub use crate::office::{OfficeRefund, PayOut, RefundScope};
 use crate::outcome::HeldLeg;
 pub use crate::part::RestoreEvent;
-use crate::payment::{PaymentResult, PaymentStep};
 pub use crate::payments::RecordDispute;
-use crate::quota::Claimant;
+use crate::payments::{PaymentResult, PaymentStep};
+use crate::quotas::Claimant;
 pub use crate::repair_step::RepairStep;
 pub use crate::reservation::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
@@ -96,7 +96,7 @@ pub enum Command {
         step: PaymentStep,
         /// Number of the payment attempt, from 1.
         attempt: u8,
-        /// [`PaymentDue::opened_s`](crate::payment::PaymentDue::opened_s) of the attempt; `None` if the answer does not
+        /// [`PaymentDue::opened_s`](crate::payments::PaymentDue::opened_s) of the attempt; `None` if the answer does not
         /// state it.
         opened_s: Option<u32>,
         result: PaymentResult,
@@ -129,9 +129,9 @@ pub enum Command {
     RecordRefund {
         order: OrderId,
         attempt: u8,
-        /// [`PaymentDue::opened_s`](crate::payment::PaymentDue::opened_s) of the attempt.
+        /// [`PaymentDue::opened_s`](crate::payments::PaymentDue::opened_s) of the attempt.
         opened_s: u32,
-        /// [`PaymentDue::failures`](crate::payment::PaymentDue::failures) of this refund. Answers about earlier ones are stale.
+        /// [`PaymentDue::failures`](crate::payments::PaymentDue::failures) of this refund. Answers about earlier ones are stale.
         failures: u8,
         result: PaymentResult,
     },

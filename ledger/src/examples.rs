@@ -1,6 +1,6 @@
 //! Example values for tests and benchmarks, here and in other crates. A new field of a plan gets its ordinary value here, once.
 
-use crate::event::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
+use crate::events::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
 use crate::ids::{EventId, ShardId, Timestamp};
 
 /// Rules of an open sale in euros without a waiting room.

@@ -64,7 +64,7 @@ pub const REFUNDS_CONTINUED_MAX: usize = 64;
 pub const PAYMENT_CALL_MS_MAX: u64 = 600_000;
 /// Length of the reason for a failed refund.
 pub const REFUND_REASON_BYTES_MAX: usize = 64;
-/// Length of an [`ActionUrl`](crate::payment::ActionUrl).
+/// Length of an [`ActionUrl`](crate::payments::ActionUrl).
 pub const PAYMENT_ACTION_BYTES_MAX: usize = 2_048;
 pub const PAYMENT_METHOD_BYTES_MAX: usize = 128;
 pub const PROVIDER_REFERENCE_BYTES_MAX: usize = 128;

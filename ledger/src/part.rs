@@ -4,18 +4,18 @@ use crate::after_sale::EarlierTerms;
 use crate::archive::ArchiveMark;
 use crate::buyers::{Buyer, BuyerKey, Unpaid};
 use crate::credit::Account;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::gate::{EventDoors, ImportedRecord};
 use crate::ids::*;
 use crate::journal::Posting;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
 use crate::payments::{Attempt, Dispute, Paid};
 use crate::queue::SavedWaitingRoom;
-use crate::quota::{Claimant, Counter};
+use crate::quotas::{Claimant, Counter};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
-use crate::transaction::{Decided, Pending, Prepared};
+use crate::transaction_records::{Decided, Pending, Prepared};
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 

@@ -1,8 +1,8 @@
 //! The content of [`Command::Repair`](crate::Command::Repair). [`crate::repair`] plans and applies the steps.
 
 use crate::ids::{EventId, Generation, LegKey, OrderId, ShardId, TicketId};
-use crate::message::Message;
-use crate::quota::Claimant;
+use crate::messages::Message;
+use crate::quotas::Claimant;
 use crate::reservation::HoldLeg;
 
 /// A correction of the repaired shard, or of a shard that has worked with it. *Closed* marks those that only a shard under repair accepts.

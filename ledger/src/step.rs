@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::exchanges::ExchangeTickets;
 use crate::ids::{BuyerId, EventId, Generation, LegKey, OrderId, SeatNo, ShardId, TicketId};
 use crate::outcome::Rejection;
-use crate::quota::{Claimant, Counter};
+use crate::quotas::{Claimant, Counter};
 use crate::reservation::{HeldLeg, HoldLeg};
 use crate::seats::SeatMask;
 

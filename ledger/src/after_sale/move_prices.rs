@@ -4,7 +4,7 @@
 //! cluster version 6, a move keeps the amount of the present discount instead.
 
 use crate::command::MoveTickets;
-use crate::event::{EventPlan, EventRules};
+use crate::events::{EventPlan, EventRules};
 use crate::ids::{SectionNo, TicketId};
 use crate::orders::{Order, SeatPrice};
 use crate::version;

@@ -3,7 +3,7 @@
 use crate::command::{HoldLeg, LegWant, Want};
 use crate::ids::{LegKey, TicketId, Timestamp};
 use crate::outcome::Rejection;
-use crate::quota::Claimant;
+use crate::quotas::Claimant;
 use crate::seats::{Ownership, Pins, SeatMask};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket};

@@ -3,7 +3,7 @@
 
 use crate::ids::{BuyerId, ShardId, TicketId, Timestamp};
 use crate::outcome::Rejection;
-use crate::quota::{Claimant, Counter};
+use crate::quotas::{Claimant, Counter};
 use crate::seats::{Ownership, SeatMask, Ticket};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, HeldTicket, Step, TicketChange, by_shard};

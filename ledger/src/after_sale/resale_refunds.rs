@@ -73,7 +73,7 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Message::LegListed`](crate::message::Message::LegListed).
+    /// Handles [`Message::LegListed`](crate::messages::Message::LegListed).
     pub(crate) fn leg_listed(&mut self, leg: LegKey) {
         if let Some(order) = self.orders.get_mut(&leg.order) {
             order.set_listed_seats(!planted!(ResoldInBothShards));

@@ -2,7 +2,7 @@
 
 use super::rules::ReturnTerms;
 use crate::credit::Credit;
-use crate::event::Sale;
+use crate::events::Sale;
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};

@@ -6,7 +6,7 @@ use crate::change::Change;
 use crate::ids::*;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
-use crate::quota::Counter;
+use crate::quotas::Counter;
 use crate::scan::Movement;
 use crate::seats::{Ownership, Ticket, TicketOffer};
 use crate::state::Ledger;

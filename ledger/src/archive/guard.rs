@@ -5,7 +5,7 @@ use probes::planted;
 use super::subject::Subject;
 use crate::command::Command;
 use crate::ids::{EventId, OrderId};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::Rejection;
 use crate::state::Ledger;
 

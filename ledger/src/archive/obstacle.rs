@@ -3,7 +3,7 @@
 //! Steps of a waiting room, stock reports and the ends of resale listings are no obstacles: they wait while the event is sealed.
 
 use super::subject::Subject;
-use crate::event::Sale;
+use crate::events::Sale;
 use crate::ids::EventId;
 use crate::mail::OrderMail;
 use crate::state::Ledger;

@@ -2,7 +2,7 @@
 
 use crate::command::Command;
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::state::Ledger;
 use crate::step::Step;
 

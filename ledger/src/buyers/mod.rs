@@ -12,7 +12,7 @@ pub(crate) use self::unpaid::UnpaidOrders;
 use crate::command::Pass;
 use crate::ids::{BuyerId, EventId, PackedId, Timestamp};
 use crate::outcome::Rejection;
-use crate::quota::Counter;
+use crate::quotas::Counter;
 use crate::slab::{Keyed, Slab};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

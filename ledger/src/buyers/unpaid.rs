@@ -15,7 +15,7 @@ use std::hash::{Hash, Hasher};
 
 use super::BuyerKey;
 use crate::clock::Rewind;
-use crate::event::EventRules;
+use crate::events::EventRules;
 use crate::ids::{BuyerId, EventId, Timestamp};
 use crate::limits::{HOLD_MS_MAX, UNPAID_FULL_HOLDS_MAX, UNPAID_ORDERS_MAX};
 use crate::outcome::Rejection;

@@ -7,7 +7,7 @@ use probes::planted;
 
 use super::accounts::{Account, Balances, OrderCredit};
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::state::Ledger;

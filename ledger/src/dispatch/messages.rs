@@ -1,7 +1,7 @@
 //! The handler of each [`Message`].
 
 use crate::ids::{ShardId, Timestamp};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::seats::Stock;
 use crate::state::Ledger;
 

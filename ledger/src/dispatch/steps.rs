@@ -3,7 +3,7 @@
 use crate::ids::Timestamp;
 use crate::state::Ledger;
 use crate::step::{Answer, Step};
-use crate::transaction::Prepared;
+use crate::transactions::Prepared;
 
 impl Ledger {
     #[rustfmt::skip] // one step a line

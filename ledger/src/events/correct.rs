@@ -2,8 +2,8 @@
 //!
 //! Orders keep their seats and the prices that were shown. A seat that an order has is taken out of the sale when it becomes free.
 
+use super::EventPlan;
 use super::validate::{may_follow, valid_rules, valid_sections};
-use crate::event::EventPlan;
 use crate::ids::Timestamp;
 use crate::outcome::Rejection;
 use crate::state::Ledger;

@@ -2,8 +2,8 @@
 
 use super::EventState;
 use super::validate::{may_follow, valid_rules, valid_sections};
+use super::{EventPlan, EventRules, Sale};
 use crate::change::Change;
-use crate::event::{EventPlan, EventRules, Sale};
 use crate::ids::*;
 use crate::limits::EVENTS_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};

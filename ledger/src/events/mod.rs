@@ -2,13 +2,17 @@
 
 mod correct;
 mod install;
+mod plan;
 mod remove;
 mod validate;
 mod waiting_room;
 
+pub use plan::{
+    AfterSale, DrawRules, EventPlan, EventRules, Grid, Law, Layout, QueueRules, ReturnTerms, Sale,
+    SectionPlan,
+};
 pub(crate) use validate::valid_sections;
 
-use crate::event::EventPlan;
 use crate::ids::Timestamp;
 
 #[derive(Clone, Debug)]

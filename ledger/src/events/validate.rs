@@ -1,6 +1,6 @@
 //! Checks of an event's plan against the limits, and against its earlier version.
 
-use crate::event::{DrawRules, EventRules, Grid, Layout, SectionPlan};
+use super::{DrawRules, EventRules, Grid, Layout, SectionPlan};
 use crate::ids::SeatNo;
 use crate::limits::*;
 use crate::vouchers::{Voucher, VoucherCodes};

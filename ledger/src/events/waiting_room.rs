@@ -6,7 +6,7 @@
 use crate::change::Change;
 use crate::due::Due;
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::queue::WaitingRoom;
 use crate::queue::beacon::Beacon;

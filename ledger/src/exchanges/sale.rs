@@ -5,7 +5,7 @@ use crate::buyers::BuyerKey;
 use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant};
 use crate::credit::OrderCredit;
-use crate::event::{EventPlan, Sale};
+use crate::events::{EventPlan, Sale};
 use crate::ids::*;
 use crate::orders::{Order, SeatPrice, check_group_legs};
 use crate::outcome::{HeldLeg, Outcome, Rejection};

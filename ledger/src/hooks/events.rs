@@ -1,6 +1,6 @@
 //! The hook for changes of an event.
 
-use crate::event::EventRules;
+use crate::events::EventRules;
 use crate::ids::EventId;
 use crate::state::Ledger;
 

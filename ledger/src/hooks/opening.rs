@@ -1,7 +1,7 @@
 //! Hooks for the opening of an order.
 
 use crate::command::{OfficeOrder, OpenOrder, Want};
-use crate::event::{EventPlan, Sale};
+use crate::events::{EventPlan, Sale};
 use crate::ids::*;
 use crate::orders::{Admission, Order};
 use crate::outcome::Rejection;

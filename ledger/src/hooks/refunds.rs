@@ -2,7 +2,7 @@
 
 use crate::ids::*;
 use crate::mail::{MailReason, OrderMail};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::state::Ledger;
 
 impl Ledger {

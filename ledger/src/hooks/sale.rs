@@ -3,7 +3,7 @@
 use crate::after_sale::CheckedRefunds;
 use crate::ids::*;
 use crate::mail::MailReason;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::state::Ledger;
 
 use crate::outcome::Rejection;

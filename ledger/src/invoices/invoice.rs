@@ -108,7 +108,7 @@ impl Hash for FurtherInvoice {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Invoice {
     pub issued: Issued,
-    /// [`EventRules::invoice_facts`](crate::event::EventRules::invoice_facts) at that time.
+    /// [`EventRules::invoice_facts`](crate::events::EventRules::invoice_facts) at that time.
     pub facts: u8,
     /// Oldest first.
     pub corrections: Vec<Correction>,

@@ -1,8 +1,8 @@
 //! Delivery of messages from other shards. Repeats are skipped.
 
+use super::Message;
 use crate::ids::*;
 use crate::limits::MESSAGES_PER_DELIVERY_MAX;
-use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::state::Ledger;
 

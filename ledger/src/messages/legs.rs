@@ -2,9 +2,9 @@
 
 use probes::planted;
 
+use super::Message;
 use crate::command::HoldLeg;
 use crate::ids::{Generation, LegKey, Timestamp};
-use crate::message::Message;
 use crate::outcome::Receipt;
 use crate::state::Ledger;
 

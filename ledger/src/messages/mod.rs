@@ -8,8 +8,10 @@
 mod deliver;
 mod inbox;
 mod legs;
+mod message;
 mod outbox;
 
+pub use message::Message;
 pub use outbox::{Outbox, Outboxes};
 
 pub(crate) use inbox::Inboxes;

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 use probes::planted;
 
+use super::Message;
 use crate::ids::ShardId;
 use crate::limits::OUTBOX_MESSAGES_MAX;
-use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::shard_generation::{self, rebase};
 

@@ -2,7 +2,7 @@
 
 use crate::buyers::BuyerKey;
 use crate::command::{LegWant, OfficeOrder, OpenOrder, Want};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
 use crate::limits::{OFFICE_HOLD_MS_MAX, SEATS_PER_ORDER_MAX};
 use crate::orders::{Admission, check_group_legs, check_order};

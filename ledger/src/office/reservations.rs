@@ -4,7 +4,7 @@
 //! agreed one. A change is a replacement (`orders/exchange.rs`).
 
 use crate::command::{CloseReason, OfficeOrder, OpenOrder, VoucherCode};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
 use crate::limits::OFFICE_HOLD_MS_MAX;
 use crate::orders::Order;

@@ -4,7 +4,7 @@
 use probes::planted;
 
 use crate::command::{OpenOrder, Want};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::SectionNo;
 use crate::outcome::Rejection;
 use crate::state::Ledger;

@@ -10,7 +10,7 @@ use crate::change::OrderRef;
 use crate::command::{ChangeBuyer, CloseReason};
 use crate::ids::*;
 use crate::outcome::{Outcome, Rejection};
-use crate::quota::Counter;
+use crate::quotas::Counter;
 use crate::state::Ledger;
 
 impl Ledger {

@@ -8,7 +8,7 @@ use crate::change::Change;
 use crate::command::CloseReason;
 use crate::due::Due;
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::state::Ledger;
 use crate::version;

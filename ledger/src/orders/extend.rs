@@ -11,7 +11,7 @@ use crate::change::Change;
 use crate::due::Due;
 use crate::ids::*;
 use crate::limits::{HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS, OUTAGE_MS_MIN};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::{Outcome, Receipt};
 use crate::seats::LegState;
 use crate::state::Ledger;

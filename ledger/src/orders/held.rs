@@ -5,7 +5,7 @@ use super::{Order, OrderState};
 use crate::change::Change;
 use crate::command::{CloseReason, HoldLeg};
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::{HeldLeg, OrderPhase, Outcome, Receipt, Rejection};
 use crate::state::Ledger;
 

@@ -15,7 +15,7 @@ use crate::invoices::FactsNumber;
 use crate::limits::OPENING_GRACE_MS;
 use crate::mail::{MailNumber, OrderMail};
 use crate::outcome::{HeldLeg, OrderPhase, Receipt};
-use crate::payment::BuyerAction;
+use crate::payments::BuyerAction;
 use crate::seats::{SeatMask, ticket_id};
 use crate::slab::Keyed;
 use crate::text::Text;

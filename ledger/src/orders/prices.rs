@@ -1,7 +1,7 @@
 //! Pricing of a held order: its ticket types at the prices that its buyer was shown, less a voucher's discount.
 
 use super::{Order, SeatPrice};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
 use crate::outcome::HeldLeg;
 use crate::seats::SeatMask;

@@ -12,7 +12,7 @@ use crate::credit::OrderCredit;
 use crate::exchanges::ExchangeLink;
 use crate::ids::TicketId;
 use crate::invoices::{Correction, FurtherInvoice, Reissue};
-use crate::payment::BuyerAction;
+use crate::payments::BuyerAction;
 use crate::seats::SeatMask;
 use crate::text::Text;
 use crate::vouchers::VoucherUse;

@@ -7,7 +7,7 @@ use crate::limits::{
     BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_UNKNOWN_TIMEOUT_MS,
     PINNING_TIMEOUT_MS,
 };
-use crate::payment::BuyerAction;
+use crate::payments::BuyerAction;
 use crate::state::Ledger;
 
 impl Ledger {

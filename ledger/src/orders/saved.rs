@@ -15,7 +15,7 @@ use crate::ids::*;
 use crate::invoices::{FactsNumber, Invoice};
 use crate::mail::{MailNumber, OrderMail};
 use crate::outcome::HeldLeg;
-use crate::payment::BuyerAction;
+use crate::payments::BuyerAction;
 use crate::seats::SeatMask;
 use crate::vouchers::VoucherUse;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::command::{LegWant, OpenOrder, Want};
-use crate::event::{EventPlan, Layout, SectionPlan};
+use crate::events::{EventPlan, Layout, SectionPlan};
 use crate::ids::*;
 use crate::limits::*;
 use crate::outcome::Rejection;

@@ -9,9 +9,9 @@ use probes::planted;
 use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
 use super::till::{OfficeWay, Till, exchanged_method};
+use super::{PaymentResult, PaymentStep};
 use crate::ids::{OrderId, Timestamp};
 use crate::orders::OpenedAt;
-use crate::payment::{PaymentResult, PaymentStep};
 use crate::version;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

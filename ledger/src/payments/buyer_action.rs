@@ -6,6 +6,7 @@
 //! order.
 
 use super::attempt::{AttemptKey, AttemptState};
+use super::{BuyerAction, PaymentResult};
 use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
@@ -15,7 +16,6 @@ use crate::limits::{
 };
 use crate::orders::OrderState;
 use crate::outcome::{Outcome, Rejection};
-use crate::payment::{BuyerAction, PaymentResult};
 use crate::state::Ledger;
 use crate::version;
 

@@ -6,7 +6,7 @@ use crate::change::Change;
 use crate::command::{CloseReason, Command};
 use crate::ids::*;
 use crate::limits::PINNING_TIMEOUT_MS;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::OrderState;
 use crate::outcome::Rejection;
 use crate::state::Ledger;

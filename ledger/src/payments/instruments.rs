@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::ids::{EventId, Instrument, OrderId};
-use crate::quota::Counter;
+use crate::quotas::Counter;
 
 /// The seats that each instrument has paid for, or is paying for.
 #[derive(Clone, Debug, Default)]

@@ -22,6 +22,7 @@
 
 mod attempt;
 mod buyer_action;
+mod call;
 mod carried_losses;
 mod commit;
 mod debts;
@@ -46,6 +47,7 @@ mod till;
 mod unclaimed;
 
 pub use attempt::{Attempt, AttemptKey, AttemptState};
+pub use call::{ActionUrl, BuyerAction, PaymentDue, PaymentResult, PaymentStep};
 pub use debts::Debt;
 pub use dispute_types::{Dispute, DisputeStatus, RecordDispute};
 pub(crate) use fees::Fee;

@@ -8,7 +8,7 @@ use super::kept_share::kept_part;
 use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::seats::SeatMask;

@@ -11,12 +11,12 @@ use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
 use super::table::keys_of_order;
 use super::unclaimed::unclaimed_receipt;
+use super::{PaymentResult, PaymentStep};
 use crate::ids::*;
 use crate::journal::Account;
 use crate::limits::*;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
-use crate::payment::{PaymentResult, PaymentStep};
 use crate::state::Ledger;
 use crate::version;
 

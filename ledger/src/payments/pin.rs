@@ -10,10 +10,10 @@ use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
 use crate::limits::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::OrderState;
 use crate::outcome::{Outcome, Rejection};
-use crate::quota::Counter;
+use crate::quotas::Counter;
 use crate::state::Ledger;
 use crate::version;
 

@@ -9,9 +9,9 @@ use crate::text::Text;
 /// What is known about a refund beside its [`Attempt`](super::Attempt).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RefundDetails {
-    /// As [`PaymentDue::seats`](crate::payment::PaymentDue::seats). Of a surcharge that is not refunded: the places that it has paid for.
+    /// As [`PaymentDue::seats`](crate::payments::PaymentDue::seats). Of a surcharge that is not refunded: the places that it has paid for.
     pub seats: u64,
-    /// As [`PaymentDue::failures`](crate::payment::PaymentDue::failures).
+    /// As [`PaymentDue::failures`](crate::payments::PaymentDue::failures).
     pub failures: u8,
     /// Why the latest refund has failed, in the provider's words.
     pub reason: Text,
@@ -23,7 +23,7 @@ pub struct RefundDetails {
     pub paid_by: Option<Account>,
     /// Whether a person has made the refund in the provider's dashboard. Not recorded below cluster version 5.
     pub in_dashboard: bool,
-    /// As [`PaymentDue::request`](crate::payment::PaymentDue::request).
+    /// As [`PaymentDue::request`](crate::payments::PaymentDue::request).
     pub request: u64,
     /// Of retained money: how much of it pays for tickets again since credit was withdrawn, in minor units. From cluster version 6 on.
     pub restored: u64,

@@ -3,13 +3,13 @@
 use super::attempt::{Attempt, AttemptKey, AttemptState, OrderEffect};
 use super::kind::PaymentKind;
 use super::unclaimed::unclaimed_receipt;
+use super::{PaymentDue, PaymentResult, PaymentStep};
 use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
 use crate::limits::*;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
-use crate::payment::{PaymentDue, PaymentResult, PaymentStep};
 use crate::state::Ledger;
 use crate::version;
 

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
+use super::{PaymentDue, PaymentStep};
 use crate::clock::Rewind;
 use crate::ids::{OrderId, PackedId, Timestamp};
 use crate::limits::PAYMENT_ATTEMPTS_MAX;
 use crate::orders::Order;
-use crate::payment::{PaymentDue, PaymentStep};
 use crate::slab::{Keyed, Slab};
 
 /// An attempt with its key, in 72 bytes.

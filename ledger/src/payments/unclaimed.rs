@@ -8,10 +8,10 @@
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
+use super::{PaymentResult, PaymentStep};
 use crate::command::CloseReason;
 use crate::ids::*;
 use crate::outcome::{OrderPhase, Outcome, Receipt, Rejection};
-use crate::payment::{PaymentResult, PaymentStep};
 use crate::state::Ledger;
 
 impl Ledger {

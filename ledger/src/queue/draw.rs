@@ -47,7 +47,7 @@ pub fn seed(root: &Hash, people: u64, signature: &[u8]) -> Hash {
     hasher.finalize().into()
 }
 
-/// Seed of a draw with an operator's secret ([`DrawRules::Secret`](crate::event::DrawRules::Secret)).
+/// Seed of a draw with an operator's secret ([`DrawRules::Secret`](crate::events::DrawRules::Secret)).
 pub fn secret_seed(secret: &[u8; 32], root: &Hash, people: u64, public_value: &[u8]) -> Hash {
     let mut hasher = Sha256::new();
     hasher.update(b"usher draw 1");

@@ -6,13 +6,13 @@
 use sha2::{Digest as _, Sha256};
 
 use super::merkle::{self, Hash, Merkle};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::BuyerId;
 use crate::slot_index::SlotIndex;
 use crate::table::hash_of;
 
 /// Identifies a person in the published roster of an event. `key` is that of the event
-/// ([`DrawRules::Public`](crate::event::DrawRules::Public)), so a person has another pseudonym at each event, and nobody else can compute it.
+/// ([`DrawRules::Public`](crate::events::DrawRules::Public)), so a person has another pseudonym at each event, and nobody else can compute it.
 pub fn pseudonym(key: &[u8; 32], buyer: BuyerId) -> u128 {
     let mut hash = Sha256::new();
     hash.update(b"usher pseudonym 1");

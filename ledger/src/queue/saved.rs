@@ -8,7 +8,7 @@ use super::draw::Permutation;
 use super::merkle::Hash;
 use super::waiting_room::{ClosedRoster, Draw, WaitingRoom};
 use crate::digest::Digest;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
 use crate::seats::Stock;
 

@@ -3,7 +3,7 @@
 use super::beacon::{Beacon, test_value};
 use super::*;
 use crate::digest::Digest;
-use crate::event::{DrawRules, EventPlan, EventRules, Layout, QueueRules, Sale};
+use crate::events::{DrawRules, EventPlan, EventRules, Layout, QueueRules, Sale};
 use crate::examples;
 use crate::ids::*;
 use crate::outcome::Rejection;

@@ -1,7 +1,7 @@
 //! A waiting room as buyers see it: in a ledger, or in a copy without the roster (ADR 0100).
 
 use super::{ClosedRoster, Draw, SavedWaitingRoom, WaitingRoom, WaitingRoomStatus};
-use crate::event::{EventPlan, EventRules};
+use crate::events::{EventPlan, EventRules};
 use crate::ids::Timestamp;
 
 /// It has no method that needs the roster, which a [`RoomCopy`] lacks. See [`WaitingRoom`] for their meaning.

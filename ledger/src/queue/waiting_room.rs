@@ -10,7 +10,7 @@ use super::beacon::Beacon;
 use super::draw::{self, Permutation};
 use super::merkle::Hash;
 use super::roster::Roster;
-use crate::event::{DrawRules, EventPlan, EventRules, Layout, Sale};
+use crate::events::{DrawRules, EventPlan, EventRules, Layout, Sale};
 use crate::ids::*;
 use crate::limits::{JOINS_PER_COMMAND_MAX, WAITING_ROOM_BUYERS_MAX};
 use crate::outcome::Rejection;

@@ -2,10 +2,10 @@
 
 use probes::planted;
 
+use super::{Claimant, Counter};
 use crate::ids::{BuyerId, EventId, ShardId};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::Rejection;
-use crate::quota::{Claimant, Counter};
 use crate::seats::TicketState;
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, TicketChange};

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use probes::planted;
 
+use super::{Claimant, Counter};
 use crate::command::Command;
 use crate::ids::{EventId, ShardId};
 use crate::limits::CLAIMS_PER_COMMAND_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
-use crate::quota::{Claimant, Counter};
 use crate::state::Ledger;
 
 impl Ledger {

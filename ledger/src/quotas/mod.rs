@@ -1,12 +1,14 @@
 //! Limits over all shards of an event: per person, per card and per voucher (P7, ADR 0106).
 //!
-//! Each [`Counter`](crate::quota::Counter) has a keeper: the home of the person or card, or the event's first shard for a voucher. Any
+//! Each [`Counter`](crate::quotas::Counter) has a keeper: the home of the person or card, or the event's first shard for a voucher. Any
 //! other shard asks the keeper before it uses more (`Step::Quota`), and reports its own count after each change.
 
+mod counter;
 mod counts;
 mod homes;
 mod state;
 mod voucher_uses;
 
+pub use counter::{Claimant, Counter};
 pub(crate) use state::Quotas;
 pub(crate) use voucher_uses::{VoucherUses, voucher_counters};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+use super::{Claimant, Counter};
 use crate::ids::{EventId, ShardId};
-use crate::quota::{Claimant, Counter};
 
 /// In place of a shard: tickets of prepared steps. No ledger has this number.
 const RESERVED: ShardId = ShardId(0);

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use super::Counter;
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
-use crate::quota::Counter;
 use crate::vouchers::VoucherCode;
 
 /// The tickets of this shard's orders.

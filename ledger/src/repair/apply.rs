@@ -4,7 +4,7 @@ use crate::archive::Subject;
 use crate::command::{CloseReason, HoldLeg, RepairStep};
 use crate::ids::*;
 use crate::limits::{PAYMENT_ATTEMPTS_MAX, PROVIDER_REFERENCE_BYTES_MAX};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::payments::{AttemptKey, AttemptState, Fee, WHOLE};

@@ -3,7 +3,7 @@
 use probes::planted;
 
 use crate::command::Command;
-use crate::event::Sale;
+use crate::events::Sale;
 use crate::feed::Feed;
 use crate::ids::{OrderId, Timestamp};
 use crate::limits::PAYMENT_UNKNOWN_TIMEOUT_MS;

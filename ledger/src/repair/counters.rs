@@ -7,11 +7,11 @@ use super::shards::{Round, Shards};
 use crate::agreement::reported_counts;
 use crate::command::RepairStep;
 use crate::credit::Account;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::ShardId;
 use crate::limits::CLAIMS_PER_COMMAND_MAX;
-use crate::message::Message;
-use crate::quota::Claimant;
+use crate::messages::Message;
+use crate::quotas::Claimant;
 
 /// Tells closed registrars the homes that other shards know, and keepers the counts that they have missed.
 pub(super) fn compare(

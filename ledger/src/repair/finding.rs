@@ -1,7 +1,7 @@
 //! Results of a repair that people have to know about.
 
 use crate::credit::Account;
-use crate::event::{EventPlan, Layout, Sale};
+use crate::events::{EventPlan, Layout, Sale};
 use crate::ids::{EventId, OrderId, SectionKey, SectionNo};
 use crate::outcome::LegSeats;
 

@@ -10,7 +10,7 @@ use probes::planted;
 use super::shards::{Round, Shards};
 use crate::command::{HoldLeg, RepairStep, Want};
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{HeldLeg, LegSeats};
 use crate::seats::{Leg, LegState, SeatMask, TicketState, ticket_id};

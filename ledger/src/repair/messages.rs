@@ -6,11 +6,11 @@ use super::apply::survives_fence;
 use super::shards::{Round, Shards};
 use crate::command::RepairStep;
 use crate::ids::{OrderId, ShardId, TicketId};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::seats::TicketState;
 use crate::shard_generation;
 use crate::step::Step;
-use crate::transaction::Prepared;
+use crate::transactions::Prepared;
 
 /// Fences the open shards or the closed ones. The open ones come first, because they receive messages until then.
 pub(super) fn fence(shards: &Shards<'_>, is_closed: bool, round: &mut Round) {

@@ -5,7 +5,7 @@ use probes::planted;
 use super::finding::Finding;
 use super::shards::{Round, Shards};
 use crate::command::RepairStep;
-use crate::event::Sale;
+use crate::events::Sale;
 use crate::ids::{EventId, LegKey, OrderId};
 use crate::limits::LEGS_PER_ORDER_MAX;
 use crate::payments::PaymentKind;
@@ -17,7 +17,7 @@ use crate::state::Ledger;
 pub struct ProviderPayment {
     pub order: OrderId,
     pub attempt: u8,
-    /// As [`PaymentDue::opened_s`](crate::payment::PaymentDue::opened_s).
+    /// As [`PaymentDue::opened_s`](crate::payments::PaymentDue::opened_s).
     pub opened_s: u32,
     pub reference: String,
     /// Minor units.

@@ -5,9 +5,9 @@ use super::payments::ProviderPayment;
 use super::shards::{Round, Shards};
 use super::{counters, legs, messages, payments, standing};
 use crate::command::RepairStep;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::ShardId;
-use crate::quota::Claimant;
+use crate::quotas::Claimant;
 use crate::state::Ledger;
 
 /// The shard that decides about the home of a buyer or card.

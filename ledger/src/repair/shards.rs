@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::finding::Finding;
 use crate::command::RepairStep;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::orders::Order;
 use crate::seats::{Leg, LegState};
 use crate::state::Ledger;

@@ -2,7 +2,7 @@
 
 use super::finding::Finding;
 use super::shards::{Round, Shards};
-use crate::event::Layout;
+use crate::events::Layout;
 use crate::ids::{SectionKey, SectionNo};
 use crate::seats::{Leg, LegState};
 use crate::state::Ledger;

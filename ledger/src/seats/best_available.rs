@@ -8,7 +8,7 @@
 //! 3. the fallbacks of `scattered.rs`: adjacent rows, one row with a gap, any seats close together.
 //!
 //! Within a section, the block nearest to the middle of the best row wins, which is the front row unless the plan says otherwise
-//! ([`Grid::best_row`](crate::event::Grid::best_row)). Of two equally near ones, the one in the row nearer to the best one wins, then
+//! ([`Grid::best_row`](crate::events::Grid::best_row)). Of two equally near ones, the one in the row nearer to the best one wins, then
 //! further to the front, then further left. Distances are measured in half seats, and a row is as deep as two seats are wide.
 //!
 //! Candidates with the same price and tier are compared, so that nobody gets a back corner while the next section's front is
@@ -264,7 +264,7 @@ pub(super) fn seat_list(seats: impl IntoIterator<Item = usize>) -> Option<SeatLi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::event::{Grid, Layout};
+    use crate::events::{Grid, Layout};
     use crate::examples;
     use crate::ids::*;
 

@@ -3,7 +3,7 @@
 //! A seat takes four bytes, and in a section with curved rows a third of the cells can be without one. So such a section stores
 //! its seats without gaps, and this index finds the seat of a cell. It takes a bit and a half for each cell.
 
-use crate::event::Grid;
+use crate::events::Grid;
 use crate::ids::SeatNo;
 
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@
 
 use super::SeatTable;
 use super::legs::{LegRecord, LegState};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::slab::Keyed;
 
 impl SeatTable {

@@ -88,7 +88,7 @@ pub use view::{ImageMismatch, SeatsCopy, SeatsView, SectionImage};
 
 use crate::change::Change;
 use crate::due::{Due, DueIndex};
-use crate::event::{EventPlan, EventRules};
+use crate::events::{EventPlan, EventRules};
 use crate::ids::*;
 use crate::outcome::{HeldLeg, LegSeats};
 use crate::slab::Keyed;

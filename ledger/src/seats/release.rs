@@ -13,7 +13,7 @@ use crate::ids::{LegKey, Timestamp};
 
 impl SeatTable {
     /// Ends an unsold leg. Its seats become available within the event's release window
-    /// ([`EventRules::release_window_ms`](crate::event::EventRules::release_window_ms)).
+    /// ([`EventRules::release_window_ms`](crate::events::EventRules::release_window_ms)).
     ///
     /// `entropy`: the random bytes of the log entry.
     pub fn release_unsold(

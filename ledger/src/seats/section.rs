@@ -11,7 +11,7 @@ use super::rows::FreeRows;
 use super::seat::{LegNo, Seat, SeatStatus};
 use super::view::{ImageMismatch, SectionImage};
 use crate::digest::Digest;
-use crate::event::{Grid, Layout, SectionPlan};
+use crate::events::{Grid, Layout, SectionPlan};
 use crate::ids::*;
 use crate::outcome::{LegSeats, Rejection};
 use crate::seat_list::SeatList;

@@ -5,7 +5,7 @@ use probes::planted;
 
 use super::SeatTable;
 use crate::due::DueIndex;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
 use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;

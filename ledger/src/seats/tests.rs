@@ -6,7 +6,7 @@ use super::*;
 use crate::command::{HoldLeg, Want};
 use crate::digest::Digest;
 use crate::due::{Due, DueIndex};
-use crate::event::{DrawRules, Grid, Layout, QueueRules};
+use crate::events::{DrawRules, Grid, Layout, QueueRules};
 use crate::examples;
 use crate::outcome::Rejection;
 use crate::seat_list::SeatList;

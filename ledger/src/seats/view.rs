@@ -2,7 +2,7 @@
 
 use super::on_sale::OnSale;
 use super::{Counts, SeatStatus, SeatTable, Section};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::*;
 use crate::state::Ledger;
 

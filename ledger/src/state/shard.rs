@@ -7,13 +7,11 @@ use super::table::{Restored, Scope, Table, add_all, chunks, no_parts};
 use crate::archive::ArchiveMark;
 use crate::digest::Digest;
 use crate::ids::{EventId, ShardId, Timestamp};
-use crate::message::Message;
-use crate::messages::Outbox;
+use crate::messages::{Message, Outbox};
 use crate::part::{OutboxPart, PART_ENTRIES_MAX, Part, RestoreError, RestoreEvent};
-use crate::quota::{Claimant, Counter};
+use crate::quotas::{Claimant, Counter};
 use crate::shard_generation;
-use crate::transaction::{Decided, Pending, Prepared};
-use crate::transactions::Transactions;
+use crate::transactions::{Decided, Pending, Prepared, Transactions};
 
 pub(super) const ARCHIVE: Table = Table {
     save: |ledger| {

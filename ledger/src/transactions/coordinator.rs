@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
 use super::state::{Lock, Run, subject};
+use super::{AskedStep, Decided, Pending};
 use crate::command::Command;
 use crate::ids::{OrderId, ShardId, Timestamp};
 use crate::journal::Cause;
 use crate::limits::{DEADLINES_PER_TICK_MAX, TRANSACTION_TIMEOUT_MS, TRANSACTIONS_MAX};
-use crate::message::Message;
+use crate::messages::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step};
-use crate::transaction::{AskedStep, Decided, Pending};
 use crate::version;
 
 impl Ledger {

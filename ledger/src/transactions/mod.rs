@@ -19,3 +19,5 @@ mod participant;
 mod state;
 
 pub(crate) use state::{Lock, Transactions};
+
+pub use crate::transaction_records::{AskedStep, Decided, Pending, Prepared};

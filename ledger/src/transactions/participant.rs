@@ -1,11 +1,11 @@
 //! The shards that prepare steps, and carry them out or undo them.
 
+use super::Prepared;
 use crate::ids::ShardId;
 use crate::journal::Cause;
-use crate::message::Message;
+use crate::messages::Message;
 use crate::state::Ledger;
 use crate::step::Step;
-use crate::transaction::Prepared;
 
 impl Ledger {
     /// The steps that wait for the decision of their coordinators.

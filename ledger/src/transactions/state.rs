@@ -7,7 +7,7 @@ use crate::command::Command;
 use crate::ids::{BuyerId, LegKey, OrderId, ShardId, TicketId, Timestamp};
 use crate::limits::{TRANSACTION_RETENTION_MS, TRANSACTION_TIMEOUT_MS};
 use crate::step::Step;
-use crate::transaction::{AskedStep, Decided, Pending, Prepared};
+use crate::transaction_records::{AskedStep, Decided, Pending, Prepared};
 
 /// Something that only one transaction can be about at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

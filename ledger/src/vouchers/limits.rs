@@ -6,8 +6,7 @@ use super::{Voucher, VoucherCode};
 use crate::ids::{BuyerId, EventId};
 use crate::orders::Order;
 use crate::outcome::Rejection;
-use crate::quota::Counter;
-use crate::quotas::voucher_counters;
+use crate::quotas::{Counter, voucher_counters};
 use crate::state::Ledger;
 
 impl Voucher {

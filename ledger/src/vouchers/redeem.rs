@@ -6,7 +6,7 @@
 use super::voucher::{Discount, Voucher, VoucherCode};
 use super::voucher_use::VoucherUse;
 use crate::command::{OpenOrder, Want};
-use crate::event::{EventPlan, Sale};
+use crate::events::{EventPlan, Sale};
 use crate::ids::*;
 use crate::orders::Order;
 use crate::outcome::{LegSeats, Outcome, Rejection};

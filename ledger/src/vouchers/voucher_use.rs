@@ -1,7 +1,7 @@
 //! The voucher code that is applied to an order.
 
 use super::voucher::{Discount, VoucherCode};
-use crate::event::EventRules;
+use crate::events::EventRules;
 use crate::limits::SEATS_PER_ORDER_MAX;
 
 /// The code of an order, and the seats for which it counts.

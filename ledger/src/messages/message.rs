@@ -3,7 +3,7 @@
 use crate::credit::Account;
 use crate::ids::*;
 use crate::outcome::{HeldLeg, Rejection};
-use crate::quota::Counter;
+use crate::quotas::Counter;
 use crate::reservation::HoldLeg;
 use crate::seats::{FirstOrders, SeatMask};
 use crate::step::{Answer, Step};
