@@ -5,13 +5,13 @@
 
 use probes::planted;
 
-use super::Fee;
 use crate::ids::{EventId, LegKey, OrderId, SectionKey, SectionNo, Timestamp};
-use crate::ledger::Ledger;
 use crate::mail::MailReason;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{LegSeats, Rejection};
+use crate::payments::Fee;
 use crate::seats::{Pins, SeatMask, Ticket};
+use crate::state::Ledger;
 use crate::step::{Answer, Grant, ResaleRefund, Step, by_shard};
 use crate::transactions::Lock;
 
@@ -73,7 +73,7 @@ impl Ledger {
         })
     }
 
-    /// Handles [`Message::LegListed`](crate::message::Message::LegListed).
+    /// Handles [`Message::LegListed`](crate::messages::Message::LegListed).
     pub(crate) fn leg_listed(&mut self, leg: LegKey) {
         if let Some(order) = self.orders.get_mut(&leg.order) {
             order.set_listed_seats(!planted!(ResoldInBothShards));

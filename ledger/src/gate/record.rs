@@ -2,11 +2,11 @@
 
 use super::decide::{Effect, Question, decide};
 use crate::change::Change;
-use crate::ledger::Ledger;
 use crate::limits::{DOOR_NAME_BYTES_MAX, SCANS_PER_COMMAND_MAX};
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::scan::*;
 use crate::seats::TicketState;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::RecordScans`](crate::Command::RecordScans).
@@ -91,11 +91,11 @@ impl Ledger {
                     _ => self.tickets.record_scan(&ticket, leg, scan),
                 }
                 if effect == Effect::Record(Movement::Entry) {
-                    self.end_resale(id);
+                    self.on_ticket_admitted(id);
                 }
             }
         }
-        // Nobody has come in with a scan that is precluded.
+        // A precluded scan has admitted no visitor.
         if !matches!(effect, Effect::Preclude(_)) {
             self.doors.count(event, &scan);
             self.record_change(Change::TicketScanned {

@@ -12,8 +12,8 @@ use super::posting::{Posting, PostingKind};
 use super::state::Before;
 use super::totals::{Flow, OrderMoney, Totals, unsigned};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
+use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
@@ -112,7 +112,7 @@ impl Ledger {
         }
         if is_corrected {
             let invoiced = unsigned(Totals::of(&after).invoiced());
-            self.settle_corrections(before.order, before.corrections, invoiced);
+            self.on_postings_appended(before.order, before.corrections, invoiced);
         }
         if is_changed {
             self.report_booking(before.order, earlier_postings, &before.payments);

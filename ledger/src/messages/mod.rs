@@ -5,10 +5,13 @@
 //! skips earlier messages as repeats, and refuses later ones after a gap. A shard's messages to itself take
 //! the same way.
 
-mod handle;
+mod deliver;
 mod inbox;
+mod legs;
+mod message;
 mod outbox;
 
+pub use message::Message;
 pub use outbox::{Outbox, Outboxes};
 
 pub(crate) use inbox::Inboxes;

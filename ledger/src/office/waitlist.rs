@@ -4,10 +4,10 @@
 use probes::planted;
 
 use crate::command::{OpenOrder, Want};
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::SectionNo;
-use crate::ledger::Ledger;
 use crate::outcome::Rejection;
+use crate::state::Ledger;
 use crate::version;
 use crate::vouchers::Redemption;
 

@@ -2,8 +2,8 @@
 
 use super::{Order, OrderState};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
+use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Command::SetTicketTypes`](crate::Command::SetTicketTypes).
@@ -19,7 +19,7 @@ impl Ledger {
         let voucher = order.voucher();
         let priced = order.set_prices(&state.plan, types, voucher);
         priced.ok_or(Rejection::OrderInvalid)?;
-        self.spend_credit_again(id);
+        self.on_prices_changed(id);
         self.payment_receipt(id)
     }
 

@@ -5,10 +5,10 @@ use super::payments::ProviderPayment;
 use super::shards::{Round, Shards};
 use super::{counters, legs, messages, payments, standing};
 use crate::command::RepairStep;
-use crate::event::EventPlan;
+use crate::events::EventPlan;
 use crate::ids::ShardId;
-use crate::ledger::Ledger;
-use crate::quota::Claimant;
+use crate::quotas::Claimant;
+use crate::state::Ledger;
 
 /// The shard that decides about the home of a buyer or card.
 pub type Registrar = fn(&EventPlan, Claimant) -> ShardId;

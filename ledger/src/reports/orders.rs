@@ -1,21 +1,16 @@
 //! Queries over the orders of an event, for reports and for refunds after its cancellation.
 
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::OrderPhase;
 use crate::slab::PART_RECORDS;
+use crate::state::Ledger;
 
 impl Ledger {
     /// Visits one part of the orders that are not closed, in no particular order. Returns `false` after the last part. The caller lets
     /// commands through between two parts.
     pub fn visit_orders(&self, part: usize, visit: impl FnMut(&Order)) -> bool {
         self.orders.visit_part(part, visit)
-    }
-
-    /// The orders of an event that are not closed, in no particular order.
-    pub fn orders_of(&self, event: EventId) -> impl Iterator<Item = &Order> {
-        self.orders.of_event(event, 0).map(|(_, order)| order)
     }
 
     /// Visits one part of [`Ledger::orders_of`]; `cursor` is 0 for the first one. Returns the cursor of the next part, if there is

@@ -6,12 +6,12 @@
 use super::voucher::{Discount, Voucher, VoucherCode};
 use super::voucher_use::VoucherUse;
 use crate::command::{OpenOrder, Want};
-use crate::event::{EventPlan, Sale};
+use crate::events::{EventPlan, Sale};
 use crate::ids::*;
-use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{LegSeats, Outcome, Rejection};
 use crate::seats::SeatMask;
+use crate::state::Ledger;
 use crate::version;
 
 /// A voucher with which an order is opened.
@@ -107,22 +107,6 @@ impl Ledger {
             }
             _ => Ok(()),
         }
-    }
-
-    /// Runs `open` while the tickets of the order `id` do not count towards the limits of its voucher.
-    pub(crate) fn with_voucher_released<R>(
-        &mut self,
-        id: OrderId,
-        open: impl FnOnce(&mut Self) -> R,
-    ) -> R {
-        let order = self.orders.get(&id);
-        let Some(order) = order.filter(|order| order.voucher().is_some()).cloned() else {
-            return open(self);
-        };
-        self.vouchers.give_back(&order, order.voucher_tickets());
-        let result = open(self);
-        self.vouchers.add(&order);
-        result
     }
 
     /// Counts a voucher in place of the one that a held order had, and sets the prices.
@@ -267,6 +251,21 @@ impl Order {
 
     fn voucher_in<'a>(&self, plan: &'a EventPlan) -> Option<&'a Voucher> {
         plan.rules.voucher(self.voucher()?.code.voucher)
+    }
+
+    /// Those of the order's places for which a voucher can count, at most `left`.
+    fn places_for(&self, voucher: &Voucher, left: u32) -> u64 {
+        let mut places = 0_u64;
+        let mut at = 0;
+        for leg in self.held_legs() {
+            for _ in 0..leg.seats.count() {
+                if voucher.counts_in(leg.section) && places.count_ones() < left {
+                    places |= 1 << at;
+                }
+                at += 1;
+            }
+        }
+        places
     }
 }
 
