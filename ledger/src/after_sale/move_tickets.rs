@@ -179,7 +179,7 @@ impl Ledger {
             price_each: 0,
         });
         copy.book_move(moved, checked, &held.collect::<Vec<_>>(), now)?;
-        resold.check(&copy, now)
+        resold.dry_run(&copy, now)
     }
 
     fn check_move(

@@ -33,7 +33,7 @@ impl PlannedRefunds {
     ///
     /// # Errors
     /// `RefundsMax` if neither fits.
-    pub(crate) fn check(
+    pub(crate) fn dry_run(
         mut self,
         ledger: &Ledger,
         now: Timestamp,
@@ -225,7 +225,7 @@ impl Ledger {
 
     /// Prepares [`Step::Refund`]. The orders stay locked, so the result of the dry run holds.
     pub(crate) fn prepare_refunds(&self, refunds: &[ResaleRefund], now: Timestamp) -> Answer {
-        let CheckedRefunds(checked) = self.sort_refunds(refunds.to_vec())?.check(self, now)?;
+        let CheckedRefunds(checked) = self.sort_refunds(refunds.to_vec())?.dry_run(self, now)?;
         Ok(Grant {
             refunds: checked.own,
             ..Grant::default()

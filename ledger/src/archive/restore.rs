@@ -87,10 +87,10 @@ impl Ledger {
 
     /// Whether an id of the slice is in use. Ids of orders are derived from their event or are random, so this takes a faulty proposer.
     fn overlaps(&self, event: EventId, slice: &Self) -> bool {
-        let is_used = |id| self.event_of_any_order(id).is_some() || self.payments.has_any(id);
+        let is_taken = |id| self.event_of_any_order(id).is_some() || self.payments.has_any(id);
         let mut legs = slice.seats.legs_of(event);
         let mut tickets = slice.tickets().sorted_of(event).into_iter();
-        slice.orders_of(event).any(|order| is_used(order.id))
+        slice.orders_of(event).any(|order| is_taken(order.id))
             || legs.any(|leg| self.seats.leg(leg.key).is_some())
             || tickets.any(|ticket| self.tickets().get(ticket.id).is_some())
     }

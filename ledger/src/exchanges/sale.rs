@@ -36,7 +36,7 @@ impl Ledger {
         let holds = exchange.holds();
         let granted = self.ask_for_new_seats(&exchange.legs, &holds, &[], &[])?;
         resold.extend(granted.iter().flat_map(|grant| grant.refunds.clone()));
-        let resold = self.ask_sellers(resold)?.check(self, now)?;
+        let resold = self.ask_sellers(resold)?.dry_run(self, now)?;
 
         // Nothing below refuses the exchange.
         self.commit_steps();

@@ -41,7 +41,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Result<PreparedCommit, Rejection> {
         let refunds = self.resold_to(id)?;
-        let resale_refunds = self.ask_sellers(refunds)?.check(self, now)?;
+        let resale_refunds = self.ask_sellers(refunds)?.dry_run(self, now)?;
         Ok(PreparedCommit { resale_refunds })
     }
 
