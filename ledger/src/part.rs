@@ -48,42 +48,42 @@ pub enum Part {
     Orders(Vec<SavedOrder>) = 12,
     /// Closed orders, oldest first.
     Closed(Vec<ClosedOrder>) = 13,
-    /// Reservations of the box office that can be renewed.
-    Expired(Vec<SavedOrder>) = 14,
     /// Refused orders, oldest first.
-    Refused(Vec<RefusedOrder>) = 15,
-    Buyers(Vec<(BuyerKey, Buyer)>) = 16,
+    Refused(Vec<RefusedOrder>) = 14,
+    Buyers(Vec<(BuyerKey, Buyer)>) = 15,
     /// People with unpaid orders.
-    Unpaid(Vec<(BuyerKey, Unpaid)>) = 17,
+    Unpaid(Vec<(BuyerKey, Unpaid)>) = 16,
     /// Orders whose payment instrument is known.
-    Instruments(Vec<(OrderId, Paid)>) = 18,
-    Attempts(Vec<(OrderId, Attempt)>) = 19,
+    Instruments(Vec<(OrderId, Paid)>) = 17,
+    Attempts(Vec<(OrderId, Attempt)>) = 18,
     /// Credit, in minor units.
-    Balances(Vec<(Account, u64)>) = 20,
+    Balances(Vec<(Account, u64)>) = 19,
     /// Stored postings by order, each order's oldest first.
-    Postings(Vec<(OrderId, Posting)>) = 21,
+    Postings(Vec<(OrderId, Posting)>) = 20,
     /// By order, each order's oldest first.
-    Disputes(Vec<(OrderId, Dispute)>) = 22,
+    Disputes(Vec<(OrderId, Dispute)>) = 21,
     /// By event, each event's oldest first.
-    EarlierTerms(Vec<(EventId, EarlierTerms)>) = 23,
+    EarlierTerms(Vec<(EventId, EarlierTerms)>) = 22,
     /// Unacknowledged messages to one shard. A full outbox takes several consecutive parts.
-    Outbox(OutboxPart) = 24,
+    Outbox(OutboxPart) = 23,
     /// Events that the shard was asked to seal.
-    ArchiveMarks(Vec<(EventId, ArchiveMark)>) = 25,
+    ArchiveMarks(Vec<(EventId, ArchiveMark)>) = 24,
     /// How often the shard has dropped an event, unless it never has.
-    Drops(u64) = 26,
+    Drops(u64) = 25,
     /// A piece of a restore that is not complete.
-    StagedPiece(Box<RestoreEvent>) = 27,
-    Homes(Vec<(EventId, Claimant, ShardId)>) = 28,
+    StagedPiece(Box<RestoreEvent>) = 26,
+    Homes(Vec<(EventId, Claimant, ShardId)>) = 27,
     /// Tickets of other shards for the counters that this one keeps. Shard 0 stands for prepared steps.
-    Counts(Vec<(EventId, Counter, ShardId, u32)>) = 29,
+    Counts(Vec<(EventId, Counter, ShardId, u32)>) = 28,
     /// Number of the last transaction, unless the shard has begun none.
-    LastTransaction(u64) = 30,
-    Pending(Vec<Pending>) = 31,
-    Prepared(Vec<Prepared>) = 32,
-    Decided(Vec<Decided>) = 33,
+    LastTransaction(u64) = 29,
+    Pending(Vec<Pending>) = 30,
+    Prepared(Vec<Prepared>) = 31,
+    Decided(Vec<Decided>) = 32,
     /// Only while the shard is being repaired.
-    ClosedSince(Timestamp) = 34,
+    ClosedSince(Timestamp) = 33,
+    /// Reservations of the box office that can be renewed.
+    Expired(Vec<SavedOrder>) = 34,
 }
 
 /// The parts contradict each other: the snapshot is damaged.
