@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use workload::demo::report::Report;
 use workload::demo::{self, Error, Options};
-use workload::load::on_one_thread;
 use workload::local_cluster::{self, Cluster, Roles};
+use workload::one_thread::on_one_thread;
 use workload::progress::Progress;
 use workload::sandbox::Faults;
 

@@ -191,7 +191,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
             workload::demo::Error::Invalid(what) => CliError::Invalid(what),
             error => failed(error),
         }),
-        Command::Bench(args) => bench::run(args).await.map_err(failed),
+        Command::Bench(args) => bench::run(args).await,
         Command::Start(args) => start::run(args).await,
         Command::Init(args) => init::run(args).await,
         Command::Cluster(args) => cluster::run(args).await,

@@ -1,10 +1,11 @@
 //! `usher verify`: verifies the promises for running nodes or for the data directories of stopped nodes.
 
-use std::net::{SocketAddr, ToSocketAddrs};
+use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use ops::address::{parse_address, resolve};
 use ops::admin_client::admin_target;
 use ops::verify::offline;
 use ops::verify::online::{self, fetch};
@@ -44,27 +45,6 @@ pub enum Error {
         dir: PathBuf,
         source: offline::Error,
     },
-}
-
-/// Parses `HOST:PORT`, with or without `http://` or `https://` and a slash at the end. The scheme has no
-/// effect: TLS is used if the command line has certificates.
-pub fn parse_address(text: &str) -> Result<SocketAddr, String> {
-    resolve(text).map(|(address, _)| address)
-}
-
-/// As [`parse_address`], and the host.
-fn resolve(text: &str) -> Result<(SocketAddr, &str), String> {
-    let address = text.strip_prefix("http://").unwrap_or(text);
-    let address = address.strip_prefix("https://").unwrap_or(address);
-    let address = address.strip_suffix('/').unwrap_or(address);
-    let found = address
-        .to_socket_addrs()
-        .ok()
-        .and_then(|found| found.min_by_key(SocketAddr::is_ipv6));
-    let host = address.rsplit_once(':').map(|(host, _)| host);
-    found.zip(host).ok_or_else(|| {
-        format!("{text:?} is not of the form http://HOST:PORT, or its host is unknown")
-    })
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, Error> {

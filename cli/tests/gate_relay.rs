@@ -15,8 +15,8 @@ use support::call;
 use support::in_process::{TestCluster, TestProvider, configs};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
+use workload::bench::doors::{Sold, sell};
 use workload::client::ClusterClient;
-use workload::doors::{Sold, sell};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 

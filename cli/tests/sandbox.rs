@@ -361,7 +361,7 @@ async fn webhooks_are_signed_repeated_until_accepted_and_duplicated_on_request()
         let (time, tag) = line.split_once("t=").unwrap().1.split_once(",v1=").unwrap();
         let mut mac = Hmac::<sha2::Sha256>::new_from_slice(b"whsec_test").unwrap();
         mac.update(format!("{time}.{body}").as_bytes());
-        assert_eq!(tag, workload::random::hex(&mac.finalize().into_bytes()));
+        assert_eq!(tag, catalogue::text::hex(&mac.finalize().into_bytes()));
         let body: Value = serde_json::from_str(body).unwrap();
         assert_eq!(body["type"], "authorized");
         assert_eq!(

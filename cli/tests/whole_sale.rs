@@ -1,7 +1,7 @@
 //! Goal: `usher bench sale` works.
 //! Method: the benchmark at a small size. It fails by itself if a request is refused or a seat stays unsold.
 
-use workload::load::Row;
+use workload::bench::Row;
 
 use crate::support::succeed;
 

@@ -6,6 +6,8 @@
 //! and files.
 
 #[cfg(not(madsim))]
+pub mod address;
+#[cfg(not(madsim))]
 pub mod admin_client;
 pub mod backup;
 #[cfg(not(madsim))]

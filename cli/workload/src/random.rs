@@ -49,7 +49,7 @@ impl Rng {
 pub fn random_hex(byte_count: usize) -> String {
     let mut bytes = vec![0; byte_count];
     getrandom::fill(&mut bytes).expect("the system has entropy after boot");
-    hex(&bytes)
+    catalogue::text::hex(&bytes)
 }
 
 /// A version 4 UUID.
@@ -57,17 +57,6 @@ pub fn random_uuid() -> uuid::Uuid {
     let mut id = [0; 16];
     getrandom::fill(&mut id).expect("the system has entropy after boot");
     uuid::Builder::from_random_bytes(id).into_uuid()
-}
-
-/// Lower-case hexadecimal digits.
-pub fn hex(bytes: &[u8]) -> String {
-    use std::fmt::Write as _;
-    bytes
-        .iter()
-        .fold(String::with_capacity(bytes.len() * 2), |mut text, byte| {
-            write!(text, "{byte:02x}").expect("writing to memory cannot fail");
-            text
-        })
 }
 
 #[cfg(test)]

@@ -35,6 +35,23 @@ pub fn nearest_rank<T: Copy>(sorted: &[T], percent: usize) -> Option<T> {
     sorted.get(rank).copied()
 }
 
+/// Several percentiles of unsorted values by the nearest-rank method; zeros if there are no values.
+pub fn percentiles<T: Copy + Default + PartialOrd, const N: usize>(
+    mut values: Vec<T>,
+    percents: [usize; N],
+) -> [T; N] {
+    values.sort_by(|a, b| a.partial_cmp(b).expect("measurements are numbers"));
+    percents.map(|percent| nearest_rank(&values, percent).unwrap_or_default())
+}
+
+pub fn fractional_millis(time: Duration) -> f64 {
+    time.as_secs_f64() * 1e3
+}
+
+pub fn micros(time: Duration) -> u64 {
+    u64::try_from(time.as_micros()).unwrap_or(u64::MAX)
+}
+
 pub fn millis(time: Duration) -> u64 {
     u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }
@@ -69,9 +86,9 @@ mod tests {
 
     #[test]
     fn percentiles_are_measured_values() {
-        let sorted: Vec<u64> = (1..=200).collect();
-        let ranks = [0, 50, 99, 100].map(|percent| nearest_rank(&sorted, percent));
-        assert_eq!(ranks, [1, 100, 198, 200].map(Some));
+        let values: Vec<u64> = (1..=200).rev().collect();
+        assert_eq!(percentiles(values, [0, 50, 99, 100]), [1, 100, 198, 200]);
+        assert_eq!(percentiles(Vec::<f64>::new(), [50]), [0.0]);
         assert_eq!(nearest_rank(&[7], 99), Some(7));
         assert_eq!(nearest_rank::<u64>(&[], 99), None);
     }

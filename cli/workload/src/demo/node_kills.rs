@@ -72,10 +72,7 @@ pub async fn kill_nodes(
             led,
         });
         tokio::time::sleep(Duration::from_millis(1_000 + rng.below(2_000))).await;
-        cluster.start_node(index)?;
-        cluster
-            .await_probe(index, "/readyz", "ready again", RESTART_TIMEOUT)
-            .await?;
+        cluster.restart_node(index, RESTART_TIMEOUT).await?;
         monitor.set_running(index, true);
         let seconds = at.elapsed().as_secs_f64();
         progress.print(&format!("{name} is ready again after {seconds:.1} s"));

@@ -62,10 +62,7 @@ pub async fn apply(
             cluster.kill_node(index);
             monitor.set_running(index, false);
             tokio::time::sleep(DOWNTIME).await;
-            cluster.start_node(index)?;
-            cluster
-                .await_probe(index, "/readyz", "ready again", RESTART_TIMEOUT)
-                .await?;
+            cluster.restart_node(index, RESTART_TIMEOUT).await?;
             monitor.set_running(index, true);
             let name = cluster.nodes[index].name();
             format!("{name} was killed and is ready again")

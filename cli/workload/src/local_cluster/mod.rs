@@ -256,6 +256,13 @@ impl Cluster {
         self.nodes[index].spawn(&self.program, self.worker_threads_per_node, arguments)
     }
 
+    /// Starts a node that is down, and waits until it is ready.
+    pub async fn restart_node(&mut self, index: usize, timeout: Duration) -> Result<(), Error> {
+        self.start_node(index)?;
+        self.await_probe(index, "/readyz", "ready again", timeout)
+            .await
+    }
+
     /// Kills a node with SIGKILL and waits until it has exited.
     pub fn kill_node(&mut self, index: usize) {
         self.kill_nodes(&[index]);
