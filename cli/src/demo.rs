@@ -1,8 +1,10 @@
 //! `usher demo`: runs a sale on a real cluster and verifies the result.
 
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use clap::parser::ValueSource;
 use workload::demo::report::Report;
 use workload::demo::{self, Error, Options};
 use workload::local_cluster::{self, Cluster, Roles};
@@ -14,6 +16,9 @@ use super::{interrupted, print_line};
 
 const EXIT_PROMISE_BROKEN: u8 = 1;
 const EXIT_NOT_SOLD_OUT: u8 = 4;
+/// The sale that a debug build finishes in about a minute on two cores.
+const DEBUG_SEATS: u32 = 6_000;
+const DEBUG_BUYERS: u32 = 200;
 
 /// Starts a cluster, sells out a stadium, and verifies the result.
 ///
@@ -35,10 +40,10 @@ pub struct Args {
     /// Number of shards.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=64))]
     pub shards: u16,
-    /// Seats of the stadium, including those that are not for sale.
+    /// Seats of the stadium, including those that are not for sale. A debug build takes 6000 instead of the default.
     #[arg(long, default_value_t = 70_000, value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
     pub seats: u32,
-    /// Concurrent buyers. A buyer who has finished is replaced by a new one.
+    /// Concurrent buyers. A buyer who has finished is replaced by a new one. A debug build takes 200 instead of the default.
     #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=50_000))]
     pub buyers: u32,
     /// Kill leaders with SIGKILL during the sale, and finally all nodes at once.
@@ -89,6 +94,30 @@ pub enum ProviderFaults {
     Heavy,
 }
 
+impl Args {
+    /// Replaces the default size by that of a debug build. The declared defaults stay, so that all builds have the same help.
+    pub(super) fn shrink_defaults(&mut self, parsed: &clap::ArgMatches) {
+        let is_default = |option| parsed.value_source(option) == Some(ValueSource::DefaultValue);
+        if is_default("seats") {
+            self.seats = DEBUG_SEATS;
+        }
+        if is_default("buyers") {
+            self.buyers = DEBUG_BUYERS;
+        }
+    }
+}
+
+/// Tells users of a debug build how to get a fast one. It goes to standard error, because scripts read standard output.
+pub(super) fn announce_debug_build(command: &str) {
+    if cfg!(debug_assertions) {
+        // Standard error may be closed, which is not an error of the command.
+        let _ = writeln!(
+            std::io::stderr(),
+            "This is a lightly optimized debug build. For full speed, use `cargo run --release -- {command}`."
+        );
+    }
+}
+
 pub async fn run(args: Args) -> Result<ExitCode, Error> {
     if args.scale_to.is_some_and(|to| to <= args.nodes) {
         let text = format!("--scale-to must be more than --nodes ({})", args.nodes);
@@ -98,6 +127,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     if local_cluster::exists_in(&dir) {
         return Err(local_cluster::Error::OtherCluster(dir).into());
     }
+    announce_debug_build("demo");
     let options = Options {
         nodes: args.nodes,
         roles: Roles {
@@ -192,4 +222,30 @@ pub(super) fn directory(
     let temporary = tempfile::Builder::new().prefix(prefix).tempdir();
     let temporary = temporary.map_err(|source| Error::File { path, source })?;
     Ok((temporary.path().to_owned(), Some(temporary)))
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::{Args as _, FromArgMatches as _};
+
+    use super::*;
+
+    #[test]
+    fn a_debug_build_shrinks_only_the_sizes_that_were_not_given_and_its_help_names_them() {
+        let command = Args::augment_args(clap::Command::new("demo"));
+        let size = |words: &str| {
+            let parsed = command.clone().get_matches_from(words.split(' '));
+            let mut args = Args::from_arg_matches(&parsed).unwrap();
+            args.shrink_defaults(&parsed);
+            (args.seats, args.buyers)
+        };
+        assert_eq!(size("demo"), (DEBUG_SEATS, DEBUG_BUYERS));
+        assert_eq!(size("demo --seats 70000"), (70_000, DEBUG_BUYERS));
+        assert_eq!(size("demo --buyers 2000"), (DEBUG_SEATS, 2_000));
+        for (option, size) in [("seats", DEBUG_SEATS), ("buyers", DEBUG_BUYERS)] {
+            let argument = command.get_arguments().find(|it| it.get_id() == option);
+            let help = argument.unwrap().get_help().unwrap().to_string();
+            assert!(help.contains(&format!("takes {size} instead")), "{help}");
+        }
+    }
 }

@@ -17,7 +17,7 @@ use workload::demo::Error;
 use workload::local_cluster::{self, Cluster, Node, Plan, RequestLimits};
 use workload::random::random_hex;
 
-use super::demo::{directory, keep_running};
+use super::demo::{announce_debug_build, directory, keep_running};
 use super::print_line;
 
 /// How long the concert's waiting room collects people before the draw.
@@ -130,6 +130,7 @@ fn print_instructions(node: &Node, play: Option<&Play>) {
 pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let (dir, temporary) = directory(args.dir.as_deref(), "usher-dev-")?;
     let _lock = lock(&dir)?;
+    announce_debug_build("dev");
     let plan = Plan {
         nodes: 1,
         shards: 2,

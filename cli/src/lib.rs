@@ -4,7 +4,7 @@
 use std::io::{IsTerminal, Write};
 use std::process::ExitCode;
 
-use clap::Parser;
+use clap::{CommandFactory as _, FromArgMatches as _, Parser};
 use raft_node::platform::private_files;
 use server::recent_log::RECENT;
 use server::telemetry::{SPAN_BUFFER, SpanLayer};
@@ -140,7 +140,14 @@ pub enum Command {
 
 /// Runs the command that this process was started with.
 pub fn main() -> ExitCode {
-    run_to_exit(run(Cli::parse()))
+    let parsed = Cli::command().get_matches();
+    let mut cli = Cli::from_arg_matches(&parsed).unwrap_or_else(|error| error.exit());
+    if cfg!(debug_assertions)
+        && let (Command::Demo(args), Some((_, parsed))) = (&mut cli.command, parsed.subcommand())
+    {
+        args.shrink_defaults(parsed);
+    }
+    run_to_exit(run(cli))
 }
 
 /// Runs a command to its end, with logging and a multi-threaded runtime, and returns the exit code. Errors
