@@ -75,6 +75,7 @@ pub mod snapshot_header;
 mod snapshot_memory;
 #[cfg(not(madsim))]
 pub mod telemetry;
+#[cfg(not(madsim))]
 pub mod texts;
 #[cfg(not(madsim))]
 mod tls;

@@ -1,12 +1,13 @@
-//! The public API's context and the shop's settings, from a node's settings. They are the same in every role.
+//! The public API's context and router, from a node's settings. They are the same in every role.
 
 use std::sync::Arc;
 
+use api::AppState;
+use axum::Router;
 use axum::http::HeaderValue;
 use catalogue::backend::Backend;
 use services::Context;
 use services::config::{ApiConfig, Shop};
-use web::shop::ShopConfig;
 
 use crate::config::{Config, ConfigError};
 use crate::providers::Providers;
@@ -26,14 +27,23 @@ pub(crate) fn context(
     Context::new(backend, api_config, providers.payments.clone()).map_err(RunError::Failed)
 }
 
-pub(crate) fn shop_config(config: &Config) -> ShopConfig {
-    ShopConfig {
+/// The simulator opens no page, so it is built without them.
+#[cfg(madsim)]
+pub(crate) fn router(api: &AppState, _: &Config) -> Router {
+    api::router(api.clone())
+}
+
+/// The HTTP API and the pages.
+#[cfg(not(madsim))]
+pub(crate) fn router(api: &AppState, config: &Config) -> Router {
+    let shop = web::shop::ShopConfig {
         public_url: config.public_url.clone(),
         has_tls: config.https.is_some(),
         name: config.shop_name.as_str().into(),
         // With a mail server, mails are not shown to developers.
         dev_mailbox: config.dev && config.mail.is_none(),
-    }
+    };
+    web::router(api.clone(), shop)
 }
 
 pub(crate) fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigError> {

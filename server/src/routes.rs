@@ -14,7 +14,6 @@ use futures::future::{BoxFuture, ready};
 use futures::{FutureExt, StreamExt};
 use tokio::time::Instant;
 use tower::ServiceExt;
-use web::shop::ShopConfig;
 
 use crate::machines::Replicas;
 
@@ -54,14 +53,10 @@ impl From<Router> for Routes {
 }
 
 impl Routes {
-    /// The HTTP API for buyers and organizers, and the shop's pages.
-    pub(crate) fn public(
-        api: &AppState,
-        shop: ShopConfig,
-        replicas: Option<Arc<Replicas>>,
-    ) -> Self {
+    /// The routes for buyers and organizers.
+    pub(crate) fn public(api: &AppState, router: Router, replicas: Option<Arc<Replicas>>) -> Self {
         Self {
-            router: web::router(api.clone(), shop),
+            router,
             public: Some(Arc::new(Public {
                 direct: DirectRoutes::new(api),
                 api: api.clone(),

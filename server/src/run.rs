@@ -412,8 +412,8 @@ impl Server {
             let refusal = Problem::new(Code::NOT_READY, detail);
             return api::refusing_router(self.state.clone(), refusal).into();
         }
-        let shop = public_api::shop_config(&self.config);
-        Routes::public(&self.state, shop, Some(self.replicas.clone()))
+        let router = public_api::router(&self.state, &self.config);
+        Routes::public(&self.state, router, Some(self.replicas.clone()))
     }
 
     /// Answers the requests that fronts forward with `router`, in a test. [`Self::serve`] does that itself.

@@ -43,7 +43,7 @@ use self::views::Views;
 use crate::config::Config;
 use crate::node_config::{Instruments, node_config};
 use crate::providers::Providers;
-use crate::public_api::{context, shop_config};
+use crate::public_api::{self, context};
 use crate::routes::Routes;
 use crate::run::RunError;
 
@@ -144,7 +144,8 @@ impl Front {
     }
 
     fn routes(&self) -> Routes {
-        Routes::public(&self.state, shop_config(&self.config), None)
+        let router = public_api::router(&self.state, &self.config);
+        Routes::public(&self.state, router, None)
     }
 
     /// As [`crate::Server::admin_router`].

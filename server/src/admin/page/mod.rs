@@ -23,7 +23,9 @@ pub struct Page {
 }
 
 pub(super) const ROUTES: &[Route<Arc<Page>>] = &[
+    #[cfg(not(madsim))]
     read("/", || get(web::operator::page)),
+    #[cfg(not(madsim))]
     read("/page/{name}", || get(web::operator::asset)),
     read("/admin/live", || get(live::stream)),
     write(Method::PATCH, "/admin/events/{id}/sale", || {
