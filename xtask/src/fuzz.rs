@@ -2,13 +2,11 @@
 
 use crate::test::named_tests;
 
-const TARGETS: [&str; 3] = ["--lib", "--test=requests", "--test=changed_bytes"];
-
 /// All tests that use `test_changes`.
 const TESTS: [&str; 7] = [
-    "changed_commands_are_refused_or_keep_the_invariants",
-    "changed_snapshots_of_a_ledger_are_refused_or_restored",
-    "changed_snapshots_of_the_system_group_are_refused_or_restored",
+    "changed_bytes::changed_commands_are_refused_or_keep_the_invariants",
+    "changed_bytes::changed_snapshots_of_a_ledger_are_refused_or_restored",
+    "changed_bytes::changed_snapshots_of_the_system_group_are_refused_or_restored",
     "changed_texts::changed_tickets_are_refused",
     "changed_texts::changed_tokens_and_webhooks_are_refused",
     "settings::tests::changed_files_are_refused_or_read",
@@ -25,5 +23,5 @@ pub struct Args {
 /// The tests' build checks for overflows, which a release build does not.
 pub fn run(args: &Args) -> Result<(), String> {
     let seconds = ("USHER_FUZZ_SECONDS", args.seconds.to_string().into());
-    named_tests(&TARGETS, &TESTS, &[seconds])
+    named_tests("--tests", &TESTS, &[seconds])
 }

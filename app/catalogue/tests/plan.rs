@@ -5,16 +5,15 @@
 //! each step of the plan. The step is then carried out completely, or partly (an interrupted change of
 //! voters), or not at all. Between steps nodes start, stop and fall behind, and operators request changes.
 
-mod model;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster::members::{
     GroupPlacement, NodeRecord, NodeRole, NodeState, Placement, Registry, Zones,
 };
 use cluster::plan::{Step, balance, dry_run, next_steps};
-use model::{Action, LIMITS, ModelCluster, action, peer, voters_by_group, zone};
 use proptest::prelude::*;
+
+use crate::model::{Action, LIMITS, ModelCluster, action, peer, voters_by_group, zone};
 
 fn is_even(counts: impl Iterator<Item = usize>) -> bool {
     let counts: Vec<usize> = counts.collect();

@@ -3,18 +3,17 @@
 //! Method: openssl issues certificates as Apple does, and verifies the signature with the root alone. Everything that Apple's
 //! description demands of the archive is looked up in it.
 
-mod common;
-
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 use std::process::Command;
 
-use common::{
-    Chain, ENGLISH, GERMAN, NOW_S, PASS_TYPE, changing_digits, pictures, subject, ticket,
-};
 use serde_json::{Value, json};
 use wallets::Ticket;
 use wallets::apple::{Design, File, PassCertificate, Pictures, UpdateService, bundle};
+
+use crate::common::{
+    Chain, ENGLISH, GERMAN, NOW_S, PASS_TYPE, changing_digits, pictures, subject, ticket,
+};
 
 /// The files of an archive.
 fn unpack(archive: &[u8]) -> BTreeMap<String, Vec<u8>> {

@@ -2,19 +2,13 @@
 //!
 //! Method: openssl verifies the token's signature with the public key of the service account.
 
-#![expect(
-    dead_code,
-    reason = "tests share a module and need different parts of it"
-)]
-
-mod common;
-
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use common::{Chain, NOW_S, changing_digits, ticket};
 use serde_json::{Value, json};
 use wallets::Ticket;
 use wallets::google::{Design, ServiceAccount};
+
+use crate::common::{Chain, NOW_S, changing_digits, ticket};
 
 const DESIGN: Design<'_> = Design {
     language: "en",

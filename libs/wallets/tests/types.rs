@@ -3,23 +3,17 @@
 //! Method: the TypeScript compiler checks tickets against the types that Google generates from its API's description, and against
 //! those of a widely used generator for Apple Wallet, which follow Apple's documentation. The compiler refuses unknown fields.
 
-#![expect(
-    dead_code,
-    reason = "tests share a module and need different parts of it"
-)]
-
-mod common;
-
 use std::io::{Cursor, Read};
 use std::process::Command;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use common::{Chain, ENGLISH, NOW_S, changing_digits, pictures, ticket};
 use serde_json::{Value, json};
 use wallets::apple::{Design, UpdateService};
 use wallets::google::{self, ServiceAccount};
 use wallets::{Place, Ticket};
+
+use crate::common::{Chain, ENGLISH, NOW_S, changing_digits, pictures, ticket};
 
 const PACKAGES: &str = "typescript@5.9.3 @googleapis/walletobjects@18.0.0 passkit-generator@3.6.1";
 

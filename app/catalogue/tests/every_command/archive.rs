@@ -8,7 +8,7 @@ use catalogue::{Catalogue, CatalogueCommand, EventRecord};
 use ledger::office::OfficeWay;
 use ledger::{BuyerId, EventId, ShardId};
 
-use crate::generator::Generator;
+use super::generator::Generator;
 
 /// The records that files would contain.
 pub type Files = BTreeMap<EventId, EventRecord>;

@@ -50,7 +50,7 @@ pub struct Generator {
     now: u64,
     /// The latest binding, which a release can name.
     binding: Option<KeyBinding>,
-    pub files: crate::archive::Files,
+    pub files: super::archive::Files,
 }
 
 impl Generator {
@@ -59,7 +59,7 @@ impl Generator {
             state: seed,
             now: 1_800_000_000_000,
             binding: None,
-            files: crate::archive::Files::new(),
+            files: super::archive::Files::new(),
         }
     }
 
@@ -136,7 +136,7 @@ impl Generator {
                     version: self.near(known.plan.version),
                 }
             }
-            Kind::Archive => Command::Archive(crate::archive::command(self, catalogue)),
+            Kind::Archive => Command::Archive(super::archive::command(self, catalogue)),
             Kind::DeleteEvent => {
                 let known = self.event(catalogue);
                 Command::DeleteEvent {
@@ -179,7 +179,7 @@ impl Generator {
             | Kind::RotateSecret
             | Kind::ReplayFeed
             | Kind::QueueMessage
-            | Kind::RecordDeliveries => crate::subscriptions::command(self, kind, catalogue),
+            | Kind::RecordDeliveries => super::subscriptions::command(self, kind, catalogue),
             Kind::BindIdempotencyKey => Command::BindIdempotencyKey(self.new_binding()),
             Kind::ReleaseIdempotencyKey => {
                 let latest = self.binding;

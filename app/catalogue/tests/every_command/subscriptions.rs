@@ -10,7 +10,7 @@ use catalogue::{Catalogue, CatalogueCommand as Command, version};
 use ledger::{BuyerId, ShardId, Timestamp};
 use people::HouseId;
 
-use crate::generator::{Generator, Kind};
+use super::generator::{Generator, Kind};
 
 fn settings(url_bytes: usize, state: State) -> Settings {
     Settings {

@@ -699,7 +699,7 @@ pub fn command_lines() -> Lines {
     let (key, at) = (KeyId(9), Timestamp(START + 332));
     commands.push((None, CatalogueCommand::RecordScannerContact { key, at }));
     commands.push((None, in_production()));
-    commands.extend(crate::repairs::commands().map(|command| (None, command)));
+    commands.extend(super::repairs::commands().map(|command| (None, command)));
     commands.extend(for_issued_documents().map(|command| (None, command)));
     commands.push((None, subscriptions::with_admin()));
     lines("catalogue_commands", commands, encode, decode_audited)
@@ -815,7 +815,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend([archive::file(), archive::keys()]);
     parts.extend(document_files::parts());
     parts.extend(roles::parts());
-    parts.extend(crate::repairs::parts());
+    parts.extend(super::repairs::parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -10,7 +10,7 @@ use people::{
     StandbyWish, WalletDeviceId, WalletPass,
 };
 
-use crate::random::Random;
+use super::random::Random;
 
 const PERSONS: u64 = 5;
 const ORDERS: u64 = 3;

@@ -21,8 +21,8 @@ use people::limits::{
 use people::{People, PeopleCommand, PeopleOutcome, PeopleRejection};
 use prost::Message;
 
-use crate::commands::{GENERATORS, Values, kind};
-use crate::random::Random;
+use self::commands::{GENERATORS, Values, kind};
+use self::random::Random;
 
 /// A run goes on beyond its time until it has reached every command and every rejection, and fails if that takes more sequences.
 const SEQUENCES_TO_COVER_MAX: u64 = 1_000;
