@@ -4,13 +4,19 @@ import { isDeepStrictEqual } from "node:util";
 import { poll } from "./http.mjs";
 
 /** Collects all differences, because together they show which report is wrong. */
-class Differences {
+export class Differences {
   lines = [];
 
   same(what, found, expected) {
     const [shown, wanted] = [found, expected].map((value) => JSON.stringify(value ?? null));
     // Through JSON, so that -0 equals 0 and undefined members are absent.
-    if (!isDeepStrictEqual(JSON.parse(shown), JSON.parse(wanted))) this.lines.push(`${what}:\n    found ${shown}\n    model ${wanted}`);
+    if (!isDeepStrictEqual(JSON.parse(shown), JSON.parse(wanted))) this.lines.push(`${what}:\n    found    ${shown}\n    expected ${wanted}`);
+  }
+
+  /** Both lists have the same items equally often, in any order. */
+  sameItems(what, found, expected) {
+    const surplus = totals([...found.map((item) => [item, 1]), ...expected.map((item) => [item, -1])]);
+    this.same(what, found.filter((item) => item in surplus), expected.filter((item) => item in surplus));
   }
 }
 

@@ -51,16 +51,19 @@ export class Client {
     this.#current = first;
   }
 
-  /** Returns the final answer to a request with the token of `person`. */
+  /** Returns the final answer to a request with the token of `person`, or the last one if the patience ends. */
   async ask(person, method, path, body) {
     const headers = { "content-type": "application/json", ...(person && { authorization: `Bearer ${person.token}` }) };
     if (method === "POST") headers["idempotency-key"] = randomUUID();
+    let repetitions = 0;
     const once = async () => {
       const answer = await attempt(this.#addresses[this.#current % this.#addresses.length], method, path, headers, JSON.stringify(body));
-      if (!isFinal(answer, path)) this.#current += 1;
+      if (isFinal(answer, path)) return { ...answer, isFinal: true, repetitions };
+      this.#current += 1;
+      repetitions += 1;
       return answer;
     };
-    return poll(once, (answer) => isFinal(answer, path));
+    return poll(once, (answer) => answer?.isFinal);
   }
 
   /** Returns the body of the answer to a request that must succeed. */

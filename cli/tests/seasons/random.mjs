@@ -1,7 +1,9 @@
 // Random choices that follow from a seed.
 
 /** A step has nothing to act on. It has changed nothing, and another one is drawn. */
-export class NoChoice extends Error {}
+export class NoChoice extends Error {
+  message = "nothing to choose";
+}
 
 /** Mulberry32. */
 export function randomOf(seed) {
@@ -18,7 +20,13 @@ export function randomOf(seed) {
     if (items.length === 0) throw new NoChoice();
     return items[below(items.length)];
   };
+  /** Up to `count` different items. */
+  const some = (items, count) => {
+    if (items.length === 0) throw new NoChoice();
+    const left = [...items];
+    return Array.from({ length: Math.min(count, left.length) }, () => left.splice(below(left.length), 1)[0]);
+  };
   /** An amount from 1 to `max`, and often `max` itself. */
   const upTo = (max) => (chance(0.3) ? max : 1 + below(max));
-  return { below, chance, pick, upTo };
+  return { below, chance, pick, some, upTo };
 }

@@ -6,9 +6,9 @@ import { heldOf, incomeOf, invoicedOf, owedOf, revenueOf, sum } from "./model.mj
 import { checkCredit, checkOrder, taxOf } from "./orders.mjs";
 
 /** An amount such as `-67.50` in cents. */
-const cents = (amount) => Number(amount.replace(".", ""));
+export const cents = (amount) => Number(amount.replace(".", ""));
 /** Lists name an order by the end of its id. */
-const numberOf = (order) => `#${order.id.slice(-6).toUpperCase()}`;
+export const numberOf = (order) => `#${order.id.slice(-6).toUpperCase()}`;
 
 /** What was taken and returned by method, and by clerk if `clerkOf` names one. */
 export function tillSums(lines, clerkOf = () => "") {

@@ -1,9 +1,11 @@
 //! Goal: people buy tickets in a real browser, with a keyboard, without scripts, on a small phone, and while a node fails.
 //!
-//! Method: a cluster of three nodes with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`, and
-//! `pages.mjs` opens every page in every size, `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an event on sale without an API call, `halls.mjs` draws halls, and
-//! `hands.mjs` and `two-phones.mjs` pass tickets on and return them. `season.mjs` does every task of a ticket office, and `clerks.mjs` changes orders at
-//! random while nodes crash, and compares the books. With `SHOP_SCREENSHOTS=target/screenshots` it also takes their pictures;
+//! Method: a cluster of three nodes with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`.
+//! `pages.mjs` opens every page in every size, and `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an event on sale
+//! without an API call, `halls.mjs` draws halls, `after-sale.mjs` transfers, resells and returns tickets, and `season.mjs` does every
+//! task of a ticket office.
+//!
+//! `SHOP_SCREENSHOTS=target/screenshots` also takes pictures, `SHOP_LANGUAGES=en,de` chooses the languages of `pages.mjs`, and
 //! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
 
 use std::io::{BufRead, BufReader, Write};
@@ -262,12 +264,6 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
     while let Some(request) = requests.recv().await {
         if let Some(node) = request["kill_node"].as_u64() {
             cluster.kill_node(node as usize);
-        } else if let Some(node) = request["start_node"].as_u64() {
-            cluster.start_node(node as usize).expect("it was down");
-            let ready = cluster.await_all_ready(TIMEOUTS.total).await;
-            ready.expect("all nodes are ready again");
-        } else if request["verify"] == true {
-            verify(&cluster).await;
         } else if let Some(email) = request["make_organizer"].as_str() {
             let admin = cluster.admin_addresses()[0].to_string();
             succeed(&[
@@ -292,16 +288,6 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
     let status = node.wait().expect("node ends");
     cluster.stop().await;
     assert!(status.success(), "a check failed");
-}
-
-/// Compares all replicas with each other, and the orders with the payment provider.
-async fn verify(cluster: &Cluster) {
-    let provider = cluster.provider.address.to_string();
-    let admins = cluster.admin_addresses();
-    let admins: Vec<String> = admins.iter().map(ToString::to_string).collect();
-    let mut words = vec!["verify", "--provider", &provider, "--patience", "120"];
-    words.extend(admins.iter().map(String::as_str));
-    eprintln!("{}", succeed(&words).await);
 }
 
 /// Kills the node that leads a group. The browser is connected to the first node, so another one has to lead first.
@@ -333,22 +319,12 @@ async fn tickets_open_without_a_connection() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tickets_change_hands_and_seats() {
-    run("hands", screenshots()).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn tickets_go_from_phone_to_phone() {
-    run("two-phones", screenshots()).await;
+    run("after-sale", screenshots()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ticket_office_gets_through_a_season() {
     run("season", screenshots()).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_books_agree_after_six_clerks_and_crashes() {
-    run("clerks", None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,32 +1,12 @@
-// What clerks and buyers share during the season: the orders that were opened, the money that was handed over, and random choices.
+// What clerks and buyers share during the season: the orders that were opened, and the money that was handed over.
 
-import { Refusal, get } from "./clerks-client.mjs";
-import { PRICES, STANDING, seatsOf } from "./clerks-house.mjs";
+import { Refusal, get } from "./client.mjs";
+import { PRICES, STANDING, seatsOf } from "./house.mjs";
 
 /** Most changes go to the newest orders, so that several people work on the same one. */
 const RECENT_ORDERS = 5;
 /** Seats are chosen among the first free ones, so that several people want the same one. */
 const FRONT_SEATS = 12;
-
-/** Random choices that follow from a seed (Mulberry32). */
-export function randomOf(seed) {
-  let state = seed;
-  const next = () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-  const below = (count) => Math.floor(next() * count);
-  const some = (items, count) => {
-    if (items.length === 0) throw new Refusal("nothing to choose");
-    const left = [...items];
-    return Array.from({ length: Math.min(count, left.length) }, () => left.splice(below(left.length), 1)[0]);
-  };
-  return { below, some, pick: (items) => some(items, 1)[0], chance: (share) => next() < share };
-}
-
-export const sum = (items, amountOf) => items.reduce((total, item) => total + amountOf(item), 0);
 
 export const readOrder = (person, order) => get(person, `/api/v1/orders/${order.id}?consistency=linearizable`);
 

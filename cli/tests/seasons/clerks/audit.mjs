@@ -1,11 +1,14 @@
-// Compares the books of the season to the cent, and the seats with their tickets. It collects all differences, because together they show
-// which book is wrong.
+// Compares the books of the season to the cent, and the seats with their tickets. No model predicts concurrent changes, so the
+// books are compared with each other.
 
-import { isDeepStrictEqual } from "node:util";
-import { cents, readCredit, readEvent, readOrders, readPayments, readTickets, readTills } from "./clerks-books.mjs";
-import { poll, readAll } from "./clerks-client.mjs";
-import { STANDING, seatsOf } from "./clerks-house.mjs";
-import { sum } from "./clerks-season.mjs";
+import { Differences } from "../differences.mjs";
+import { poll } from "../http.mjs";
+import { sum } from "../model.mjs";
+import { signed } from "../orders.mjs";
+import { cents, numberOf } from "../reports.mjs";
+import { readCredit, readEvent, readOrders, readPayments, readTickets, readTills } from "./books.mjs";
+import { readAll } from "./client.mjs";
+import { STANDING, seatsOf } from "./house.mjs";
 
 const net = (order) => order.paid - order.returned;
 const isPaid = (order) => order.view.status === "paid";
@@ -13,27 +16,11 @@ const ticketsOf = (orders) => orders.filter(isPaid).flatMap((order) => order.vie
 const story = (order) => `${order.id} (${order.log.join("; ")})`;
 const euros = (amount) => (amount / 100).toFixed(2);
 const oneTo = (count) => Array.from({ length: count }, (_, index) => index + 1);
-const signed = (receipt, amount) => (receipt.corrects ? -amount : amount);
 
 function groupBy(items, keyOf) {
   const groups = new Map();
   for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
   return groups;
-}
-
-class Audit {
-  differences = [];
-
-  same(what, found, expected) {
-    if (!isDeepStrictEqual(found, expected)) this.differences.push(`${what}: ${JSON.stringify(found)} instead of ${JSON.stringify(expected)}`);
-  }
-
-  /** Both lists have the same items equally often, in any order. */
-  sameItems(what, found, expected) {
-    const [first, second] = [found, expected].map((items) => groupBy(items, (item) => item));
-    const differs = (item) => first.get(item)?.length !== second.get(item)?.length;
-    this.same(what, found.filter(differs), expected.filter(differs));
-  }
 }
 
 function checkReceipts(audit, event, orders) {
@@ -54,7 +41,7 @@ function checkReceipts(audit, event, orders) {
 function checkExports(audit, event, orders, { orderList, salesList }) {
   const lines = groupBy(orderList, (line) => line.order);
   // Lists name an order by the end of its id, which two orders can share.
-  for (const [name, own] of groupBy(orders, (order) => `#${order.id.slice(-6).toUpperCase()}`)) {
+  for (const [name, own] of groupBy(orders, numberOf)) {
     audit.same(`list of orders, kept of ${own.map(story)}`, sum(lines.get(name) ?? [], (line) => cents(line.kept)), sum(own, net));
   }
   const sold = orders.filter(({ view }) => ["paid", "refunded"].includes(view.status));
@@ -95,11 +82,11 @@ async function checkHolders(audit, { customers }, orders) {
   const compare = async () => {
     const tickets = (await readAll(customers, readTickets)).flat();
     const held = tickets.filter(({ status }) => ["valid", "used"].includes(status)).map((ticket) => ticket.ticket_id);
-    const own = new Audit();
+    const own = new Differences();
     own.sameItems("tickets in accounts", held, [...new Set([...bought, ...held.filter((id) => valid.has(id))])]);
-    return own.differences;
+    return own.lines;
   };
-  audit.differences.push(...(await poll(compare, (differences) => differences.length === 0)));
+  audit.lines.push(...(await poll(compare, (differences) => differences.length === 0)));
 }
 
 function checkTills(audit, { drawers }, { closings, open, takings }) {
@@ -135,7 +122,7 @@ export const returnedBy = (payments, takings) => sum(payments, (one) => one.refu
 
 /** Prints the sums, and returns the differences. */
 export async function compareBooks(season) {
-  const audit = new Audit();
+  const audit = new Differences();
   const [orders, payments, tills] = [await readOrders(season), await readPayments(), await readTills(season)];
   for (const event of season.events) {
     const [own, books] = [orders.filter((order) => order.event === event), await readEvent(season, event)];
@@ -154,5 +141,5 @@ export async function compareBooks(season) {
   console.log(`  ledger: paid ${total(orders, "paid")}, returned ${total(orders, "returned")}; credit granted ${euros(granted)}, spent ${euros(spent)}`);
   console.log(`  provider: captured ${total(payments, "captured_amount")}, refunded ${total(payments, "refunded_amount")}`);
   console.log(`  ${tills.closings.length} closings: taken ${total(tills.takings, "taken")}, returned ${total(tills.takings, "returned")}`);
-  return audit.differences;
+  return audit.lines;
 }

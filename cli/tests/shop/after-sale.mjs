@@ -1,16 +1,43 @@
-// What happens with tickets after the sale: a friend gets one, the box office gives the buyer another seat, and money goes back.
+// Transfers, resale, returns and changes of seats, on phones and at the box office. Taps are counted, and the emails are read.
 
 import assert from "node:assert/strict";
-import { PHONE, config, createEvent, heading, orderOf, organizer, press, reserve, signInByMail, visitor } from "./browser.mjs";
+import { PHONE, config, createEvent, heading, orderOf, organize, organizer, press, reserve, shop, signInByMail, visitor } from "./browser.mjs";
 import { check, keepPicture } from "./pages.mjs";
 
-const DAY_MS = 86_400_000;
+const TAPS_MAX = 4;
+/** What a person needs to find a button and tap it, beside the time of the pages. */
+const TAP_S = 3;
+const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
+
+/** A phone that counts its taps. */
+async function phone() {
+  const page = await visitor(null, PHONE);
+  page.taps = 0;
+  await page.exposeFunction("tapped", () => (page.taps += 1));
+  // A tap that Playwright stops and repeats, because the page has moved, gets no further than the window.
+  await page.addInitScript(() => document.addEventListener("pointerdown", () => globalThis.tapped(), true));
+  return page;
+}
 
 async function signIn(email) {
-  const page = await visitor(null, PHONE);
+  const page = await phone();
   await page.goto("/signin");
   await signInByMail(page, email);
   return page;
+}
+
+/** Waits for the email with this recipient and subject, and returns its text. */
+async function mail(to, subject) {
+  for (const end = Date.now() + 60_000; ; ) {
+    const { mails } = await (await fetch(`${shop}/dev/mails`)).json();
+    const found = mails.find((known) => known.to === to && subject.test(known.subject));
+    if (found) {
+      console.log(`     mail "${found.subject}": ${found.text.split("\n").filter(Boolean).slice(0, 3).join(" / ")}`);
+      return found.text;
+    }
+    assert.ok(Date.now() < end, `${subject} is not among ${mails.filter((known) => known.to === to).map((known) => known.subject)}`);
+    await new Promise((next) => setTimeout(next, 100));
+  }
 }
 
 async function look(page, name) {
@@ -18,10 +45,24 @@ async function look(page, name) {
   await keepPicture(page, name.replaceAll(" ", "-"));
 }
 
+async function take(page, event, seats, euros = 50) {
+  await page.goto(`/e/${event}/seats`);
+  await page.locator("summary", { hasText: "Stalls" }).click();
+  for (const seat of seats) await page.getByLabel(`Stalls, Row 1, Seat ${seat}, €${euros}`).check({ force: true });
+  await press(page, "Reserve seats");
+  await heading(page, "Checkout");
+}
+
+async function buy(page, event, seat) {
+  await take(page, event, [seat]);
+  await press(page, /^Pay €/);
+  await heading(page, "Your tickets are confirmed");
+}
+
 const codes = (page) => page.locator(".qr").count();
 
 export const checks = {
-  async "a friend gets a ticket, its buyer another seat, and then the money"() {
+  async "a friend without a session gets a ticket with four taps on each phone, its buyer another seat, and then the money"() {
     const event = await createEvent({
       name: "Nosferatu",
       sections: [
@@ -29,7 +70,7 @@ export const checks = {
         { name: "Box", rows: 1, seats_per_row: 4, price: 8_000 },
       ],
       about: {
-        starts_at: new Date(Date.now() + 30 * DAY_MS).toISOString(),
+        starts_at: inDays(30),
         after_sale: { returns: { kept: 1_000 } },
       },
     });
@@ -51,22 +92,32 @@ export const checks = {
     const order = orderOf(ann);
     assert.equal(await codes(ann), 2);
 
+    ann.taps = 0;
     await ann.getByRole("link", { name: "Transfer tickets" }).click();
     await heading(ann, "Transfer tickets");
     await look(ann, "pass on");
     await ann.getByRole("checkbox", { name: /Seat 4/ }).check();
-    await ann.getByLabel("Recipient email address").fill("ben@example.org");
+    await ann.getByLabel("Recipient email address").click();
+    await ann.getByLabel("Recipient email address").fill("Ben@example.org");
     await ann.getByLabel("Message (optional)").fill("See you in the foyer!");
     await press(ann, "Send tickets");
+    await ann.getByText("Transfer sent. We have emailed the recipient").waitFor();
     await ann.getByText("Sent to ben@example.org, expires").waitFor();
     await look(ann, "passed on");
 
-    const ben = await signIn("ben@example.org");
-    await ben.goto("/my");
-    await ben.getByRole("link", { name: "Tickets for you" }).click();
+    assert.match(await mail("Ben@example.org", /Nosferatu/), /Stalls, Row 2, Seat 4/);
+    const ben = await phone();
+    // The link in the email.
+    ben.taps = 1;
+    await ben.goto("/offers");
+    await signInByMail(ben, "ben@example.org");
     await ben.getByText("ann@example.org sent you a ticket.").waitFor();
     await look(ben, "tickets for you");
     await press(ben, "Accept");
+    await ben.getByRole("link", { name: "Show tickets" }).waitFor();
+    console.log(`     ${ann.taps} taps to transfer it, ${ben.taps} to accept it`);
+    assert.ok(ann.taps <= TAPS_MAX && ben.taps <= TAPS_MAX);
+    assert.match(await mail("ann@example.org", /accepted your transfer/), /Stalls, Row 2, Seat 4/);
     await ben.getByRole("link", { name: "Show tickets" }).click();
     await ben.locator(".qr").first().waitFor();
     assert.equal(await codes(ben), 1);
@@ -105,32 +156,25 @@ export const checks = {
     assert.equal(await codes(ben), 1, "the friend keeps the ticket");
   },
 
-  async "whoever gives tickets away or sells them reads what became of each, and is offered only what is possible"() {
+  async "the holder sees the state of each transferred or listed ticket, and is offered only what is possible"() {
     const event = await createEvent({
       name: "Faust",
       spread: 1,
       sections: [{ name: "Stalls", rows: 1, seats_per_row: 3, price: 4_000 }],
       about: {
-        starts_at: new Date(Date.now() + 30 * DAY_MS).toISOString(),
+        starts_at: inDays(30),
         after_sale: { returns: { kept: 1_000 }, resale: { kept: 0 } },
       },
     });
-    const take = async (page, ...seats) => {
-      await page.goto(`/e/${event}/seats`);
-      await page.locator("summary", { hasText: "Stalls" }).click();
-      for (const seat of seats) await page.getByLabel(`Stalls, Row 1, Seat ${seat}, €40`).check({ force: true });
-      await press(page, "Reserve seats");
-      await heading(page, "Checkout");
-    };
     const [ann, cleo, guest] = [await signIn("ann.berg@example.org"), await signIn("cleo.berg@example.org"), await visitor(null, PHONE)];
-    await take(ann, 2, 1);
+    await take(ann, event, [2, 1], 40);
     await press(ann, "Pay €80");
     await heading(ann, "Your tickets are confirmed");
     const order = orderOf(ann);
 
     await guest.goto(`/e/${event}/seats`);
     assert.equal(await guest.locator("[name=count]").count(), 1, "one seat is free");
-    await take(cleo, 3);
+    await take(cleo, event, [3], 40);
     await guest.goto(`/e/${event}`);
     await guest.getByText("No seats available right now").waitFor();
     await look(guest, "no free seat");
@@ -161,7 +205,7 @@ export const checks = {
     await ann.goto(`/o/${order}/pass-on`);
     await ann.getByText("remove their resale listing first").waitFor();
 
-    await take(cleo, 2);
+    await take(cleo, event, [2], 40);
     await ann.goto(`/o/${order}/resell`);
     await ann.getByText("A buyer has reserved this ticket until").waitFor();
     assert.equal(await ann.getByRole("button", { name: "Remove listing" }).count(), 0);
@@ -180,7 +224,8 @@ export const checks = {
     await press(ann, "Send tickets");
     await ann.goto(`/o/${order}`);
     await ann.getByText("Sent to dan.berg@example.org, expires").waitFor();
-    await dan.reload();
+    await dan.goto("/my");
+    await dan.getByRole("link", { name: "Tickets for you" }).click();
     await press(dan, "Accept");
 
     // The history follows a moment after the sale.
@@ -235,5 +280,99 @@ export const checks = {
     await press(clerk, "Issue 2 tickets");
     await clerk.getByRole("heading", { name: "Issued: 2." }).waitFor();
     await look(clerk, "guests with tickets");
+  },
+
+  async "no link moves under the finger when the phone has saved the tickets"() {
+    const event = await createEvent({ name: "Tosca", about: { starts_at: inDays(30) } });
+    const page = await signIn("gus.holm@example.org");
+    let save;
+    const saving = new Promise((resolve) => (save = resolve));
+    await page.context().route(/kept=true$/, (route) => saving.then(() => route.continue()));
+    await buy(page, event, 7);
+    const link = page.getByRole("link", { name: "Transfer tickets" });
+    await link.hover();
+    const places = () => page.locator("a, button").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top + scrollY));
+    await page.evaluate(() => document.fonts.ready);
+    const before = await places();
+    await page.mouse.down();
+    save();
+    await page.getByText("Available offline").waitFor();
+    assert.deepEqual(await places(), before);
+    await page.mouse.up();
+    await heading(page, "Transfer tickets");
+  },
+
+  async "a ticket is resold, marked for the next buyer, and bought"() {
+    const event = await createEvent({ name: "Faust", about: { starts_at: inDays(30), after_sale: { resale: { kept: 500 } } } });
+    const [cleo, dan] = [await signIn("cleo.holm@example.org"), await signIn("dan.holm@example.org")];
+    await buy(cleo, event, 5);
+    const start = performance.now();
+    [cleo.taps, dan.taps] = [0, 0];
+    await cleo.getByRole("link", { name: /^Resell/ }).click();
+    await press(cleo, /^List .* \(you get €47.50\)$/);
+    await cleo.getByText("Your listing is live. Each ticket stays valid until").waitFor();
+    await take(dan, event, [5]);
+    await dan.getByText("This order includes resale tickets").waitFor();
+    await press(dan, "Pay €50");
+    await heading(dan, "Your tickets are confirmed");
+    const [seconds, taps] = [(performance.now() - start) / 1000, cleo.taps + dan.taps];
+    console.log(`     resold and bought with ${taps} taps: ${seconds.toFixed(1)} s, and ${Math.round(seconds + taps * TAP_S)} s at a person's pace`);
+    assert.ok(taps <= 2 * TAPS_MAX);
+    assert.match(await mail("cleo.holm@example.org", /^Tickets resold/), /Stalls, Row 1, Seat 5.*€47\.50/s);
+    assert.match(await mail("dan.holm@example.org", /Faust/), /Stalls, Row 1, Seat 5/);
+  },
+
+  async "the map of a hall marks a resale seat"() {
+    const { chart_id: chart } = await (await fetch(`${shop}/api/v1/events/${config.theatre}`)).json();
+    const { categories } = await (await fetch(`${shop}/api/v1/charts/${chart}`)).json();
+    const event = await createEvent({
+      sections: undefined, chart, prices: Object.fromEntries(categories.map(({ key }) => [key, 5_000])),
+      about: { starts_at: inDays(30), after_sale: { resale: { kept: 0 } } },
+    });
+    const page = await signIn("eva.holm@example.org");
+    await page.goto(`/e/${event}/seats`);
+    await press(page, "Find best seats");
+    await page.getByRole("link", { name: "Keep these seats" }).click();
+    await press(page, /^Pay €/);
+    await heading(page, "Your tickets are confirmed");
+    await page.goto(`/o/${orderOf(page)}/resell`);
+    await page.getByRole("checkbox").first().check();
+    await press(page, "Continue");
+    await press(page, /^List /);
+    await page.getByText("Your listing is live. Each ticket stays valid until").waitFor();
+    const guest = await visitor(null);
+    await guest.goto(`/e/${event}/seats`);
+    await guest.locator("#resold").waitFor();
+    for (let step = 0; step < 2; step += 1) await guest.locator("[data-zoom=in]").click();
+    await look(guest, "seat for resale");
+  },
+
+  async "a ticket is returned for credit, which pays for another event"() {
+    const first = await createEvent({ name: "Carmen", about: { starts_at: inDays(30) } });
+    await organize("PATCH", `/${first}`, { about: { after_sale: { returns: { kept: 1_000, as_credit: true } } } });
+    const second = await createEvent({ name: "Carmen", about: { starts_at: inDays(31) } });
+    const page = await signIn("finn.holm@example.org");
+    await page.goto(`/e/${first}`);
+    await page.getByText("get 90% of the price as credit").waitFor();
+    await buy(page, first, 1);
+    await page.getByRole("link", { name: "Return tickets" }).click();
+    await page.getByRole("checkbox").check();
+    await press(page, "Continue");
+    await look(page, "return for credit");
+    await press(page, "Confirm return (€45 of credit back)");
+    await page.getByText("You have €45 of credit with").waitFor();
+    await look(page, "credit");
+    assert.match(await mail("finn.holm@example.org", /^Returned/), /€45(\.00)? of credit/);
+
+    // The list of events is a second old at most.
+    do await page.goto(`/e/${first}`);
+    while (!(await page.locator(`main a[href="/e/${second}"]`).count()));
+    await take(page, second, [1]);
+    await press(page, "Use my credit of €45");
+    await page.getByText("Your credit covers €45.").waitFor();
+    await look(page, "checkout with credit");
+    await press(page, "Pay €5");
+    await heading(page, "Your tickets are confirmed");
+    await page.getByText("€45 was paid with credit.").waitFor();
   },
 };

@@ -1,10 +1,10 @@
-// What customers do online while the clerks work. The actions have the same form as those of `clerks-office.mjs`.
+// What customers do online while the clerks work. The actions have the same form as those of `office.mjs`.
 
 import assert from "node:assert/strict";
-import { Refusal, get, post } from "./clerks-client.mjs";
-import { TYPES, seatsOf } from "./clerks-house.mjs";
-import { NO_SEATS, ifCancelled, ifSellerEntered } from "./clerks-office.mjs";
-import { sum } from "./clerks-season.mjs";
+import { sum } from "../model.mjs";
+import { Refusal, get, post } from "./client.mjs";
+import { TYPES, seatsOf } from "./house.mjs";
+import { NO_SEATS, ifCancelled, ifSellerEntered } from "./office.mjs";
 
 /** A clerk has changed the ticket since its holder has read it. */
 const TICKET_CHANGED = ["TICKET_UNKNOWN", "TICKET_PASSED_ON", "TICKET_USED", "PRICE_CHANGED", "RETURNS_ENDED", "NOT_PAID"];

@@ -1,20 +1,23 @@
 // Goal: after a season with random changes by six clerks and crashes of nodes, ledger, provider, tills, invoices and exports agree to the
 // cent, and every seat has one holder.
 //
-// Method: clerks (`clerks-office.mjs`) and customers (`clerks-buyers.mjs`) work at the same time through the HTTP API of all nodes, which
+// Method: clerks (`office.mjs`) and customers (`buyers.mjs`) work at the same time through the HTTP API of all nodes, which
 // are killed in turn. `CLERK_CHANGES` is the least number of successful changes. `CLERK_SEED` decides each person's choices, but not the
 // order in which their requests arrive.
+//
+//     CLERK_CHANGES=5000 node cli/tests/seasons/clerks/main.mjs target/debug/usher
 
-import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ask, config } from "./browser.mjs";
-import { compareBooks, returnedBy } from "./clerks-audit.mjs";
-import { readOrders, readPayments, readTakings } from "./clerks-books.mjs";
-import { BUYER_ACTIONS, BUYER_KINDS } from "./clerks-buyers.mjs";
-import { Refusal, get, poll, send, traffic, unexplained } from "./clerks-client.mjs";
-import { catchUp, openHouse } from "./clerks-house.mjs";
-import { OFFICE_ACTIONS, OFFICE_KINDS, closeTill, payOutDebts } from "./clerks-office.mjs";
-import { Season, randomOf, sum } from "./clerks-season.mjs";
+import { poll } from "../http.mjs";
+import { sum } from "../model.mjs";
+import { NoChoice, randomOf } from "../random.mjs";
+import { compareBooks, returnedBy } from "./audit.mjs";
+import { readOrders, readPayments, readTakings } from "./books.mjs";
+import { BUYER_ACTIONS, BUYER_KINDS } from "./buyers.mjs";
+import { Refusal, cluster, get, send, traffic, unexplained } from "./client.mjs";
+import { catchUp, openHouse } from "./house.mjs";
+import { OFFICE_ACTIONS, OFFICE_KINDS, closeTill, payOutDebts } from "./office.mjs";
+import { Season } from "./season.mjs";
 
 /** A whole season has 5,000, which take minutes in a debug build. */
 const CHANGES = Number(process.env.CLERK_CHANGES ?? 1_000);
@@ -36,7 +39,7 @@ async function work(season, run, people, actions, seed) {
     try {
       await random.pick(weighted)({ season, person: random.pick(people), random });
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof Refusal || error instanceof NoChoice)) throw error;
       run.isOver ||= unexplained.length >= FAULTS_SHOWN;
       run.refusals.set(error.message, (run.refusals.get(error.message) ?? 0) + 1);
     }
@@ -64,11 +67,11 @@ async function disturb(season, run) {
   for (let crash = 1; crash <= CRASHES && !run.isOver; crash += 1) {
     await until(() => season.changes >= (0.85 * CHANGES * crash) / CRASHES);
     if (crash === CRASHES) await cancelEvent(season);
-    const node = (SEED + crash) % config.nodes.length;
-    await ask({ kill_node: node });
+    const node = cluster.nodes[(SEED + crash) % cluster.nodes.length];
+    await cluster.kill(node);
     const before = season.changes;
     await until(() => season.changes >= before + CHANGES_PER_CRASH);
-    await ask({ start_node: node });
+    await cluster.startNode(node);
   }
   await until(() => season.changes >= (missingKinds(season).length === 0 ? CHANGES : CHANGES_MAX));
 }
@@ -107,25 +110,27 @@ async function settle(season) {
 
 const listed = (counts) => [...counts].sort().map(([name, count]) => `${name} ${count}`).join(", ");
 
-/** Returns the differences in the books. */
+/** Returns the differences in the books, between the replicas, and from the provider. */
 async function playAndCompare() {
   console.log(`  CLERK_SEED=${SEED} CLERK_CHANGES=${CHANGES}`);
-  const season = new Season(await openHouse(CHANGES));
+  await cluster.start(3);
+  const season = new Season(await openHouse(SEED, CHANGES));
   const start = performance.now();
   const refusals = await playSeason(season);
   const seconds = Math.round((performance.now() - start) / 1_000);
   console.log(`  ${season.changes} changes and ${CRASHES} crashes in ${seconds} s: ${listed(season.counts)}`);
   console.log(`  ${traffic.requests} requests, ${traffic.repetitions} repetitions; not done: ${listed(refusals)}`);
   await settle(season);
-  return [...missingKinds(season).map((kind) => `never succeeded: ${kind}`), ...(await compareBooks(season))];
+  const differences = [...missingKinds(season).map((kind) => `never succeeded: ${kind}`), ...(await compareBooks(season))];
+  const admins = cluster.nodes.map((node) => node.admin);
+  const { code, output, errors } = await cluster.run("verify", "--provider", cluster.provider, "--patience", "120", ...admins);
+  return code === 0 ? differences : [...differences, `usher verify: ${output}${errors}`];
 }
 
-export const checks = {
-  async "the books agree after random changes by six clerks and crashes of nodes"() {
-    const differences = await playAndCompare().catch((error) => [error.stack]);
-    const faults = [...unexplained, ...differences];
-    assert.ok(faults.length === 0, [`${faults.length} faults`, ...faults.slice(0, FAULTS_SHOWN)].join("\n"));
-    // This comes last, because a violation ends the test at once.
-    await ask({ verify: true });
-  },
-};
+const differences = await playAndCompare().catch((error) => [error.stack]);
+const faults = [...unexplained, ...differences];
+await cluster.stop({ keepsFiles: faults.length > 0 });
+if (faults.length > 0) {
+  console.log([`${faults.length} faults; logs and data are in ${cluster.dir}`, ...faults.slice(0, FAULTS_SHOWN)].join("\n"));
+  process.exitCode = 1;
+}

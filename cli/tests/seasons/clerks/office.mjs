@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { Refusal, get, post, send } from "./clerks-client.mjs";
-import { PRICES, STANDING, TYPES, inDays, seatsOf } from "./clerks-house.mjs";
-import { readOrder, sum } from "./clerks-season.mjs";
+import { METHODS, inDays } from "../house.mjs";
+import { sum } from "../model.mjs";
+import { Refusal, get, post, send } from "./client.mjs";
+import { PRICES, STANDING, TYPES, seatsOf } from "./house.mjs";
+import { readOrder } from "./season.mjs";
 
 const ORDERS = "/api/v1/organizer/orders";
-const METHODS = ["cash", "card", "transfer"];
 const NAMES = ["Noor Haddad", "Jan Östberg", 'Meike "Mo" Lind, Dr.', "=Ola; Berg"];
 
 /** Another person was faster. */

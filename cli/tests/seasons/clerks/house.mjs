@@ -1,8 +1,8 @@
-// The house of `clerks.mjs`: its manager, six clerks, its customers, and the events of a season.
+// The house of `main.mjs`: its manager, six clerks, its customers, and the events of a season.
 
-import { get, poll, post, send } from "./clerks-client.mjs";
+import { TAX, inDays, signIn } from "../house.mjs";
+import { get, post, send } from "./client.mjs";
 
-const DAY_MS = 86_400_000;
 const CLERKS = ["ada", "bruno", "carla", "deniz", "emil", "fatma"];
 const CUSTOMERS = ["greta", "hugo", "ines", "jonas", "kira", "lars"];
 const SEATS_PER_ROW = 20;
@@ -12,11 +12,7 @@ export const STANDING = "Floor";
 /** Full prices of the sections with numbered seats. Two are equal, for moves at the same price. */
 export const PRICES = { Stalls: 6_799, Left: 4_333, Right: 4_333, Gallery: 1_851 };
 
-const TAX = {
-  seller: { name: "Old Theatre", address: "Harbour Street 4", postcode: "12345", town: "Lindhaven", country: "DE", vat_id: "DE123456789" },
-  rates: [{ rate: 1_900 }, { rate: 700 }, { rate: 0, exemption: "§ 4 Nr. 20 UStG" }],
-  fee: { amount: 149, tax: { rate: 1_900 } },
-};
+const tax = { ...TAX, rates: [...TAX.rates, { rate: 0, exemption: "§ 4 Nr. 20 UStG" }] };
 
 /** What holders may do at each event. The last one is cancelled. */
 const SEASON = {
@@ -26,17 +22,6 @@ const SEASON = {
   Cancelled: { returns: { kept: 500 } },
 };
 
-export const inDays = (days) => new Date(Date.now() + days * DAY_MS).toISOString();
-
-async function signIn(name, role) {
-  const email = `${name}@example.org`;
-  const { sign_in_id } = await post(null, "/api/v1/signin/codes", { email });
-  const isCode = (mail) => mail.to === email && /^\S*\d/.test(mail.subject);
-  const mail = await poll(async () => (await get(null, "/dev/mails")).mails.find(isCode), Boolean);
-  const { token } = await post(null, "/api/v1/signin/sessions", { sign_in_id, code: mail.subject.split(" ")[0], role });
-  return { name, email, token };
-}
-
 async function createEvent(manager, name, rows) {
   const prices = (price) => ({ price, type_prices: [Math.floor(price * 0.61), Math.floor(price * 0.37)] });
   const seated = Object.entries(PRICES).map(([name, price]) => ({ name, rows, seats_per_row: SEATS_PER_ROW, ...prices(price) }));
@@ -45,7 +30,7 @@ async function createEvent(manager, name, rows) {
     hold_seconds: 3_600, max_per_order: 6, max_per_buyer: 1_000,
     sections: [...seated, { name: STANDING, capacity: rows * SEATS_PER_ROW, ...prices(1_207) }],
     ticket_types: TYPES.map((name) => ({ name })),
-    about: { starts_at: inDays(40), time_zone: "Europe/Berlin", tax: TAX, after_sale: SEASON[name] },
+    about: { starts_at: inDays(40), time_zone: "Europe/Berlin", tax, after_sale: SEASON[name] },
   });
   return { id: event_id, name, rules: SEASON[name], isCancelled: false };
 }
@@ -57,16 +42,16 @@ export async function catchUp(manager) {
 }
 
 /** Creates the house, with halls that are large enough for this number of changes. */
-export async function openHouse(changes) {
+export async function openHouse(seed, changes) {
   const manager = { name: "manager", ...(await post(null, "/dev/token", { subject: "manager", role: "organizer" })) };
   await send(manager, "PATCH", "/api/v1/house", { revision: 0, face: { name: "Old Theatre" } });
   await catchUp(manager);
   const house = { manager, clerks: [], customers: [], events: [] };
   for (const name of CLERKS) {
-    await post(manager, "/api/v1/house/members", { email: `${name}@example.org`, role: "box_office" });
-    house.clerks.push(await signIn(name, "organizer"));
+    await post(manager, "/api/v1/house/members", { email: `${name}.${seed}@example.org`, role: "box_office" });
+    house.clerks.push(await signIn({ client: { send }, seed }, name, "organizer"));
   }
-  for (const name of CUSTOMERS) house.customers.push(await signIn(name, "buyer"));
+  for (const name of CUSTOMERS) house.customers.push(await signIn({ client: { send }, seed }, name, "buyer"));
   const rows = 4 + Math.ceil(changes / 400);
   for (const name of Object.keys(SEASON)) house.events.push(await createEvent(manager, name, rows));
   await catchUp(manager);

@@ -1,11 +1,8 @@
-// Reads the books of the season from all places that keep them. `clerks-audit.mjs` compares them.
+// Reads the books of the season from all places that keep them. `audit.mjs` compares them.
 
-import { config } from "./browser.mjs";
-import { get, readAll } from "./clerks-client.mjs";
-import { readOrder } from "./clerks-season.mjs";
-
-/** An amount such as `-67.50` in cents. */
-export const cents = (amount) => Number(amount.replace(".", ""));
+import { Client } from "../http.mjs";
+import { cluster, get, readAll } from "./client.mjs";
+import { readOrder } from "./season.mjs";
 
 /** The lines of a CSV file (RFC 4180) as objects, with the cells of the first line as keys. */
 function parseCsv(text) {
@@ -41,7 +38,7 @@ async function readPages(read, member) {
 }
 
 /** The provider's payments for the season's orders. The provider serves no other sale during this test. */
-export const readPayments = () => readPages(async (after) => (await fetch(`${config.provider}/v1/payments?since=0${after}`)).json(), "payments");
+export const readPayments = () => readPages((after) => new Client([cluster.provider]).send(null, "GET", `/v1/payments?since=0${after}`), "payments");
 
 export const readTakings = async ({ manager }) => (await get(manager, "/api/v1/organizer/takings")).takings;
 
