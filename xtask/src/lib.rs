@@ -1,9 +1,6 @@
-//! Commands for developers: `cargo xtask test | check | sim | real | hosts | seasons | fuzz | upgrade | record | bench | advisories | dist | deb | release | chart`.
+//! Commands for developers: `cargo xtask` lists them.
 
-#![expect(
-    clippy::print_stdout,
-    reason = "the commands report to the one who typed them"
-)]
+#![expect(clippy::print_stdout, reason = "the commands report to the terminal")]
 
 mod bench;
 mod chart;
@@ -20,6 +17,7 @@ mod release;
 mod revision;
 mod run;
 mod seasons;
+mod shared_build;
 mod sim;
 mod test;
 mod upgrade;
@@ -32,7 +30,9 @@ use clap::Parser;
 #[derive(Parser)]
 #[command(name = "xtask")]
 enum Command {
-    /// Formatting, clippy, unit and integration tests, and the simulator over some seeds.
+    /// Builds and starts `usher`, with little optimization. The tests use the same build.
+    Run(shared_build::Args),
+    /// Before each commit: formatting, clippy, tests of every area, and the simulator over some seeds.
     Test(test::Args),
     /// The quick loop: lints and tests a package and what depends on it, with 20 seeds.
     Check(check::Args),
@@ -67,6 +67,7 @@ enum Command {
 /// Runs the command that was typed.
 pub fn main() -> ExitCode {
     let done = match Command::parse() {
+        Command::Run(args) => shared_build::run(&args),
         Command::Test(args) => test::run(&args),
         Command::Check(args) => check::run(&args),
         Command::Sim(args) => sim::run(&args),

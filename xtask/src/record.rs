@@ -43,7 +43,7 @@ pub fn run(args: &Args) -> Result<(), String> {
         ("RECORD_PROGRAM", program.into_os_string()),
         ("RECORD_TO", folder.clone().into_os_string()),
     ];
-    named_tests(&["--test=nodes"], &[TEST], &variables)?;
+    named_tests("--test=nodes", &[TEST], &variables)?;
     match folder.join("answers.jsonl").is_file() {
         true => Ok(()),
         false => Err(format!(

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Optional features that the handbook offers are tested as well.
+/// Optional features that the manual offers are tested as well.
 pub const FEATURES: &str = "--features=usher/s3";
 
 /// The workspace's root directory. `cargo run` names it, because checkouts in several folders can share the compiled program.

@@ -18,5 +18,5 @@ pub fn run(args: &Args) -> Result<(), String> {
         ("SEASONS", args.count.to_string().into()),
         ("SEASONS_SEED", args.seed.to_string().into()),
     ];
-    named_tests(&["--test=nodes"], &[TEST], &variables)
+    named_tests("--test=nodes", &[TEST], &variables)
 }

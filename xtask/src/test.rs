@@ -1,4 +1,4 @@
-//! `cargo xtask test`: everything that `.ci/run` requires, ordered so that failures show early.
+//! `cargo xtask test`: both tiers of the tests (ADR 0131), ordered so that failures show early.
 
 use std::ffi::OsString;
 use std::io::{BufRead, BufReader, ErrorKind, Read};
@@ -7,17 +7,26 @@ use std::process::{Command, ExitStatus, Stdio};
 
 use serde_json::Value;
 
-use crate::run::{FEATURES, cargo, check, said, target};
+use crate::run::{cargo, check, said, target};
+use crate::shared_build::{require_clippy, shared_cargo};
 use crate::sim;
 
 /// Most tests of real nodes wait, for elections, deadlines and mails.
 const TESTS_PER_CORE: usize = 4;
 
+/// Seeds of the simulator in the quick tier.
+pub const QUICK_SEEDS: u64 = 20;
+/// With so many seeds, every route has to succeed in the simulator.
+const LONG_SEEDS: u64 = 100;
+
 #[derive(clap::Args)]
 pub struct Args {
-    /// Number of simulator seeds.
-    #[arg(long, default_value_t = 100)]
-    seeds: u64,
+    /// Add the long tests: hosts, page crawls, seasons, generated requests and more seeds. CI runs this.
+    #[arg(long)]
+    long: bool,
+    /// Number of simulator seeds. Default: 20, and 100 with --long.
+    #[arg(long)]
+    seeds: Option<u64>,
     /// Time limit for the simulator, in minutes. No new seed is started after it.
     #[arg(long, default_value_t = 8)]
     minutes: u64,
@@ -25,20 +34,13 @@ pub struct Args {
 
 /// Stops at the first part that fails.
 pub fn run(args: &Args) -> Result<(), String> {
+    let seeds = if args.long { LONG_SEEDS } else { QUICK_SEEDS };
+    let seeds = args.seeds.unwrap_or(seeds);
     check(cargo(&["fmt", "--all", "--check"]))?;
-    let everything = ["--workspace", FEATURES];
-    lint(&everything)?;
-    sim::build(args.seeds)?;
-    sim::test(args.seeds, args.minutes)?;
-    tests(&everything)
-}
-
-/// Cargo, which compiles the project's crates with clippy. One build of the tests lints them as well, and `cargo clippy` would
-/// check all dependencies once more.
-fn linting_cargo(words: &[&str]) -> Command {
-    let mut command = cargo(words);
-    command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
-    command
+    lint()?;
+    sim::build(seeds)?;
+    sim::test(seeds, args.minutes)?;
+    tests(args.long, "all()")
 }
 
 /// Runs cargo to its end, and calls `each` with every line of the output that is piped.
@@ -55,10 +57,12 @@ fn follow(cargo: &mut Command, mut each: impl FnMut(&str)) -> Result<ExitStatus,
     child.wait().map_err(failed)
 }
 
-/// Builds the tests of these packages. A warning is a failure.
-pub fn lint(packages: &[&str]) -> Result<(), String> {
-    let mut build = linting_cargo(&["test", "--no-run", "--locked", "--all-targets"]);
-    build.args(packages).arg("--message-format=json");
+/// Builds all tests, examples and benchmarks. A warning is a failure.
+pub fn lint() -> Result<(), String> {
+    require_clippy()?;
+    let mut build = shared_cargo(&["test", "--no-run", "--message-format=json"]);
+    // `--all-targets` would also compile the libraries without unit tests a second time, despite their `test = false`.
+    build.args(["--tests", "--examples", "--bench=*"]);
     eprintln!("+ clippy, and the tests' build");
     let mut warnings = 0;
     let status = follow(build.stdout(Stdio::piped()), |line| {
@@ -94,12 +98,12 @@ fn reset_skipped_file() -> Result<PathBuf, String> {
     Ok(skipped)
 }
 
-/// Runs the tests of these packages, and prints one line with their total.
-pub fn tests(packages: &[&str]) -> Result<(), String> {
+/// Runs the tests that match nextest's `filter`, and prints one line with their total. `.config/nextest.toml` lists the long ones.
+pub fn tests(with_long: bool, filter: &str) -> Result<(), String> {
     let skipped = reset_skipped_file()?;
     let threads = std::thread::available_parallelism().map_or(2, usize::from) * TESTS_PER_CORE;
-    let mut run = linting_cargo(&["nextest", "run", "--locked"]);
-    run.args(packages)
+    let mut run = shared_cargo(&["nextest", "run", "--tests", "--filterset", filter]);
+    run.args((!with_long).then_some("--profile=quick"))
         .args(["--test-threads", &threads.to_string()])
         .env("PATH", path_with_runner()?)
         .env(test_programs::SKIPPED_FILE, &skipped);
@@ -119,27 +123,28 @@ pub fn tests(packages: &[&str]) -> Result<(), String> {
         run - passed,
         ignored + lacking
     );
+    if !with_long {
+        println!("--long adds the long tests, which are counted as skipped");
+    }
     match status.success() && passed > 0 {
         true => Ok(()),
         false => Err(format!("cargo nextest ended with {status}")),
     }
 }
 
-/// Runs the tests with these full `names` in the build of `cargo xtask test`, and shows their output. `targets` are cargo's options
+/// Runs the tests with these full `names` in the build of `cargo xtask test`, and shows their output. `target` is cargo's option
 /// for the programs that contain them.
 ///
 /// # Errors
 /// If one of them fails, does not exist, or lacks a program that it needs.
 pub fn named_tests(
-    targets: &[&str],
+    target: &str,
     names: &[&str],
     variables: &[(&str, OsString)],
 ) -> Result<(), String> {
     let skipped = reset_skipped_file()?;
-    // All packages, because the features of dependencies depend on what is selected.
-    let mut run = linting_cargo(&["test", "--locked", "--workspace", FEATURES]);
-    run.args(targets)
-        .args(["--", "--nocapture", "--exact"])
+    let mut run = shared_cargo(&["test", target]);
+    run.args(["--", "--nocapture", "--exact"])
         .args(names)
         .envs(variables.iter().cloned())
         .env(test_programs::SKIPPED_FILE, &skipped);
