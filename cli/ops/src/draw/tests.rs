@@ -177,7 +177,7 @@ fn a_persons_proof_is_small_and_every_change_is_found() {
     assert_eq!(flaw(|proof| proof.path[0].clear()), Flaw::Field("path"));
 }
 
-/// Prints the figures of docs/internals/benchmarks.md: `cargo test --release -p ops --lib two_million -- --nocapture`.
+/// Prints the figures of docs/internals/benchmarks.md: `cargo test --profile dist -p ops --lib two_million -- --nocapture`.
 #[test]
 #[allow(
     clippy::disallowed_methods,
