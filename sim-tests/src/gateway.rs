@@ -5,40 +5,36 @@
 //! declined, and the first call with `pm_silent` gets no answer. What happens to refunds is in `refunds.rs`, and what banks
 //! take back is in `disputes.rs`.
 //!
-//! Its payments and running calls survive all nodes.
+//! Its payments follow [`payments::model`]. They and the running calls survive all nodes.
 
+mod connection;
 mod disputes;
 mod listing;
+mod record;
 mod refunds;
+mod webhook;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use ledger::Timestamp;
-use ledger::payment::{ActionUrl, PaymentStep};
-use ledger::payments::DisputeStatus;
+use ledger::payment::PaymentStep;
 use ledger::version::{JOURNAL, REFUNDS_PAUSE};
-use payments::{
-    Checkout, DisputeNotice, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway,
-    PaymentPage, ProviderPayment, ProviderState, WebhookError, WebhookRequest,
-    read_sandbox_webhook,
-};
-use serde_json::json;
+use payments::model::{self, payment_id};
+use payments::{GatewayAnswer, PaymentCall, ProviderState};
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
 
-pub use self::disputes::Dispute;
-use self::refunds::{RefundState, Refunds};
+pub use self::connection::SimGateway;
+pub use self::record::{Dispute, Payment};
+use self::refunds::RefundState;
+pub use self::webhook::Webhook;
 use crate::fault::FaultCounts;
 use crate::scenario::Scenario;
 use crate::seed::Stream;
 
 /// Signs the webhooks.
 pub const WEBHOOK_SECRET: &str = "whsec_simulated";
-/// How long a node waits for an answer.
-const TIMEOUT: Duration = Duration::from_secs(10);
 /// Percentage of calls that never reach the provider, until the run heals.
 const LOST_CALL_PERCENT: u64 = 3;
 
@@ -49,84 +45,50 @@ const ABSENT_PERCENT: u64 = 20;
 /// Percentage of refusals that the provider later revises.
 const REVISED_REFUSAL_PERCENT: u64 = 15;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Payment {
-    /// Idempotency key of the authorization.
-    pub key: String,
-    pub order: String,
-    /// In minor units, without refunds of single tickets.
-    pub amount: u64,
-    /// Keys of these refunds.
-    pub refund_keys: BTreeSet<String>,
-    pub state: ProviderState,
-    /// Number of captures. More than one violates P4.
-    pub captures: u64,
-    pub refunds: u64,
-    /// What people have returned in the provider's dashboard. Not contained in `amount`.
-    pub returned_by_people: u64,
-    /// What the bank has taken stays in `amount`.
-    pub dispute: Option<Dispute>,
-    /// What the buyer has paid.
-    pub price: u64,
+/// A payment, and what the simulator has observed of it.
+struct Entry {
+    payment: model::Payment,
+    captures: u64,
+    refunds: u64,
+    returned_by_people: u64,
+    /// The amount of Usher's refund of everything that was left, until a bank sends it back.
+    final_refund: u64,
+    was_sent_back: bool,
 }
 
-/// A webhook about a changed payment.
-#[derive(Clone, Debug)]
-pub struct Webhook {
-    /// The payment's new state.
-    pub kind: ProviderState,
-    pub order: String,
-    /// Idempotency key of the call that caused the change.
-    pub key: String,
-    /// The provider's payment id.
-    pub reference: String,
-    /// Number of the payment attempt, if it does not follow from the key.
-    pub attempt: Option<u8>,
-    /// What was returned of the payment, if the webhook is about that.
-    pub refunded: Option<u64>,
-    /// Idempotency key of the authorization.
-    pub payment_key: String,
-    /// The refund with this key has failed after all.
-    pub has_refund_failed: bool,
-    /// The new state of the payment's dispute, if the webhook is about that.
-    pub dispute: Option<Dispute>,
-}
+impl Entry {
+    /// Changes the payment, and counts the movement of money that its new state shows.
+    fn observe<T>(&mut self, change: impl FnOnce(&mut model::Payment) -> T) -> T {
+        let before = self.payment.status;
+        let result = change(&mut self.payment);
+        let has_entered = |state| before != state && self.payment.status == state;
+        self.captures += u64::from(has_entered(ProviderState::Captured));
+        self.refunds += u64::from(has_entered(ProviderState::Refunded));
+        result
+    }
 
-impl Webhook {
-    /// The JSON that the sandbox provider sends. `id` is the same for every repetition.
-    pub fn body(&self, id: &str) -> String {
-        let kind = match self.dispute.map(|dispute| dispute.status) {
-            Some(DisputeStatus::ChargedBack) => "charged_back",
-            Some(DisputeStatus::Won) => "dispute_won",
-            Some(DisputeStatus::Bounced) => "bounced",
-            None if self.has_refund_failed => "refund_failed",
-            None => self.kind.name(),
-        };
-        let body = json!({
-            "id": id, "type": kind, "order": self.order, "key": self.key,
-            "reference": self.reference, "attempt": self.attempt, "refunded": self.refunded,
-            "payment_key": self.payment_key,
-            "dispute": self.dispute.map(|_| "dp_1"), "disputed": self.dispute.map(|dispute| dispute.amount),
-        });
-        body.to_string()
+    fn record(&self) -> Payment {
+        Payment {
+            key: self.payment.key.clone(),
+            order: self.payment.order.clone(),
+            amount: self.payment.amount - self.payment.refunded_amount,
+            state: self.payment.status,
+            captures: self.captures,
+            refunds: self.refunds,
+            returned_by_people: self.returned_by_people,
+            dispute: self.dispute(),
+        }
     }
 }
 
 /// The provider's queues.
 pub struct ProviderQueues {
-    calls: Calls,
-    webhooks: mpsc::UnboundedReceiver<Webhook>,
+    pub calls: Calls,
+    pub webhooks: mpsc::UnboundedReceiver<Webhook>,
 }
 
 /// Incoming calls.
 pub struct Calls(mpsc::UnboundedReceiver<Request>);
-
-impl ProviderQueues {
-    /// Separates incoming calls from outgoing webhooks.
-    pub fn split(self) -> (Calls, mpsc::UnboundedReceiver<Webhook>) {
-        (self.calls, self.webhooks)
-    }
-}
 
 struct Request {
     step: PaymentStep,
@@ -151,7 +113,8 @@ struct FaultRates {
 }
 
 pub struct Provider {
-    payments: Mutex<BTreeMap<String, Payment>>,
+    /// By payment id.
+    entries: Mutex<BTreeMap<String, Entry>>,
     random: Stream,
     /// Decides about disputes, so that runs without them do not change.
     banks: Stream,
@@ -162,10 +125,9 @@ pub struct Provider {
     fault_counts: Arc<FaultCounts>,
     calls: mpsc::UnboundedSender<Request>,
     webhooks: mpsc::UnboundedSender<Webhook>,
-    running_calls: Mutex<RunningCalls>,
+    keys: Mutex<Keys>,
     /// References of payments that were ever declined or cancelled, by order.
     refused: Mutex<BTreeMap<String, BTreeSet<String>>>,
-    refunds: Refunds,
     /// Cloned for each [`Provider::report_under_way`].
     reports: Arc<()>,
     observer: OnceLock<CaptureObserver>,
@@ -174,15 +136,15 @@ pub struct Provider {
 /// Called with a node and the order whose payment it captures.
 pub type CaptureObserver = Box<dyn Fn(usize, &str) + Send + Sync>;
 
-/// Calls that are being processed.
+/// The state of idempotency keys.
 #[derive(Default)]
-struct RunningCalls {
-    /// Their steps and idempotency keys.
-    calls: BTreeMap<(PaymentStep, String), ()>,
-    /// Number of running calls per payment.
-    payments: BTreeMap<String, u32>,
+struct Keys {
+    /// Calls that are being processed, with the ids of their payments.
+    running: BTreeMap<(PaymentStep, String), String>,
     /// Stored errors, and until when they are repeated.
-    stored: BTreeMap<(PaymentStep, String), Instant>,
+    errors: BTreeMap<(PaymentStep, String), Instant>,
+    /// Refunds that have not succeeded.
+    refunds: BTreeMap<String, RefundState>,
 }
 
 impl Provider {
@@ -201,7 +163,7 @@ impl Provider {
                 _ => REVISED_REFUSAL_PERCENT,
             },
             refund_percent: scenario.refund_fault_percent,
-            // Only webhooks report what banks and people do. Below that cluster version a returned refund only raises an alarm.
+            // Only webhooks report what happens at banks and in the dashboard. Below that cluster version a returned refund only raises an alarm.
             refund_sent_back_percent: match scenario.webhook_fault_percent {
                 1.. if scenario.first_version() >= REFUNDS_PAUSE => scenario.refund_fault_percent,
                 _ => 0,
@@ -217,7 +179,7 @@ impl Provider {
             wins_in_part: scenario.first_version() >= ledger::version::PROVIDER_AMOUNTS,
         };
         let provider = Arc::new(Self {
-            payments: Mutex::new(BTreeMap::new()),
+            entries: Mutex::default(),
             random: Stream::new(scenario.entropy, "provider"),
             banks: Stream::new(scenario.entropy, "banks"),
             decline_percent: scenario.decline_percent,
@@ -227,9 +189,8 @@ impl Provider {
             fault_counts,
             calls,
             webhooks,
-            running_calls: Mutex::default(),
+            keys: Mutex::default(),
             refused: Mutex::default(),
-            refunds: Refunds::default(),
             reports: Arc::default(),
             observer: OnceLock::new(),
         });
@@ -243,7 +204,7 @@ impl Provider {
     /// Registers an observer of all calls that capture money.
     pub fn observe_captures(&self, observer: CaptureObserver) {
         let fresh = self.observer.set(observer).is_ok();
-        assert!(fresh, "one watches");
+        assert!(fresh, "there is only one observer");
     }
 
     /// Processes calls concurrently, even if their callers have given up.
@@ -256,7 +217,7 @@ impl Provider {
     /// Ends all faults.
     pub fn heal(&self) {
         *self.fault_rates.lock().expect(POISONED) = FaultRates::default();
-        self.running_calls().stored.clear();
+        self.keys().errors.clear();
     }
 
     pub fn is_healed(&self) -> bool {
@@ -277,13 +238,23 @@ impl Provider {
         *self.fault_rates.lock().expect(POISONED)
     }
 
-    fn running_calls(&self) -> MutexGuard<'_, RunningCalls> {
-        self.running_calls.lock().expect(POISONED)
+    fn keys(&self) -> MutexGuard<'_, Keys> {
+        self.keys.lock().expect(POISONED)
     }
 
-    /// All payments by provider reference.
-    pub fn payments(&self) -> MutexGuard<'_, BTreeMap<String, Payment>> {
-        self.payments.lock().expect(POISONED)
+    fn entries(&self) -> MutexGuard<'_, BTreeMap<String, Entry>> {
+        self.entries.lock().expect(POISONED)
+    }
+
+    /// True with a probability of `percent` %. For 0 it draws nothing, so that runs without the fault do not change.
+    fn happens(&self, percent: u64) -> bool {
+        percent > 0 && self.random.percent(percent)
+    }
+
+    /// The checkers' records of all payments, by provider reference.
+    pub fn payments(&self) -> BTreeMap<String, Payment> {
+        let record = |(id, entry): (&String, &Entry)| (id.clone(), entry.record());
+        self.entries().iter().map(record).collect()
     }
 
     /// Number of payments that were ever declined or cancelled, by order.
@@ -294,90 +265,62 @@ impl Provider {
         refused.iter().map(count).collect()
     }
 
-    /// References of an order's payments whose money the provider has.
-    fn captured_for(&self, order: &str) -> Vec<String> {
-        let payments = self.payments();
-        let own = payments
-            .iter()
-            .filter(|(_, it)| it.order == order && it.state == ProviderState::Captured);
-        own.map(|(reference, _)| reference.clone()).collect()
+    /// The payments of an order whose money the provider has.
+    fn captured_for(&self, order: &str) -> Vec<model::Payment> {
+        let entries = self.entries();
+        let all = entries.values().map(|entry| &entry.payment);
+        let own = all.filter(|it| it.order == order && it.status == ProviderState::Captured);
+        own.cloned().collect()
     }
 
     /// Reports the capture of an order's payment once more, as after "resend" in the provider's dashboard.
     pub fn report_again(&self, order: &str) {
-        for reference in self.captured_for(order) {
-            let webhook = Webhook {
-                kind: ProviderState::Captured,
-                order: order.to_owned(),
-                key: self.payments()[&reference].key.clone(),
-                reference,
-                attempt: None,
-                refunded: None,
-                payment_key: String::new(),
-                has_refund_failed: false,
-                dispute: None,
-            };
-            // The receiver does not exist in runs without webhooks.
-            let _ = self.webhooks.send(webhook);
+        for payment in self.captured_for(order) {
+            self.send(Webhook::new(&payment, &payment.key));
         }
     }
 
     /// How a new payment begins.
     fn first_state(&self, call: &PaymentCall) -> ProviderState {
-        let some = |percent| percent > 0 && self.random.percent(percent);
         match () {
             () if call.method == "pm_declined" => ProviderState::Declined,
             () if self.random.percent(self.decline_percent) => ProviderState::Declined,
-            () if some(self.challenge_percent) => ProviderState::AwaitingBuyer,
-            () if some(self.accepted_percent) => ProviderState::Processing,
+            () if self.happens(self.challenge_percent) => ProviderState::AwaitingBuyer,
+            () if self.happens(self.accepted_percent) => ProviderState::Processing,
             () => ProviderState::Authorized,
         }
     }
 
     fn authorize(&self, call: &PaymentCall) -> GatewayAnswer {
-        let reference = payment_of(call);
-        let first_state = self.first_state(call);
-        let mut payments = self.payments();
-        let new = !payments.contains_key(&reference);
-        let payment = payments
-            .entry(reference.clone())
-            .or_insert_with(|| Payment {
-                key: call.key.clone(),
-                order: call.order.clone(),
-                amount: call.amount,
-                refund_keys: BTreeSet::new(),
-                state: first_state,
+        let (id, first_state) = (payment_id(call), self.first_state(call));
+        let mut entries = self.entries();
+        let Entry { payment, .. } = entries.entry(id.clone()).or_insert_with(|| {
+            let payment = model::Payment::new(id, call, first_state);
+            self.report_state(&payment, call);
+            Entry {
+                payment,
                 captures: 0,
                 refunds: 0,
                 returned_by_people: 0,
-                dispute: None,
-                price: call.amount,
-            });
+                final_refund: 0,
+                was_sent_back: false,
+            }
+        });
         assert_eq!(
-            (&payment.order, payment.price),
+            (&payment.order, payment.amount),
             (&call.order, call.amount),
             "an idempotency key was used for something else"
         );
-        if new {
-            self.send_webhook(payment.state, call, &reference);
+        if payment.status == ProviderState::Declined {
+            self.fault_counts.count("34 a card is declined");
         }
-        match payment.state {
-            ProviderState::Declined => {
-                self.fault_counts.count("34 a card is declined");
-                GatewayAnswer::Refused {
-                    reason: "declined".to_owned(),
-                }
-            }
-            state => describe(&reference, state)
-                .result_of(PaymentStep::Authorize)
-                .unwrap_or(GatewayAnswer::Unknown),
-        }
+        payment.carry_out(PaymentStep::Authorize, call)
     }
 
     /// Decides about a payment that waits for its buyer or for the provider.
     async fn decide_later(self: Arc<Self>, call: PaymentCall) {
-        let reference = payment_of(&call);
-        let state = self.payments().get(&reference).map(|payment| payment.state);
+        let id = payment_id(&call);
+        let state = self.entries().get(&id).map(|entry| entry.payment.status);
         let refuses = match state {
             Some(ProviderState::AwaitingBuyer) => self.random.percent(REFUSING_PERCENT),
             Some(ProviderState::Processing) => self.random.percent(self.decline_percent),
@@ -388,115 +331,75 @@ impl Provider {
             true => self.wait(u64::MAX).await,
             false => self.wait(self.random.between(100, 20_000)).await,
         }
-        let mut payments = self.payments();
-        let waits = |payment: &&mut Payment| Some(payment.state) == state;
-        if let Some(payment) = payments.get_mut(&reference).filter(waits) {
+        if let Some(Entry { payment, .. }) = self.entries().get_mut(&id)
+            && payment.decide(!refuses)
+        {
             self.fault_counts.count("34 a payment is decided later");
-            payment.state = match refuses {
-                true => ProviderState::Declined,
-                false => ProviderState::Authorized,
-            };
-            self.send_webhook(payment.state, &call, &reference);
+            self.report_state(payment, &call);
         }
     }
 
-    fn settle(&self, call: &PaymentCall, step: PaymentStep) -> GatewayAnswer {
-        let mut payments = self.payments();
-        let reference = payment_of(call);
-        let Some(payment) = payments.get_mut(&reference) else {
+    fn carry_out(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
+        if step == PaymentStep::Authorize {
+            return self.authorize(call);
+        }
+        let mut entries = self.entries();
+        let Some(entry) = entries.get_mut(&payment_id(call)) else {
             return GatewayAnswer::Refused {
                 reason: "no such payment".to_owned(),
             };
         };
-        if step == PaymentStep::Refund && payment.refund_keys.contains(&call.key) {
-            return GatewayAnswer::Done { reference };
+        if entry.payment.is_new_refund(step, call)
+            && let Some(answer) = self.hold_back_refund(&entry.payment, call)
+        {
+            return answer;
         }
-        if step == PaymentStep::Refund && payment.state == ProviderState::Captured {
-            if payment.is_blocked_by_dispute(call.amount) {
-                self.refunds.fail(call);
+        let (before, unrefunded) = (entry.payment.status, entry.payment.unrefunded());
+        let answer = entry.observe(|payment| payment.carry_out(step, call));
+        if entry.payment.status != before {
+            if step == PaymentStep::Refund {
+                entry.final_refund = unrefunded;
             }
-            match self.refunds.state(call) {
-                Some(RefundState::Failed) => {
-                    return GatewayAnswer::Refused {
-                        reason: self.reason_of_failure(payment).to_owned(),
-                    };
-                }
-                Some(RefundState::Accepted) => return GatewayAnswer::Accepted { reference },
-                None => {}
-            }
-            if (1..payment.amount).contains(&call.amount) {
-                payment.refund_keys.insert(call.key.clone());
-                payment.amount -= call.amount;
-                return GatewayAnswer::Done { reference };
-            }
+            self.report_state(&entry.payment, call);
         }
-        let Some(next) = payment.state.after(step) else {
-            return GatewayAnswer::Refused {
-                reason: format!("{:?}", payment.state),
-            };
-        };
-        if payment.state != next {
-            payment.captures += u64::from(next == ProviderState::Captured);
-            payment.refunds += u64::from(next == ProviderState::Refunded);
-            payment.state = next;
-            self.send_webhook(next, call, &reference);
-        }
-        GatewayAnswer::Done { reference }
+        answer
     }
 
     /// Reports the new state of a payment.
-    fn send_webhook(&self, state: ProviderState, call: &PaymentCall, reference: &str) {
-        if matches!(state, ProviderState::Declined | ProviderState::Cancelled) {
+    fn report_state(&self, payment: &model::Payment, call: &PaymentCall) {
+        if let ProviderState::Declined | ProviderState::Cancelled = payment.status {
             let mut refused = self.refused.lock().expect(POISONED);
             let of_order = refused.entry(call.order.clone()).or_default();
-            of_order.insert(reference.to_owned());
+            of_order.insert(payment.id.clone());
         }
-        let webhook = Webhook {
-            kind: state,
+        self.send(Webhook {
             order: call.order.clone(),
-            key: call.key.clone(),
-            reference: reference.to_owned(),
-            attempt: None,
-            refunded: None,
-            payment_key: String::new(),
-            has_refund_failed: false,
-            dispute: None,
-        };
+            ..Webhook::new(payment, &call.key)
+        });
+    }
+
+    fn send(&self, webhook: Webhook) {
         // The receiver does not exist in runs without webhooks.
         let _ = self.webhooks.send(webhook);
     }
 
     async fn serve(self: Arc<Self>, request: Request) {
         let Request { step, call, reply } = request;
-        let (call_key, payment) = ((step, call.key.clone()), payment_of(&call));
-        let is_new = {
-            let mut running_calls = self.running_calls();
-            let fresh = running_calls.calls.insert(call_key.clone(), ()).is_none();
-            if fresh {
-                *running_calls.payments.entry(payment.clone()).or_default() += 1;
-            }
-            fresh
-        };
-        if !is_new {
+        let call_key = (step, call.key.clone());
+        if self.keys().running.contains_key(&call_key) {
             self.fault_counts
                 .count("34 a call is refused while one with the same key runs");
             let _ = reply.send(GatewayAnswer::Unknown);
             return;
         }
+        self.keys()
+            .running
+            .insert(call_key.clone(), payment_id(&call));
         if step == PaymentStep::Refund {
             self.begin_refund(&call);
         }
         let answer = self.answer(step, &call).await;
-        {
-            let mut running_calls = self.running_calls();
-            running_calls.calls.remove(&call_key);
-            if let Some(left) = running_calls.payments.get_mut(&payment) {
-                *left -= 1;
-                if *left == 0 {
-                    running_calls.payments.remove(&payment);
-                }
-            }
-        }
+        self.keys().running.remove(&call_key);
         if matches!(answer, GatewayAnswer::Done { .. }) {
             self.after_success(step, &call);
         }
@@ -523,16 +426,13 @@ impl Provider {
             return;
         }
         self.wait(self.random.between(500, 10_000)).await;
-        let reference = payment_of(&call);
-        let mut payments = self.payments();
-        let declined = payments.get_mut(&reference);
-        let declined = declined.filter(|payment| payment.state == ProviderState::Declined);
-        if let Some(payment) = declined
+        if let Some(Entry { payment, .. }) = self.entries().get_mut(&payment_id(&call))
+            && payment.status == ProviderState::Declined
             && !self.is_healed()
         {
             self.fault_counts.count("34 a refusal is revised");
-            payment.state = ProviderState::Authorized;
-            self.send_webhook(payment.state, &call, &reference);
+            payment.status = ProviderState::Authorized;
+            self.report_state(payment, &call);
         }
     }
 
@@ -540,48 +440,40 @@ impl Provider {
     async fn answer(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         self.wait(self.random.between(5, 300)).await;
         let (fault_rates, call_key) = (self.fault_rates(), (step, call.key.clone()));
-        let some = |percent: u64| percent > 0 && self.random.percent(percent);
-        if some(fault_rates.lost_call_percent) {
+        if self.happens(fault_rates.lost_call_percent) {
             self.fault_counts.count("34 a call is lost");
             return GatewayAnswer::Unknown;
         }
-        let stored = self.running_calls().stored.get(&call_key).copied();
+        let stored = self.keys().errors.get(&call_key).copied();
         if stored.is_some_and(|until| Instant::now() < until) {
             self.fault_counts
                 .count("34 a stored error is answered again");
             return GatewayAnswer::Unknown;
         }
-        if stored.is_none() && some(fault_rates.stored_error_percent) {
+        if stored.is_none() && self.happens(fault_rates.stored_error_percent) {
             self.fault_counts
                 .count("34 an error is stored under its key");
             let until = Instant::now() + Duration::from_secs(self.random.between(3, 30));
-            self.running_calls().stored.insert(call_key, until);
+            self.keys().errors.insert(call_key, until);
             if self.random.percent(50) {
                 self.carry_out(step, call);
             }
             return GatewayAnswer::Unknown;
         }
-        if some(fault_rates.late_effect_percent) {
+        if self.happens(fault_rates.late_effect_percent) {
             self.fault_counts.count("34 a call takes effect late");
             self.wait(self.random.between(2_000, 40_000)).await;
         }
         let silent = step == PaymentStep::Authorize
             && call.method == "pm_silent"
-            && !self.payments().contains_key(&payment_of(call));
+            && !self.entries().contains_key(&payment_id(call));
         let answer = self.carry_out(step, call);
-        if silent || some(fault_rates.lost_answer_percent) {
+        if silent || self.happens(fault_rates.lost_answer_percent) {
             self.fault_counts
                 .count("34 an answer is lost after the call took effect");
             return GatewayAnswer::Unknown;
         }
         answer
-    }
-
-    fn carry_out(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
-        match step {
-            PaymentStep::Authorize => self.authorize(call),
-            step => self.settle(call, step),
-        }
     }
 
     /// Waits, but not beyond the end of the faults.
@@ -599,162 +491,3 @@ impl Provider {
 }
 
 const POISONED: &str = "no holder of the lock panics";
-
-/// The provider's payment id for a call. An authorization without a known reference can be cancelled by its key.
-fn payment_of(call: &PaymentCall) -> String {
-    match call.reference.is_empty() {
-        true => format!("pay_{}", call.key),
-        false => call.reference.clone(),
-    }
-}
-
-fn describe(reference: &str, state: ProviderState) -> ProviderPayment {
-    let waits = state == ProviderState::AwaitingBuyer;
-    ProviderPayment {
-        action: waits.then(|| ActionUrl(format!("https://bank.test/{reference}"))),
-        ..ProviderPayment::new(reference, state)
-    }
-}
-
-/// A node's connection to the provider.
-pub struct SimGateway {
-    pub provider: Arc<Provider>,
-    pub node: usize,
-    pub is_reachable: Box<dyn Fn() -> bool + Send + Sync>,
-}
-
-impl SimGateway {
-    fn call_provider<'a>(
-        &'a self,
-        step: PaymentStep,
-        call: &'a PaymentCall,
-    ) -> BoxFuture<'a, GatewayAnswer> {
-        Box::pin(async move {
-            if !(self.is_reachable)() {
-                tokio::time::sleep(TIMEOUT).await;
-                return GatewayAnswer::Unknown;
-            }
-            let (reply, answer) = oneshot::channel();
-            let call = call.clone();
-            // The provider outlives every node.
-            let _ = self.provider.calls.send(Request { step, call, reply });
-            match tokio::time::timeout(TIMEOUT, answer).await {
-                Ok(Ok(answer)) => answer,
-                _ => GatewayAnswer::Unknown,
-            }
-        })
-    }
-}
-
-impl PaymentGateway for SimGateway {
-    fn name(&self) -> &'static str {
-        "sandbox"
-    }
-
-    fn fingerprint<'a>(&'a self, method: &'a str) -> BoxFuture<'a, Option<String>> {
-        let card = method.strip_prefix("pm_card_").map(str::to_owned);
-        Box::pin(std::future::ready(card))
-    }
-
-    fn authorize<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.call_provider(PaymentStep::Authorize, call)
-    }
-
-    fn capture<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        if let Some(watch) = self.provider.observer.get() {
-            watch(self.node, &call.order);
-        }
-        self.call_provider(PaymentStep::Capture, call)
-    }
-
-    fn cancel<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.call_provider(PaymentStep::Cancel, call)
-    }
-
-    fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.call_provider(PaymentStep::Refund, call)
-    }
-
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<payments::Dispute, String>> {
-        let payments = self.provider.payments();
-        let found = payments.get(&notice.reference).and_then(|it| it.dispute);
-        let found = found.map(|dispute| payments::Dispute {
-            status: dispute.status,
-            amount: dispute.amount,
-            ..notice.dispute.clone()
-        });
-        let found = found.ok_or_else(|| "the payment has no dispute".to_owned());
-        Box::pin(std::future::ready(found))
-    }
-
-    fn refunded_total<'a>(
-        &'a self,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<u64>, String>> {
-        let payments = self.provider.payments();
-        let total = payments.get(reference).map(Payment::refunded);
-        Box::pin(async move {
-            // A refund can fail while the answer is on its way.
-            let delay = self.provider.random.between(5, 100);
-            self.provider.wait(delay).await;
-            Ok(total)
-        })
-    }
-
-    fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
-        Box::pin(async move {
-            self.provider
-                .wait(self.provider.random.between(5, 100))
-                .await;
-            let reference = payment_of(call);
-            // A payment with a running call is neither found nor absent.
-            if !(self.is_reachable)()
-                || self
-                    .provider
-                    .running_calls()
-                    .payments
-                    .contains_key(&reference)
-            {
-                return LookUp::Unknown;
-            }
-            let payments = self.provider.payments();
-            let found = payments.get(&reference);
-            found.map_or(LookUp::Absent, |payment| {
-                LookUp::Found(describe(&reference, payment.state))
-            })
-        })
-    }
-
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
-        read_sandbox_webhook(&[WEBHOOK_SECRET.as_bytes().to_vec()], request)
-    }
-
-    fn list<'a>(
-        &'a self,
-        _: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
-        Box::pin(async move {
-            let delay = self.provider.random.between(5, 100);
-            tokio::time::sleep(Duration::from_millis(delay)).await;
-            match (self.is_reachable)() {
-                true => Ok(self.provider.page(after)),
-                false => Err("no answer".to_owned()),
-            }
-        })
-    }
-
-    fn probe(&self) -> BoxFuture<'_, Result<(), String>> {
-        match (self.is_reachable)() {
-            true => Box::pin(std::future::ready(Ok(()))),
-            false => Box::pin(std::future::pending()),
-        }
-    }
-
-    fn checkout(&self) -> Checkout {
-        Checkout::TestMethods
-    }
-}

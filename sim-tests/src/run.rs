@@ -621,7 +621,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         digests: BTreeMap::new(),
         shards: BTreeMap::new(),
         broken: Vec::new(),
-        payments: world.provider.payments().values().cloned().collect(),
+        payments: world.provider.payments().into_values().collect(),
         fees: BTreeMap::new(),
         returned_otherwise: BTreeMap::new(),
         taken_at_office: BTreeMap::new(),

@@ -173,7 +173,7 @@ impl World {
     ) -> Arc<Self> {
         let scenario = Arc::new(scenario);
         let fault_counts = Arc::new(FaultCounts::default());
-        let (provider, post) = Provider::new(&scenario, fault_counts.clone());
+        let (provider, queues) = Provider::new(&scenario, fault_counts.clone());
         let mailbox = Mailbox::new(&scenario);
         let receiver = Arc::new(Receiver::new(scenario.entropy));
         let rates = Rates {
@@ -246,9 +246,8 @@ impl World {
         let supervisor = Supervisor::new(&world, history);
         tokio::spawn(supervisor.clone().listen(reported));
         tokio::spawn(supervisor.run_replacements(queue));
-        let (working, webhooks) = post.split();
-        tokio::spawn(world.provider.clone().work(working));
-        tokio::spawn(webhooks::deliver(Arc::downgrade(&world), webhooks));
+        tokio::spawn(world.provider.clone().work(queues.calls));
+        tokio::spawn(webhooks::deliver(Arc::downgrade(&world), queues.webhooks));
         world.count_clocks();
         for node in world.members() {
             world.switch_on(node);

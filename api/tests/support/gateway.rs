@@ -1,5 +1,5 @@
-//! A payment provider in memory. Like a real one it makes one payment per idempotency key and captures it
-//! once. Tests can make it lose answers or be unreachable.
+//! A payment provider in memory. Its payments follow [`payments::model`]; tests script everything else, such as lost answers,
+//! partial refunds and disputes, also in states that no provider would reach.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -9,6 +9,7 @@ use futures::future::{BoxFuture, ready};
 use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
+use payments::model::{Payment, first_state_of};
 use payments::{
     Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
     PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderState,
@@ -20,7 +21,8 @@ pub const WEBHOOK_SECRET: &[u8] = b"whsec_of_tests";
 
 #[derive(Default)]
 pub struct ScriptedGateway {
-    payments: Mutex<BTreeMap<String, ProviderState>>,
+    /// By id, which is the idempotency key of the authorization.
+    payments: Mutex<BTreeMap<String, Payment>>,
     /// The next authorizations get no answer. `true`: the provider has made the payment all the same.
     pub lost: Mutex<Vec<bool>>,
     /// The provider is unreachable.
@@ -50,18 +52,15 @@ impl ScriptedGateway {
     /// Number of payments in a state.
     pub fn count(&self, state: ProviderState) -> usize {
         let payments = self.payments.lock().expect("no panics under the lock");
-        payments
-            .values()
-            .filter(|of_payment| **of_payment == state)
-            .count()
+        payments.values().filter(|it| it.status == state).count()
     }
 
     /// The buyers who are asked by their banks confirm, and the money is taken at once.
     pub fn take_confirmed(&self) {
         let mut payments = self.payments.lock().expect("no panics");
-        for state in payments.values_mut() {
-            if *state == ProviderState::AwaitingBuyer {
-                *state = ProviderState::Captured;
+        for payment in payments.values_mut() {
+            if payment.decide(true) {
+                payment.capture();
             }
         }
     }
@@ -73,18 +72,15 @@ impl ScriptedGateway {
         }
         let mut payments = self.payments.lock().expect("no panics");
         if lost != Some(false) {
-            let state = match &*call.method {
-                "pm_decline" => ProviderState::Declined,
-                "pm_3ds" => ProviderState::AwaitingBuyer,
-                _ => ProviderState::Authorized,
-            };
-            payments.entry(call.key.clone()).or_insert(state);
+            let state = first_state_of(&call.method).unwrap_or(ProviderState::Authorized);
+            let payment = Payment::new(call.key.clone(), call, state);
+            payments.entry(call.key.clone()).or_insert(payment);
         }
-        let state = payments.get(&call.key).filter(|_| lost.is_none());
-        let answer = state.and_then(|state| {
+        let payment = payments.get(&call.key).filter(|_| lost.is_none());
+        let answer = payment.and_then(|payment| {
             let payment = ProviderPayment {
                 action: Some(ActionUrl("https://bank.example/1".to_owned())),
-                ..ProviderPayment::new(call.key.clone(), *state)
+                ..payment.describe()
             };
             payment.result_of(PaymentStep::Authorize)
         });
@@ -93,16 +89,11 @@ impl ScriptedGateway {
 
     fn carry_out(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         let mut payments = self.payments.lock().expect("no panics");
-        let payment = payments.get_mut(&call.reference);
-        let changed = payment.and_then(|state| Some((state.after(step)?, state)));
-        let Some((next, state)) = changed else {
-            return GatewayAnswer::Refused {
-                reason: "not possible".into(),
-            };
-        };
-        *state = next;
-        GatewayAnswer::Done {
-            reference: call.reference.clone(),
+        match payments.get_mut(&call.reference) {
+            Some(payment) => payment.carry_out(step, call),
+            None => GatewayAnswer::Refused {
+                reason: "no such payment".into(),
+            },
         }
     }
 
@@ -112,7 +103,7 @@ impl ScriptedGateway {
         }
         let payments = self.payments.lock().expect("no panics");
         match payments.get(&call.key) {
-            Some(state) => LookUp::Found(ProviderPayment::new(call.key.clone(), *state)),
+            Some(payment) => LookUp::Found(ProviderPayment::new(&payment.id, payment.status)),
             None => LookUp::Absent,
         }
     }

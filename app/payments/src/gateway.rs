@@ -12,7 +12,7 @@ use crate::check::check_answer;
 use crate::{Dispute, DisputeNotice, Finding, PaymentOrigin, ProviderPayment, ProviderState};
 
 /// One call to a provider about one payment.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PaymentCall {
     /// Idempotency key; the same for every repetition of this step and attempt.
     ///

@@ -5,7 +5,8 @@
 //! carries an idempotency key derived from cluster, order, step and attempt ([`payment_key`]), so a repeated call
 //! cannot charge twice. An unknown outcome is never treated as a failure.
 //!
-//! A new provider is one file that implements [`PaymentGateway`], and its line in `providers.rs`.
+//! A new provider is one file that implements [`PaymentGateway`], and its line in `providers.rs`. The providers that take no
+//! money, in the sandbox and in tests, share the rules in [`model`].
 
 mod call_key;
 mod call_progress;
@@ -15,6 +16,7 @@ mod dispute;
 mod failure_matrix;
 mod gateway;
 mod metrics;
+pub mod model;
 mod office;
 #[cfg(not(madsim))]
 mod providers;

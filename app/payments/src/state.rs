@@ -52,20 +52,6 @@ impl ProviderState {
         }
     }
 
-    /// The state after a step of Usher that a provider carries out; the same one if there is nothing left to do. `None` if it
-    /// refuses the step. The stand-ins for providers follow this rule.
-    pub fn after(self, step: PaymentStep) -> Option<Self> {
-        match (step, self) {
-            (PaymentStep::Capture, Self::Authorized | Self::Captured) => Some(Self::Captured),
-            (PaymentStep::Cancel, Self::Cancelled | Self::Declined) => Some(self),
-            (PaymentStep::Cancel, Self::Authorized | Self::AwaitingBuyer | Self::Processing) => {
-                Some(Self::Cancelled)
-            }
-            (PaymentStep::Refund, Self::Captured | Self::Refunded) => Some(Self::Refunded),
-            _ => None,
-        }
-    }
-
     /// The inverse of [`Self::name`].
     pub fn parse(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|state| state.name() == name)

@@ -29,10 +29,8 @@ mod tests {
 
     fn payment(key: &str, state: ProviderState, captures: u64, refunds: u64) -> Payment {
         Payment {
-            refund_keys: std::collections::BTreeSet::new(),
             returned_by_people: 0,
             dispute: None,
-            price: 100,
             key: key.to_owned(),
             order: "an-order".to_owned(),
             amount: 100,

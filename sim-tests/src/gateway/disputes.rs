@@ -6,9 +6,10 @@
 use std::sync::Arc;
 
 use ledger::payments::DisputeStatus;
-use payments::{PaymentCall, ProviderState};
+use payments::PaymentCall;
+use payments::model::{self, BankAction, payment_id};
 
-use super::{Payment, Provider, Webhook, payment_of};
+use super::{Dispute, Entry, Provider, Webhook};
 
 /// Percentage of disputes that are bounced debits.
 const BOUNCED_PERCENT: u64 = 25;
@@ -19,37 +20,29 @@ const WON_PERCENT: u64 = 50;
 /// Percentage of the disputes that were won whose money the bank takes again.
 const LOST_AGAIN_PERCENT: u64 = 30;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Dispute {
-    pub status: DisputeStatus,
-    /// Minor units.
-    pub amount: u64,
+/// The reason that marks a chargeback of the model as a bounce. Unlike the sandbox, this provider still shows the payment as captured.
+const BOUNCE: &str = "bounce";
+
+/// The bank's decision about a chargeback.
+#[derive(Clone, Copy)]
+enum Decision {
+    Won,
+    /// The bank gives half of the money back.
+    WonInPart,
+    LostAgain,
 }
 
-impl Payment {
-    /// What the buyer's bank has taken back and kept, in minor units.
-    pub fn disputed(&self) -> u64 {
-        let lost = self.dispute.filter(|it| it.status != DisputeStatus::Won);
-        lost.map_or(0, |dispute| dispute.amount)
-    }
-
-    /// What the provider has of the payment, in minor units.
-    pub fn balance(&self) -> u64 {
-        match self.state {
-            ProviderState::Captured => self.amount - self.disputed(),
-            _ => 0,
-        }
-    }
-
-    /// Whether an event at the provider can have made the order's tickets void.
-    pub fn may_void_tickets(&self) -> bool {
-        let has_bounced = |dispute: Dispute| dispute.status == DisputeStatus::Bounced;
-        self.returned_by_people > 0 || self.dispute.is_some_and(has_bounced)
-    }
-
-    /// Whether a refund needs money that the bank has. An amount of 0 stands for the whole payment.
-    pub(super) fn is_blocked_by_dispute(&self, refund: u64) -> bool {
-        self.disputed() > 0 && !(1..=self.balance()).contains(&refund)
+impl Entry {
+    /// The present state of the dispute. If it was won and lost again, the model has two chargebacks for it.
+    pub(super) fn dispute(&self) -> Option<Dispute> {
+        let latest = self.payment.disputes.last()?;
+        let status = match () {
+            () if latest.is_won => DisputeStatus::Won,
+            () if latest.reason == BOUNCE => DisputeStatus::Bounced,
+            () => DisputeStatus::ChargedBack,
+        };
+        let amount = latest.amount;
+        Some(Dispute { status, amount })
     }
 }
 
@@ -57,23 +50,23 @@ impl Provider {
     /// Lets the bank take back some of the captured payments later.
     pub(super) fn plan_dispute(self: &Arc<Self>, call: &PaymentCall) {
         if self.banks.percent(self.fault_rates().dispute_percent) {
-            tokio::spawn(self.clone().dispute(payment_of(call)));
+            tokio::spawn(self.clone().dispute(payment_id(call)));
         }
     }
 
     /// Lets the bank take back an order's payment at once, in runs with disputes.
     pub fn dispute_now(&self, order: &str) {
         if self.fault_rates().dispute_percent > 0 {
-            for reference in self.captured_for(order) {
-                self.take_back(&reference);
+            for payment in self.captured_for(order) {
+                self.take_back(&payment.id);
             }
         }
     }
 
     /// Why a refund has failed. After the first two reasons Usher gives it up, and owes the money.
-    pub(super) fn reason_of_failure(&self, payment: &Payment) -> &'static str {
+    pub(super) fn reason_of_failure(&self, payment: &model::Payment) -> &'static str {
         match () {
-            () if payment.disputed() > 0 => "charge_disputed",
+            () if payment.disputed_amount > 0 => "charge_disputed",
             () if self.banks.percent(self.fault_rates().dispute_percent) => "insufficient_funds",
             () => "the card was closed",
         }
@@ -89,90 +82,70 @@ impl Provider {
             return;
         }
         if self.banks.percent(PART_PERCENT) {
-            return self.win_part(&reference).await;
+            return self.decide(&reference, Decision::WonInPart).await;
         }
-        self.decide(&reference, DisputeStatus::Won).await;
+        self.decide(&reference, Decision::Won).await;
         if self.banks.percent(LOST_AGAIN_PERCENT) {
-            self.decide(&reference, DisputeStatus::ChargedBack).await;
+            self.decide(&reference, Decision::LostAgain).await;
         }
     }
 
-    /// The bank gives half of the money back after a while.
-    async fn win_part(&self, reference: &str) {
+    /// Decides a dispute after a while. The bank takes only money that the payment still has.
+    async fn decide(&self, reference: &str, decision: Decision) {
         self.wait(self.banks.between(1, 12_000)).await;
-        if let Some(payment) = self.payments().get_mut(reference)
-            && let Some(dispute) = &mut payment.dispute
-            && self.fault_rates().wins_in_part
-            && !self.is_healed()
-        {
-            self.fault_counts.count("34 a dispute is won");
-            dispute.amount = dispute.amount.div_ceil(2);
-            self.report_dispute(reference, payment);
-        }
-    }
-
-    /// Changes the status of a dispute after a while. The bank takes only money that the payment still has.
-    async fn decide(&self, reference: &str, status: DisputeStatus) {
-        self.wait(self.banks.between(1, 12_000)).await;
-        let mut payments = self.payments();
-        if let Some(payment) = payments.get_mut(reference)
-            && let Some(dispute) = &mut payment.dispute
-            && dispute.status != status
-            && (status == DisputeStatus::Won
-                || payment.state == ProviderState::Captured
-                    && payment.amount >= dispute.amount
-                    && payment.returned_by_people == 0)
-            && !self.is_healed()
-        {
-            self.fault_counts.count(match status {
-                DisputeStatus::Won => "34 a dispute is won",
-                _ => "34 a payment is charged back",
-            });
-            dispute.status = status;
-            self.report_dispute(reference, payment);
-        }
+        let mut entries = self.entries();
+        let entry = entries.get_mut(reference).expect("it was captured");
+        let Dispute { amount, .. } = entry.dispute().expect("it was charged back");
+        let action = match decision {
+            _ if self.is_healed() => return,
+            Decision::Won => BankAction::WinDispute { amount: None },
+            Decision::WonInPart if self.fault_rates().wins_in_part => BankAction::WinDispute {
+                amount: Some(amount / 2),
+            },
+            Decision::LostAgain
+                if entry.payment.balance() >= amount && entry.returned_by_people == 0 =>
+            {
+                BankAction::Dispute {
+                    amount: Some(amount),
+                    reason: None,
+                }
+            }
+            Decision::WonInPart | Decision::LostAgain => return,
+        };
+        self.act_as_bank(entry, &action);
     }
 
     /// `None` if the payment cannot be disputed.
     fn take_back(&self, reference: &str) -> Option<DisputeStatus> {
-        let mut payments = self.payments();
+        let mut entries = self.entries();
         // The ledger can miss a refund in the dashboard, and would then ask for more than the bank has left for ever.
-        let payment = payments
-            .get_mut(reference)
-            .filter(|it| it.balance() > 1 && it.dispute.is_none() && it.returned_by_people == 0)?;
-        let may_bounce = !self.refunds.was_sent_back(reference);
-        let (status, amount) = match () {
-            () if may_bounce && self.banks.percent(BOUNCED_PERCENT) => {
-                (DisputeStatus::Bounced, payment.amount)
-            }
-            () if self.banks.percent(PART_PERCENT) => {
-                let part = self.banks.between(1, payment.amount - 1);
-                (DisputeStatus::ChargedBack, part)
-            }
-            () => (DisputeStatus::ChargedBack, payment.amount),
+        let entry = entries.get_mut(reference).filter(|it| {
+            it.payment.balance() > 1 && it.dispute().is_none() && it.returned_by_people == 0
+        })?;
+        let bounces = !entry.was_sent_back && self.banks.percent(BOUNCED_PERCENT);
+        let is_part = !bounces && self.banks.percent(PART_PERCENT);
+        let action = BankAction::Dispute {
+            amount: is_part.then(|| self.banks.between(1, entry.payment.balance() - 1)),
+            reason: bounces.then(|| BOUNCE.to_owned()),
         };
-        self.fault_counts.count(match status {
-            DisputeStatus::Bounced => "34 a debit bounces",
-            _ => "34 a payment is charged back",
-        });
-        payment.dispute = Some(Dispute { status, amount });
-        self.report_dispute(reference, payment);
-        Some(status)
+        self.act_as_bank(entry, &action);
+        entry.dispute().map(|dispute| dispute.status)
     }
 
-    fn report_dispute(&self, reference: &str, payment: &Payment) {
-        let webhook = Webhook {
-            kind: payment.state,
-            order: payment.order.clone(),
-            key: payment.key.clone(),
-            reference: reference.to_owned(),
-            attempt: None,
-            refunded: None,
+    /// Carries out an action, and reports the dispute's state, also if half of one minor unit was won and nothing has changed.
+    fn act_as_bank(&self, entry: &mut Entry, action: &BankAction) {
+        entry.payment.apply(action);
+        let (payment, dispute) = (&entry.payment, entry.dispute());
+        self.fault_counts
+            .count(match (action, dispute.map(|it| it.status)) {
+                (BankAction::WinDispute { .. }, _) => "34 a dispute is won",
+                (_, Some(DisputeStatus::Bounced)) => "34 a debit bounces",
+                _ => "34 a payment is charged back",
+            });
+        self.send(Webhook {
             payment_key: payment.key.clone(),
-            has_refund_failed: false,
-            dispute: payment.dispute,
-        };
-        // The receiver exists as long as the world.
-        let _ = self.webhooks.send(webhook);
+            dispute,
+            ..Webhook::new(payment, &payment.key)
+        });
     }
 }

@@ -2,29 +2,17 @@
 
 use ledger::Timestamp;
 use ledger::payments::DisputeStatus;
-use payments::{ListedPayment, PaymentPage, ProviderState};
+use payments::{ListedPayment, PaymentPage};
 
-use super::{Payment, Provider};
+use super::{Entry, Provider};
 
 const PAGE: usize = 40;
 
-impl Payment {
-    /// In minor units. A bounce is not a refund.
-    pub(super) fn refunded(&self) -> u64 {
-        match self.state == ProviderState::Refunded && !self.has_bounced() {
-            true => self.price,
-            false => self.price - self.amount,
-        }
-    }
-
-    fn has_bounced(&self) -> bool {
-        let status = self.dispute.map(|it| it.status);
-        status == Some(DisputeStatus::Bounced)
-    }
-
-    fn listed(&self, reference: &str) -> ListedPayment {
-        let dispute = self.dispute.map(|it| match it.status {
-            DisputeStatus::Bounced => payments::Dispute::bounce(reference, ""),
+impl Entry {
+    fn listed(&self) -> ListedPayment {
+        let payment = &self.payment;
+        let dispute = self.dispute().map(|it| match it.status {
+            DisputeStatus::Bounced => payments::Dispute::bounce(&payment.id, ""),
             status => payments::Dispute {
                 id: "dp_1".to_owned(),
                 status,
@@ -32,17 +20,20 @@ impl Payment {
                 reason: String::new(),
             },
         });
-        let is_captured = self.state == ProviderState::Captured && !self.has_bounced();
+        let (captured, disputed) = match dispute.as_ref().map(|it| it.status) {
+            Some(DisputeStatus::Bounced) => (0, 0),
+            _ => (payment.unrefunded(), payment.disputed_amount),
+        };
         ListedPayment {
-            key: self.key.clone(),
-            order: self.order.clone(),
-            reference: reference.to_owned(),
-            state: self.state,
-            amount: self.price,
+            key: payment.key.clone(),
+            order: payment.order.clone(),
+            reference: payment.id.clone(),
+            state: payment.status,
+            amount: payment.amount,
             currency: "EUR".to_owned(),
-            captured: if is_captured { self.amount } else { 0 },
-            refunded: self.refunded(),
-            disputed: if is_captured { self.disputed() } else { 0 },
+            captured,
+            refunded: payment.refunded_amount,
+            disputed,
             disputes: Vec::from_iter(dispute),
             fee: None,
             created_at: Timestamp(0),
@@ -53,9 +44,9 @@ impl Payment {
 impl Provider {
     /// The payments behind the reference `after`, of any age: a run is shorter than the periods that are asked for.
     pub(super) fn page(&self, after: Option<&str>) -> PaymentPage {
-        let all = self.payments();
+        let all = self.entries();
         let rest = all.iter().filter(|(it, _)| Some(it.as_str()) > after);
-        let listed = rest.map(|(reference, payment)| payment.listed(reference));
+        let listed = rest.map(|(_, entry)| entry.listed());
         let payments: Vec<_> = listed.take(PAGE).collect();
         let next = payments.get(PAGE - 1).map(|last| last.reference.clone());
         PaymentPage { payments, next }

@@ -1,18 +1,20 @@
 //! Refunds that do not simply succeed: the provider carries them out later, or refuses them because the buyer's card was closed.
-//! And people who return money in the provider's dashboard.
+//! Also refunds that the organizer makes in the provider's dashboard.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use ledger::payment::PaymentStep;
-use payments::{PaymentCall, ProviderState};
+use payments::model::{self, payment_id};
+use payments::{GatewayAnswer, PaymentCall, ProviderState};
 
-use super::{POISONED, Provider, Webhook, payment_of};
+use super::{Provider, Webhook};
 
-/// Percentage of people who return the whole payment; the others return a little, as an apology.
+/// Percentage of refunds in the dashboard that return the whole payment; the others return a little, as an apology.
 const WHOLE_PERCENT: u64 = 40;
 /// Part of the keys of refunds that no order accounts for.
 const UNCLAIMED: &str = ".p";
+/// Stands for the idempotency key of a refund in the dashboard.
+const DASHBOARD_KEY: &str = "a person";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RefundState {
@@ -22,44 +24,18 @@ pub(super) enum RefundState {
     Failed,
 }
 
-/// Refunds that have not succeeded.
-#[derive(Default)]
-pub(super) struct Refunds {
-    /// By idempotency key.
-    states: Mutex<BTreeMap<String, RefundState>>,
-    /// References of the payments whose refund a bank has sent back.
-    sent_back: Mutex<BTreeSet<String>>,
-}
-
-impl Refunds {
-    pub(super) fn state(&self, call: &PaymentCall) -> Option<RefundState> {
-        self.states.lock().expect(POISONED).get(&call.key).copied()
-    }
-
-    pub(super) fn fail(&self, call: &PaymentCall) {
-        let mut states = self.states.lock().expect(POISONED);
-        states.insert(call.key.clone(), RefundState::Failed);
-    }
-
-    pub(super) fn was_sent_back(&self, reference: &str) -> bool {
-        self.sent_back.lock().expect(POISONED).contains(reference)
-    }
-}
-
 impl Provider {
     /// Decides what becomes of a refund when its first call arrives.
     pub(super) fn begin_refund(self: &Arc<Self>, call: &PaymentCall) {
-        let percent = self.fault_rates().refund_percent;
-        if percent == 0 || self.refunds.state(call).is_some() || !self.random.percent(percent) {
+        let is_known = self.keys().refunds.contains_key(&call.key);
+        if is_known || !self.happens(self.fault_rates().refund_percent) {
             return;
         }
         let state = match self.random.percent(50) {
             true => RefundState::Accepted,
             false => RefundState::Failed,
         };
-        let mut refunds = self.refunds.states.lock().expect(POISONED);
-        refunds.insert(call.key.clone(), state);
-        drop(refunds);
+        self.keys().refunds.insert(call.key.clone(), state);
         match state {
             RefundState::Failed => self.fault_counts.count("34 a refund fails"),
             RefundState::Accepted => {
@@ -69,10 +45,30 @@ impl Provider {
         }
     }
 
+    /// The answer to a refund that is not carried out now.
+    pub(super) fn hold_back_refund(
+        &self,
+        payment: &model::Payment,
+        call: &PaymentCall,
+    ) -> Option<GatewayAnswer> {
+        let states = &mut self.keys().refunds;
+        if payment.final_refusal(payment.part_of(call)).is_some() {
+            states.insert(call.key.clone(), RefundState::Failed);
+        }
+        Some(match states.get(&call.key)? {
+            RefundState::Failed => GatewayAnswer::Refused {
+                reason: self.reason_of_failure(payment).to_owned(),
+            },
+            RefundState::Accepted => GatewayAnswer::Accepted {
+                reference: payment.id.clone(),
+            },
+        })
+    }
+
     /// Lets an accepted refund succeed. Usher learns of it when it asks again.
     async fn refund_later(self: Arc<Self>, call: PaymentCall) {
         self.wait(self.random.between(100, 30_000)).await;
-        let mut states = self.refunds.states.lock().expect(POISONED);
+        let states = &mut self.keys().refunds;
         // A dispute can have made it fail meanwhile.
         if states.get(&call.key) == Some(&RefundState::Accepted) {
             states.remove(&call.key);
@@ -85,14 +81,14 @@ impl Provider {
             self.plan_dispute(call);
         }
         let rates = self.fault_rates();
-        let some = |percent: u64| percent > 0 && self.random.percent(percent);
         match step {
-            PaymentStep::Capture if some(rates.returned_by_people_percent) => {
-                tokio::spawn(self.clone().return_by_people(call.clone()));
+            PaymentStep::Capture if self.happens(rates.returned_by_people_percent) => {
+                tokio::spawn(self.clone().refund_in_dashboard(call.clone()));
             }
-            // The ledger forgets a refund that no order accounts for. People have to look after it.
+            // The ledger forgets a refund that no order accounts for. The organizer has to resolve its failure.
             PaymentStep::Refund
-                if !call.key.contains(UNCLAIMED) && some(rates.refund_sent_back_percent) =>
+                if !call.key.contains(UNCLAIMED)
+                    && self.happens(rates.refund_sent_back_percent) =>
             {
                 tokio::spawn(self.clone().send_back(call.clone()));
             }
@@ -107,74 +103,48 @@ impl Provider {
         if self.is_healed() || call.amount > 0 {
             return;
         }
-        let reference = payment_of(&call);
-        let mut payments = self.payments();
-        let refunded = payments.get_mut(&reference);
-        let refunded = refunded.filter(|payment| payment.state == ProviderState::Refunded);
-        let refunded = refunded.filter(|payment| payment.refunds == 1 && payment.amount > 0);
-        let Some(payment) = refunded else { return };
-        let mut refunds = self.refunds.states.lock().expect(POISONED);
-        if refunds
+        let mut entries = self.entries();
+        let refunded = entries.get_mut(&payment_id(&call));
+        let Some(entry) = refunded.filter(|entry| entry.final_refund > 0) else {
+            return;
+        };
+        let states = &mut self.keys().refunds;
+        if states
             .insert(call.key.clone(), RefundState::Failed)
             .is_some()
         {
             return;
         }
         self.fault_counts.count("34 a bank sends a refund back");
-        payment.state = ProviderState::Captured;
-        payment.refunds = 0;
-        let mut sent_back = self.refunds.sent_back.lock().expect(POISONED);
-        sent_back.insert(reference.clone());
-        let webhook = Webhook {
-            kind: payment.state,
-            order: payment.order.clone(),
-            key: call.key,
-            reference,
-            attempt: None,
-            refunded: None,
-            payment_key: String::new(),
+        entry.payment.fail_latest_refund(entry.final_refund);
+        (entry.refunds, entry.final_refund, entry.was_sent_back) = (0, 0, true);
+        self.send(Webhook {
             has_refund_failed: true,
-            dispute: None,
-        };
-        let _ = self.webhooks.send(webhook);
+            ..Webhook::new(&entry.payment, &call.key)
+        });
     }
 
-    /// People return money of a captured payment in the provider's dashboard.
-    async fn return_by_people(self: Arc<Self>, call: PaymentCall) {
+    /// The organizer refunds money of a captured payment in the provider's dashboard.
+    async fn refund_in_dashboard(self: Arc<Self>, call: PaymentCall) {
         self.wait(self.random.between(1, 20_000)).await;
         if self.is_healed() {
             return;
         }
-        let reference = payment_of(&call);
-        let mut payments = self.payments();
-        let captured = payments.get_mut(&reference);
-        let captured = captured.filter(|payment| payment.state == ProviderState::Captured);
-        let captured = captured.filter(|payment| payment.dispute.is_none());
-        let Some(payment) = captured else { return };
-        let returned = match self.random.percent(WHOLE_PERCENT) || payment.amount < 2 {
-            true => payment.amount,
-            false => 1,
-        };
+        let mut entries = self.entries();
+        let captured = entries
+            .get_mut(&payment_id(&call))
+            .filter(|it| it.payment.status == ProviderState::Captured && it.dispute().is_none());
+        let Some(entry) = captured else { return };
+        let part =
+            (!self.random.percent(WHOLE_PERCENT) && entry.payment.unrefunded() > 1).then_some(1);
         self.fault_counts
             .count("34 people return money at the provider");
-        payment.returned_by_people += returned;
-        payment.amount -= returned;
-        if payment.amount == 0 {
-            payment.state = ProviderState::Refunded;
-            payment.refunds += 1;
-        }
-        let webhook = Webhook {
-            kind: payment.state,
-            order: payment.order.clone(),
-            key: "a person".to_owned(),
-            reference,
-            attempt: None,
-            refunded: Some(payment.price - payment.amount),
-            payment_key: payment.key.clone(),
-            has_refund_failed: false,
-            dispute: None,
-        };
-        // The receiver does not exist in runs without webhooks.
-        let _ = self.webhooks.send(webhook);
+        let returned = entry.observe(|payment| payment.refund(DASHBOARD_KEY, part));
+        entry.returned_by_people += returned.expect("it is captured and not disputed");
+        self.send(Webhook {
+            refunded: Some(entry.payment.refunded_amount),
+            payment_key: entry.payment.key.clone(),
+            ..Webhook::new(&entry.payment, DASHBOARD_KEY)
+        });
     }
 }

@@ -1,7 +1,7 @@
 //! Collects the checkers' input from real nodes: the operators' API of all nodes, a backup, the provider's ledger,
 //! and the answers that buyers received.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
@@ -176,10 +176,8 @@ fn payment(entry: &Entry) -> Result<Payment, String> {
     // Number of times the whole amount was moved; a partial amount counts as one.
     let times = |moved: u64| moved.div_ceil(entry.amount.max(1));
     Ok(Payment {
-        refund_keys: BTreeSet::new(),
         returned_by_people: 0,
         dispute: None,
-        price: entry.amount,
         key: entry.id.clone(),
         order: entry.order.clone(),
         amount: entry.amount.saturating_sub(entry.refunded_amount),

@@ -300,14 +300,14 @@ impl Case {
         let state = self.backend.provider.lock();
         let (mut kept, mut captured) = (0, 0);
         for payment in state.payments.values() {
-            if payment.captures > 1 {
+            if payment.captured_amount > payment.amount {
                 return Err(format!("captured twice: {payment:?}"));
             }
-            if payment.state == crate::ProviderState::Authorized {
+            if payment.status == crate::ProviderState::Authorized {
                 return Err(format!("still reserved: {payment:?}"));
             }
-            kept += payment.kept;
-            captured += u32::from(payment.kept > 0);
+            kept += payment.unrefunded();
+            captured += u32::from(payment.unrefunded() > 0);
         }
         if captured > 1 {
             return Err("charged twice".to_owned());

@@ -7,11 +7,12 @@ use std::sync::{Mutex, MutexGuard};
 
 use catalogue::text;
 use futures::future::{BoxFuture, pending, ready};
-use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payment::PaymentStep;
 use ledger::{Command, Ledger, Timestamp};
 use test_stripe::Account;
 
 use super::stripe;
+use crate::model::{Payment, payment_id};
 use crate::{
     AttemptName, Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
     ProviderPayment, ProviderState, WebhookError, WebhookRequest, attempt_of_key,
@@ -76,23 +77,9 @@ pub(super) enum Fault {
     CrashAfter,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Payment {
-    pub(super) order: String,
-    pub(super) state: ProviderState,
-    /// Minor units.
-    pub(super) kept: u64,
-    pub(super) amount: u64,
-    pub(super) captures: u32,
-    /// Keys of refunds.
-    pub(super) refunds: BTreeSet<String>,
-    /// What the buyer or the provider will decide.
-    pub(super) later: Option<ProviderState>,
-}
-
 #[derive(Clone, Default)]
 pub(super) struct State {
-    /// By idempotency key of the authorization.
+    /// By id.
     pub(super) payments: BTreeMap<String, Payment>,
     /// For the next calls.
     pub(super) faults: VecDeque<Fault>,
@@ -103,15 +90,15 @@ pub(super) struct State {
     pub(super) all_reports: Vec<Report>,
     /// Report `n` never arrives if bit `n % 64` is set.
     pub(super) lost_reports: u64,
-    /// Keys of payments that were made more than a day ago. The provider does not know these keys any more.
+    /// Ids of payments that were made more than a day ago. The provider does not know their keys any more.
     pub(super) forgotten: BTreeSet<String>,
     pub(super) calls: usize,
     /// The account, if this is Stripe. It has its own payments, faults and keys.
     pub(super) stripe: Option<Account>,
     /// Events of the account that were reported.
     pub(super) events_read: usize,
-    /// Payments at Stripe that their buyers will confirm, or refuse to confirm.
-    pub(super) buyers: Vec<(String, bool)>,
+    /// Ids of payments that are decided later, and whether they succeed.
+    pub(super) decisions: Vec<(String, bool)>,
     /// The time of the ledger.
     pub(super) now_ms: u64,
 }
@@ -170,20 +157,12 @@ impl Provider {
     pub(super) fn decide(&self) {
         let mut state = self.lock();
         state.decide_at_stripe();
-        let waiting = state.payments.iter_mut();
-        let decided: Vec<_> = waiting
-            .filter_map(|(key, payment)| {
-                payment.state = payment.later.take()?;
-                if payment.state == ProviderState::Captured {
-                    payment.kept = payment.amount;
-                    payment.captures += 1;
-                }
-                Some((payment.order.clone(), key.clone(), payment.state))
-            })
-            .collect();
-        for (order, key, now) in decided {
-            let payment = ProviderPayment::new(format!("pay_{key}"), now);
-            state.report(&order, &key, payment);
+        for (id, is_authorized) in std::mem::take(&mut state.decisions) {
+            let payment = state.payments.get_mut(&id).expect("it was authorized");
+            // The payment can have been cancelled before.
+            if payment.decide(is_authorized) {
+                state.report_decision(self.kind, &id);
+            }
         }
     }
 
@@ -246,6 +225,40 @@ impl State {
         self.all_reports.push(report);
     }
 
+    /// Reports a payment that is new or was just decided. Some providers take its money first.
+    fn report_decision(&mut self, kind: Kind, id: &str) {
+        let payment = self.payments.get_mut(id).expect("it was authorized");
+        if kind == Kind::TakesAtOnce {
+            payment.capture();
+        }
+        let payment = payment.clone();
+        self.report(&payment.order, &payment.key, payment.describe());
+    }
+
+    fn authorize(&mut self, kind: Kind, id: &str, call: &PaymentCall, fault: Fault) {
+        assert!(
+            !self.forgotten.contains(id),
+            "a payment would be created twice"
+        );
+        if self.payments.contains_key(id) {
+            return;
+        }
+        let (first, decision) = match fault {
+            Fault::Declined => (ProviderState::Declined, None),
+            Fault::Confirmed => (ProviderState::AwaitingBuyer, Some(true)),
+            Fault::Unconfirmed => (ProviderState::AwaitingBuyer, Some(false)),
+            Fault::Abandoned => (ProviderState::AwaitingBuyer, None),
+            Fault::Undecided => (ProviderState::Processing, Some(true)),
+            _ if kind == Kind::ReportsLater => (ProviderState::Processing, Some(true)),
+            _ => (ProviderState::Authorized, None),
+        };
+        let payment = Payment::new(id.to_owned(), call, first);
+        self.payments.insert(id.to_owned(), payment);
+        let decision = decision.map(|is_authorized| (id.to_owned(), is_authorized));
+        self.decisions.extend(decision);
+        self.report_decision(kind, id);
+    }
+
     fn carry_out(
         &mut self,
         kind: Kind,
@@ -253,106 +266,42 @@ impl State {
         call: &PaymentCall,
         fault: Fault,
     ) -> GatewayAnswer {
-        let key = match call.reference.strip_prefix("pay_") {
-            Some(key) => key.to_owned(),
-            None => call.key.clone(),
-        };
-        let paid = match kind {
-            Kind::TakesAtOnce => ProviderState::Captured,
-            _ => ProviderState::Authorized,
-        };
+        let id = payment_id(call);
         if step == PaymentStep::Authorize {
-            assert!(
-                !self.forgotten.contains(&key),
-                "a payment would be created twice"
-            );
+            self.authorize(kind, &id, call, fault);
         }
-        if step == PaymentStep::Authorize && !self.payments.contains_key(&key) {
-            let (first, later) = match fault {
-                Fault::Declined => (ProviderState::Declined, None),
-                Fault::Confirmed => (ProviderState::AwaitingBuyer, Some(paid)),
-                Fault::Unconfirmed => (ProviderState::AwaitingBuyer, Some(ProviderState::Declined)),
-                Fault::Abandoned => (ProviderState::AwaitingBuyer, None),
-                Fault::Undecided => (ProviderState::Processing, Some(paid)),
-                _ if kind == Kind::ReportsLater => (ProviderState::Processing, Some(paid)),
-                _ => (paid, None),
-            };
-            let is_paid = first == ProviderState::Captured;
-            let payment = Payment {
-                order: call.order.clone(),
-                state: first,
-                kept: if is_paid { call.amount } else { 0 },
-                amount: call.amount,
-                captures: is_paid.into(),
-                refunds: BTreeSet::new(),
-                later,
-            };
-            self.payments.insert(key.clone(), payment);
-            self.report(
-                &call.order,
-                &key,
-                ProviderPayment::new(format!("pay_{key}"), first),
-            );
-        }
-        let Some(payment) = self.payments.get_mut(&key) else {
+        let Some(payment) = self.payments.get_mut(&id) else {
             return GatewayAnswer::Refused {
                 reason: "no such payment".to_owned(),
             };
         };
-        let before = payment.state;
-        let next = match (step, before) {
-            (PaymentStep::Capture, ProviderState::Authorized) if fault == Fault::Declined => {
-                Some(ProviderState::Cancelled)
-            }
-            _ => before.after(step),
+        let before = payment.status;
+        if (step, before, fault)
+            == (
+                PaymentStep::Capture,
+                ProviderState::Authorized,
+                Fault::Declined,
+            )
+        {
+            payment.cancel();
+        }
+        assert!(
+            !payment.is_new_refund(step, call) || call.amount <= payment.unrefunded(),
+            "more is returned than was taken"
+        );
+        let answer = match payment.carry_out(step, call) {
+            // Gateways look a payment up after a refusal, and answer by its state.
+            GatewayAnswer::Refused { .. } => payment.describe().answer_to(step),
+            answer => answer,
         };
-        match next.filter(|next| *next != before) {
-            Some(ProviderState::Refunded) if payment.refunds.insert(call.key.clone()) => {
-                let amount = match call.amount {
-                    0 => payment.kept,
-                    amount => amount,
-                };
-                assert!(amount <= payment.kept, "more is returned than was taken");
-                payment.kept -= amount;
-                if payment.kept == 0 {
-                    payment.state = ProviderState::Refunded;
-                }
-            }
-            None | Some(ProviderState::Refunded) => {}
-            Some(next) => {
-                payment.state = next;
-                payment.later = None;
-                if next == ProviderState::Captured {
-                    payment.captures += 1;
-                    payment.kept = payment.amount;
-                }
-            }
-        }
-        let (now, order) = (payment.state, payment.order.clone());
-        let described = describe(&key, now);
-        if now != before {
-            self.report(&order, &call.key, described.clone());
+        if payment.status != before {
+            let (order, described) = (payment.order.clone(), payment.describe());
+            self.report(&order, &call.key, described);
             if kind == Kind::ReportsLater {
-                let reference = described.reference;
-                return GatewayAnswer::Accepted { reference };
+                return GatewayAnswer::Accepted { reference: id };
             }
         }
-        let returned = step == PaymentStep::Refund && now == ProviderState::Captured;
-        match returned {
-            // A part was returned.
-            true => GatewayAnswer::Done {
-                reference: described.reference,
-            },
-            false => described.result_of(step).unwrap_or(GatewayAnswer::Unknown),
-        }
-    }
-}
-
-fn describe(key: &str, state: ProviderState) -> ProviderPayment {
-    let waits = state == ProviderState::AwaitingBuyer;
-    ProviderPayment {
-        action: waits.then(|| ActionUrl("https://bank.example/".to_owned())),
-        ..ProviderPayment::new(format!("pay_{key}"), state)
+        answer
     }
 }
 
@@ -378,13 +327,12 @@ impl PaymentGateway for Provider {
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
-        let state = self.lock();
-        let key = call.reference.strip_prefix("pay_").unwrap_or(&call.key);
-        let found = state.payments.get(key);
-        let found = found.map_or(LookUp::Absent, |payment| {
-            LookUp::Found(describe(key, payment.state))
-        });
-        Box::pin(ready(found))
+        let found = self
+            .lock()
+            .payments
+            .get(&payment_id(call))
+            .map(Payment::describe);
+        Box::pin(ready(found.map_or(LookUp::Absent, LookUp::Found)))
     }
 
     fn read_webhook(&self, _: WebhookRequest<'_>) -> Result<Notice, WebhookError> {

@@ -7,8 +7,9 @@ use ledger::payment::PaymentStep;
 use serde_json::{Value, json};
 use service_client::Request;
 
-use super::provider::{Kind, Payment, Provider, Reply};
+use super::provider::{Kind, Provider, Reply};
 use super::stripe;
+use crate::model::{Payment, payment_id};
 use crate::transport::Transport;
 use crate::{PaymentCall, PaymentGateway, ProviderSettings, ProviderState, sandbox};
 
@@ -32,125 +33,73 @@ impl Transport for Server {
             .headers
             .iter()
             .find_map(|(name, value)| (*name == "Idempotency-Key").then_some(*value));
-        let body = std::str::from_utf8(request.body).expect("text");
-        let answered = self.sandbox(request.method, request.path, key.unwrap_or_default(), body);
-        match answered {
-            Answer::Never => Box::pin(pending()),
-            Answer::Lost => Box::pin(ready(None)),
-            Answer::Json(status, body) => Box::pin(ready(Some((status, body)))),
+        let path = request.path.strip_prefix("/v1/payments");
+        let path = path.expect("a known path");
+        if request.method == "GET" {
+            return Box::pin(ready(Some((200, self.look_up(path)))));
         }
-    }
-}
-
-enum Answer {
-    Never,
-    Lost,
-    Json(u16, Value),
-}
-
-impl Answer {
-    /// `answered` makes the answer if no fault prevents it.
-    fn of(reply: &Reply, answered: impl FnOnce() -> (u16, Value)) -> Self {
-        let (status, body) = match reply {
-            Reply::Never => return Self::Never,
-            Reply::Lost => return Self::Lost,
+        let (step, call) = read_call(path, key.unwrap_or_default(), request.body);
+        Box::pin(ready(Some(match self.0.serve(step, &call) {
+            Reply::Never => return Box::pin(pending()),
+            Reply::Lost => return Box::pin(ready(None)),
             Reply::Conflict => (409, json!({ "error": "key_in_use" })),
             Reply::Error => (500, Value::Null),
-            Reply::Answered(_) => answered(),
-        };
-        Self::Json(status, body)
+            Reply::Answered(_) => self.answer(step, &call),
+        })))
     }
 }
 
-fn call(key: &str, reference: &str, amount: u64) -> PaymentCall {
-    PaymentCall {
+/// See `cli/workload/src/sandbox/routes.rs`.
+fn read_call(path: &str, key: &str, body: &[u8]) -> (PaymentStep, PaymentCall) {
+    let (step, reference) = match path.trim_start_matches('/').split_once('/') {
+        None if path.is_empty() => (PaymentStep::Authorize, ""),
+        Some((id, "capture")) => (PaymentStep::Capture, id),
+        Some((id, "cancel")) => (PaymentStep::Cancel, id),
+        Some((id, "refund")) => (PaymentStep::Refund, id),
+        _ => panic!("no such call: {path}"),
+    };
+    let body: Value = serde_json::from_slice(body).expect("JSON");
+    let call = PaymentCall {
         key: key.to_owned(),
-        order: String::new(),
-        amount,
-        currency: "EUR".to_owned(),
-        method: "card".to_owned(),
+        order: body["order"].as_str().unwrap_or_default().to_owned(),
+        amount: body["amount"].as_u64().unwrap_or_default(),
         reference: reference.to_owned(),
-        is_old: false,
-    }
-}
-
-fn step_of(verb: &str) -> PaymentStep {
-    match verb {
-        "capture" => PaymentStep::Capture,
-        "cancel" => PaymentStep::Cancel,
-        "refund" => PaymentStep::Refund,
-        other => panic!("no such call: {other}"),
-    }
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_default().to_owned()
+        ..PaymentCall::default()
+    };
+    (step, call)
 }
 
 impl Server {
-    /// The payments with their keys, in the order of their ids.
-    fn payments(&self) -> Vec<(String, Payment)> {
-        self.0.lock().payments.clone().into_iter().collect()
+    fn look_up(&self, query: &str) -> Value {
+        let state = self.0.lock();
+        let found = state.payments.values().filter(|payment| {
+            query == format!("?order={}", payment.order) || query == format!("?key={}", payment.key)
+        });
+        json!({ "payments": found.map(to_json).collect::<Vec<_>>() })
     }
 
-    fn payment(&self, id: &str) -> Option<(String, Payment)> {
-        let payments = self.payments().into_iter();
-        payments
-            .into_iter()
-            .find(|(key, _)| format!("pay_{key}") == id)
-    }
-
-    /// See `cli/workload/src/sandbox/routes.rs`.
-    fn sandbox(&self, method: &str, path: &str, key: &str, body: &str) -> Answer {
-        let path = path.strip_prefix("/v1/payments").expect("a known path");
-        if method == "GET" {
-            let payments = self.payments().into_iter().filter(|(key, payment)| {
-                path == format!("?order={}", payment.order) || path == format!("?key={key}")
-            });
-            let payments: Vec<Value> = payments
-                .map(|(key, payment)| of_sandbox(&key, &payment))
-                .collect();
-            return Answer::Json(200, json!({ "payments": payments }));
-        }
-        let body: Value = serde_json::from_str(body).expect("JSON");
-        let amount = body["amount"].as_u64().unwrap_or_default();
-        if path.is_empty() {
-            let call = PaymentCall {
-                order: text(&body["order"]),
-                ..call(key, "", amount)
-            };
-            let reply = self.0.serve(PaymentStep::Authorize, &call);
-            return Answer::of(&reply, || {
-                let payment = &self.0.lock().payments[key];
-                match payment.state {
-                    ProviderState::Declined => (402, json!({ "error": "declined" })),
-                    _ => (200, of_sandbox(key, payment)),
-                }
-            });
-        }
-        let (id, verb) = path[1..].split_once('/').expect("a payment and a verb");
-        let step = step_of(verb);
-        let reply = self.0.serve(step, &call(key, id, amount));
-        Answer::of(&reply, || {
-            let (of, payment) = self.payment(id).expect("it was authorized");
-            let is_done = match step {
-                PaymentStep::Capture => payment.state == ProviderState::Captured,
-                PaymentStep::Cancel => payment.state == ProviderState::Cancelled,
-                _ => payment.refunds.contains(key),
-            };
-            match is_done {
-                true => (200, of_sandbox(&of, &payment)),
-                false => (409, json!({ "error": "wrong_state" })),
+    /// Status and body of the answer to a call that was carried out.
+    fn answer(&self, step: PaymentStep, call: &PaymentCall) -> (u16, Value) {
+        let state = self.0.lock();
+        let payment = &state.payments[&payment_id(call)];
+        let is_done = match step {
+            PaymentStep::Authorize if payment.status == ProviderState::Declined => {
+                return (402, json!({ "error": "declined" }));
             }
-        })
+            PaymentStep::Authorize => true,
+            PaymentStep::Capture => payment.status == ProviderState::Captured,
+            PaymentStep::Cancel => payment.status == ProviderState::Cancelled,
+            PaymentStep::Refund => payment.refund_keys.contains(&call.key),
+        };
+        match is_done {
+            true => (200, to_json(payment)),
+            false => (409, json!({ "error": "wrong_state" })),
+        }
     }
 }
 
-fn of_sandbox(key: &str, payment: &Payment) -> Value {
-    let waits = payment.state == ProviderState::AwaitingBuyer;
-    json!({
-        "id": format!("pay_{key}"), "key": key, "order": payment.order, "amount": payment.amount,
-        "status": payment.state.name(), "refund_keys": payment.refunds,
-        "action": waits.then_some("https://bank.example/"),
-    })
+fn to_json(payment: &Payment) -> Value {
+    let mut json = json!(payment);
+    json["action"] = json!(payment.describe().action.map(|url| url.0));
+    json
 }

@@ -1,6 +1,6 @@
 //! Stripe's gateway with the stand-in of Stripe. Faults prevent calls or their answers, and decide what banks and buyers do.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::sync::{Arc, LazyLock};
 
 use futures::future::{BoxFuture, pending, ready};
@@ -8,11 +8,12 @@ use serde_json::Value;
 use service_client::Request;
 use test_stripe::{Account, Answer, Behaviour, Call, Intent};
 
-use super::provider::{Fault, Kind, Payment, Provider, State};
+use super::provider::{Fault, Kind, Provider, State};
+use crate::model::Payment;
 use crate::stripe::connect;
 use crate::stripe::standin::{SECRET_KEY, StandIn, call_of, read_event, settings};
 use crate::transport::Transport;
-use crate::{Notice, PaymentGateway, ProviderSettings, ProviderState};
+use crate::{Notice, PaymentCall, PaymentGateway, ProviderSettings, ProviderState};
 
 /// The method of all payments in the matrix.
 const METHOD: &str = "card";
@@ -109,7 +110,7 @@ impl State {
             let made = account.intents().iter().filter(is_made).count();
             assert_eq!(made, 1, "a payment was created twice");
             let id = account.intents()[known].id.clone();
-            self.buyers.extend(match fault {
+            self.decisions.extend(match fault {
                 Fault::Confirmed => Some((id, true)),
                 Fault::Unconfirmed => Some((id, false)),
                 _ => None,
@@ -128,7 +129,7 @@ impl State {
             return;
         };
         account.now_s = self.now_ms / 1_000;
-        for (payment, agrees) in self.buyers.drain(..) {
+        for (payment, agrees) in self.decisions.drain(..) {
             // The payment can have been cancelled before.
             let _ = account.answer_bank(&payment, agrees);
         }
@@ -158,25 +159,29 @@ fn payment_of(intent: &Intent) -> (String, Payment) {
     };
     let charge = intent.charge.as_ref();
     let captured = charge.map_or(0, |charge| charge.amount_captured);
-    let kept = captured - charge.map_or(0, |charge| charge.amount_refunded);
-    let payment = Payment {
-        order: metadata("usher_order"),
-        state: match intent.status {
-            "requires_capture" => ProviderState::Authorized,
-            "succeeded" if kept == 0 => ProviderState::Refunded,
-            "succeeded" => ProviderState::Captured,
-            "canceled" => ProviderState::Cancelled,
-            "requires_payment_method" => ProviderState::Declined,
-            "requires_action" => ProviderState::AwaitingBuyer,
-            _ => ProviderState::Processing,
-        },
-        kept,
-        amount: intent.amount,
-        captures: u32::from(captured > 0),
-        refunds: BTreeSet::new(),
-        later: None,
+    let refunded = charge.map_or(0, |charge| charge.amount_refunded);
+    let status = match intent.status {
+        "requires_capture" => ProviderState::Authorized,
+        "succeeded" if refunded == captured => ProviderState::Refunded,
+        "succeeded" => ProviderState::Captured,
+        "canceled" => ProviderState::Cancelled,
+        "requires_payment_method" => ProviderState::Declined,
+        "requires_action" => ProviderState::AwaitingBuyer,
+        _ => ProviderState::Processing,
     };
-    (metadata("usher_key"), payment)
+    let authorization = PaymentCall {
+        key: metadata("usher_key"),
+        order: metadata("usher_order"),
+        amount: intent.amount,
+        ..PaymentCall::default()
+    };
+    let payment = Payment {
+        status,
+        captured_amount: captured,
+        refunded_amount: refunded,
+        ..Payment::new(intent.id.clone(), &authorization, ProviderState::Processing)
+    };
+    (intent.id.clone(), payment)
 }
 
 /// Reads webhooks for all accounts, which have the same keys.

@@ -7,8 +7,9 @@ use bytes::Bytes;
 use http_body_util::Full;
 use hyper::{Method, Response};
 use payments::ProviderState;
+use payments::model::Payment;
 
-use super::payments::{Operation, Payment};
+use super::payments::Operation;
 use super::routes::{event_of, send_webhook};
 use super::{Shared, lock};
 
@@ -69,11 +70,10 @@ fn page(status: u16, content: &str) -> Response<Full<Bytes>> {
 fn decide(shared: &Shared, id: &str, is_authorized: bool) {
     let event = {
         let mut payments = lock(&shared.payments);
-        if !payments.decide(id, is_authorized) {
+        let decide = |it: &mut Payment| it.decide(is_authorized).then(|| it.clone());
+        let Some(payment) = payments.payment_mut(id).and_then(decide) else {
             return;
-        }
-        let payment = payments.payment(id).cloned();
-        let payment = payment.expect("it was decided about");
+        };
         if let Some(journal) = lock(&shared.journal).as_mut()
             && let Err(error) = journal.append(&payments, &payment.key)
         {

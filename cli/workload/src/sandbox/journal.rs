@@ -8,10 +8,11 @@ use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use payments::model::Payment;
 use serde::{Deserialize, Serialize};
 
 use super::Error;
-use super::payments::{KeyRecord, Payment, Payments};
+use super::payments::{KeyRecord, Payments};
 
 #[derive(Serialize, Deserialize)]
 struct Line {

@@ -4,14 +4,13 @@
 //! Calls are idempotent by key: a stored answer is replayed, including a stored failure, and status 409 is
 //! returned while a call with the same key is in progress. Signed webhooks report every change, possibly
 //! twice or out of order. The ledger survives restarts of the provider and of the cluster, and the
-//! verification of a sale compares it with the sold seats (promise P4). [`payments`] contains the rules and
-//! does no I/O.
+//! verification of a sale compares it with the sold seats (promise P4). The module `payments` contains the
+//! state and does no I/O.
 
-mod after_capture;
 mod bank;
 mod faults;
 mod journal;
-pub mod payments;
+mod payments;
 mod routes;
 mod webhooks;
 
@@ -21,7 +20,6 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
 
-pub use after_capture::{BankAction, Dispute};
 pub use faults::Faults;
 use hyper_util::rt::TokioIo;
 use journal::Journal;

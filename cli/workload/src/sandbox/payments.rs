@@ -1,116 +1,32 @@
-//! The rules of the sandbox provider: payments, their state transitions, and the answers stored by
-//! idempotency key.
+//! The sandbox's payments, and the answers stored by idempotency key. The rules of a payment are in [`payments::model`].
 //!
-//! ```text
-//! awaiting_buyer ─┬─► authorized ─► captured ─► refunded      all but captured ones ─► cancelled
-//! processing ─────┴─► declined
-//! ```
 //! A buyer confirms a payment that awaits them on the page `/bank/{id}`; the provider decides about the others itself.
 //! A call first *begins* its key, so that concurrent calls with the same key are rejected, and then *settles*
 //! it with the answer that every later call with the key receives.
 
 use std::collections::{BTreeMap, HashMap};
 
-use ledger::payment::PaymentStep;
-use payments::ProviderState;
+use payments::model::{BankAction, Payment, RefundRefusal, first_state_of};
+use payments::{PaymentCall, ProviderState};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::{BankAction, Dispute};
-
-/// The provider's fee: 1.5 % and 25 minor units.
-const FEE_PER_MILLE: u64 = 15;
-const FEE_FIXED: u64 = 25;
-
-/// Amounts are in minor units.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Payment {
-    /// Chosen by the provider: `pay_` and a number.
-    pub id: String,
-    /// Idempotency key of the authorization.
-    pub key: String,
-    /// The merchant's order id.
-    pub order: String,
-    pub amount: u64,
-    /// ISO 4217.
-    pub currency: String,
-    pub status: ProviderState,
-    /// Milliseconds since the Unix epoch.
-    pub authorized_at: u64,
-    pub captured_amount: u64,
-    pub refunded_amount: u64,
-    /// Idempotency keys of the refunds.
-    #[serde(default)]
-    pub refund_keys: Vec<String>,
-    /// Reasons of the refunds that were refused for good, by idempotency key.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub refund_refusals: BTreeMap<String, String>,
-    /// Whether all further refunds are refused.
-    #[serde(default)]
-    pub refunds_expired: bool,
-    /// The sum of the disputes that are not won.
-    #[serde(default)]
-    pub disputed_amount: u64,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub disputes: Vec<Dispute>,
-    /// Why the payment has failed after its capture. Its status is `refunded` then, and only what was refunded counts as captured.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub bounce: Option<String>,
-    /// What the provider keeps, once the payment is captured.
-    #[serde(default)]
-    pub fee: u64,
-    /// Where the buyer returns from the bank's page.
-    #[serde(default)]
-    pub return_url: String,
-    /// Number of calls about the payment, including replayed ones.
-    pub calls: u64,
-}
-
-/// An operation that a merchant requests. All but the first one take the payment's id.
+/// An operation that a merchant requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operation {
     Authorize(Authorization),
-    Capture(String),
-    Cancel(String),
-    Refund {
-        id: String,
-        /// In minor units; `None`: everything that is left.
-        amount: Option<u64>,
-    },
+    /// With the payment's id.
+    Change(String, Change),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    Capture,
+    Cancel,
+    /// In minor units; `None`: everything that is left.
+    Refund(Option<u64>),
     /// A test acts as the buyer's bank. The answer is the webhook.
-    Bank(String, BankAction),
-}
-
-/// How an authorization begins.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    Authorized,
-    Declined,
-    /// The buyer has to confirm the payment.
-    AwaitingBuyer,
-    /// The provider decides later.
-    Processing,
-}
-
-impl Verdict {
-    /// The verdict that a test method asks for.
-    pub fn of_method(method: &str) -> Option<Self> {
-        match method {
-            "pm_decline" => Some(Self::Declined),
-            "pm_3ds" => Some(Self::AwaitingBuyer),
-            "pm_slow" => Some(Self::Processing),
-            _ => None,
-        }
-    }
-
-    fn state(self) -> ProviderState {
-        match self {
-            Self::Authorized => ProviderState::Authorized,
-            Self::Declined => ProviderState::Declined,
-            Self::AwaitingBuyer => ProviderState::AwaitingBuyer,
-            Self::Processing => ProviderState::Processing,
-        }
-    }
+    Bank(BankAction),
 }
 
 impl Operation {
@@ -118,15 +34,16 @@ impl Operation {
     pub fn name(&self) -> &'static str {
         match self {
             Self::Authorize(_) => "authorize",
-            Self::Capture(_) => "capture",
-            Self::Cancel(_) => "cancel",
-            Self::Refund { .. } => "refund",
-            Self::Bank(..) => "bank",
+            Self::Change(_, Change::Capture) => "capture",
+            Self::Change(_, Change::Cancel) => "cancel",
+            Self::Change(_, Change::Refund(_)) => "refund",
+            Self::Change(_, Change::Bank(_)) => "bank",
         }
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The body of `POST /v1/payments`.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Authorization {
     /// The merchant's order id.
     pub order: String,
@@ -134,9 +51,13 @@ pub struct Authorization {
     pub amount: u64,
     /// ISO 4217.
     pub currency: String,
-    /// See [`Verdict::of_method`].
+    /// See [`first_state_of`].
     pub method: String,
-    /// Where the buyer returns from the bank's page.
+    /// A capture with the authorization, which is refused.
+    #[serde(default)]
+    pub capture: bool,
+    /// Where the buyer returns from the bank's page. It comes from a header.
+    #[serde(skip)]
     pub return_url: String,
 }
 
@@ -148,11 +69,21 @@ pub struct StoredAnswer {
 }
 
 impl StoredAnswer {
+    fn ok(body: Value) -> Self {
+        Self { status: 200, body }
+    }
+
     fn error(status: u16, error: &str) -> Self {
         Self {
             status,
             body: json!({ "error": error }),
         }
+    }
+
+    /// An error that names the payment and its state.
+    fn refusal(status: u16, error: &str, payment: &Payment) -> Self {
+        let body = json!({"error": error, "id": payment.id, "status": payment.status});
+        Self { status, body }
     }
 }
 
@@ -213,28 +144,28 @@ impl Payments {
         }
     }
 
-    /// Executes an operation and stores its answer. `verdict` applies to authorizations only.
+    /// Executes an operation and stores its answer. `first_state` applies to authorizations without a test method.
     pub fn settle(
         &mut self,
         key: &str,
         operation: &Operation,
-        verdict: Verdict,
+        first_state: ProviderState,
         now_ms: u64,
     ) -> Settled {
-        let (answer, payment, changed) = match operation {
+        let (id, result) = match operation {
             Operation::Authorize(authorization) => {
-                self.authorize(key, authorization, verdict, now_ms)
+                let (id, answer) = self.authorize(key, authorization, first_state, now_ms);
+                (Some(id), Ok(answer))
             }
-            Operation::Capture(id) => self.transition(id, PaymentStep::Capture, "not_capturable"),
-            Operation::Cancel(id) => self.transition(id, PaymentStep::Cancel, "not_cancellable"),
-            Operation::Refund { id, amount } => self.refund(key, id, *amount),
-            Operation::Bank(id, action) => self.act_as_bank(id, action),
+            Operation::Change(id, change) => match self.payments.get_mut(id) {
+                Some(payment) => (Some(id.clone()), change.apply(payment, key)),
+                None => (None, Err(StoredAnswer::error(404, "no_such_payment"))),
+            },
         };
-        self.store(key, answer.clone(), payment.clone());
-        Settled {
-            answer,
-            changed: payment.filter(|_| changed),
-        }
+        let changed = id.clone().filter(|_| result.is_ok());
+        let (Ok(answer) | Err(answer)) = result;
+        self.store(key, answer.clone(), id);
+        Settled { answer, changed }
     }
 
     /// Stores a failure under a key, whether the operation was executed or not.
@@ -247,6 +178,10 @@ impl Payments {
 
     pub fn payment(&self, id: &str) -> Option<&Payment> {
         self.payments.get(id)
+    }
+
+    pub fn payment_mut(&mut self, id: &str) -> Option<&mut Payment> {
+        self.payments.get_mut(id)
     }
 
     /// The payment that was authorized with a key.
@@ -281,12 +216,16 @@ impl Payments {
     pub fn restore(&mut self, key: String, record: KeyRecord, payment: Option<Payment>) {
         self.keys.insert(key, record);
         if let Some(payment) = payment {
-            let ids = self.by_order.entry(payment.order.clone()).or_default();
-            if !ids.contains(&payment.id) {
-                ids.push(payment.id.clone());
-            }
-            self.payments.insert(payment.id.clone(), payment);
+            self.insert(payment);
         }
+    }
+
+    fn insert(&mut self, payment: Payment) {
+        let ids = self.by_order.entry(payment.order.clone()).or_default();
+        if !ids.contains(&payment.id) {
+            ids.push(payment.id.clone());
+        }
+        self.payments.insert(payment.id.clone(), payment);
     }
 
     fn store(&mut self, key: &str, answer: StoredAnswer, payment: Option<String>) {
@@ -296,158 +235,63 @@ impl Payments {
         }
     }
 
+    /// Returns the id of the new payment, and the answer.
     fn authorize(
         &mut self,
         key: &str,
         authorization: &Authorization,
-        verdict: Verdict,
+        first_state: ProviderState,
         now_ms: u64,
-    ) -> (StoredAnswer, Option<String>, bool) {
+    ) -> (String, StoredAnswer) {
         let id = format!("pay_{:012}", self.payments.len() + 1);
-        let verdict = Verdict::of_method(&authorization.method).unwrap_or(verdict);
-        let status = verdict.state();
-        let payment = Payment {
-            id: id.clone(),
+        let status = first_state_of(&authorization.method).unwrap_or(first_state);
+        let call = PaymentCall {
             key: key.to_owned(),
             order: authorization.order.clone(),
             amount: authorization.amount,
             currency: authorization.currency.clone(),
-            status,
+            ..PaymentCall::default()
+        };
+        let payment = Payment {
             authorized_at: now_ms,
-            captured_amount: 0,
-            refunded_amount: 0,
-            refund_keys: Vec::new(),
-            refund_refusals: BTreeMap::new(),
-            refunds_expired: false,
-            disputed_amount: 0,
-            disputes: Vec::new(),
-            bounce: None,
-            fee: 0,
             return_url: authorization.return_url.clone(),
             calls: 1,
+            ..Payment::new(id.clone(), &call, status)
         };
-        self.by_order
-            .entry(authorization.order.clone())
-            .or_default()
-            .push(id.clone());
-        self.payments.insert(id.clone(), payment);
-        let answer = match verdict {
-            Verdict::Declined => StoredAnswer {
-                status: 402,
-                body: json!({"error": "declined", "id": id, "status": "declined"}),
+        let answer = match status {
+            ProviderState::Declined => StoredAnswer::refusal(402, "declined", &payment),
+            _ => StoredAnswer::ok(json!({"id": id, "status": status})),
+        };
+        self.insert(payment);
+        (id, answer)
+    }
+}
+
+impl Change {
+    /// The error is the answer to a change that was refused.
+    fn apply(&self, payment: &mut Payment, key: &str) -> Result<StoredAnswer, StoredAnswer> {
+        payment.calls += u64::from(!matches!(self, Self::Bank(_)));
+        let (is_done, error) = match self {
+            Self::Capture => (payment.capture(), "not_capturable"),
+            Self::Cancel => (payment.cancel(), "not_cancellable"),
+            Self::Refund(part) => match payment.refund(key, *part) {
+                Ok(amount) => {
+                    let body = json!({"id": payment.id, "status": "refunded", "amount": amount});
+                    return Ok(StoredAnswer::ok(body));
+                }
+                Err(RefundRefusal::Final(reason)) => return Err(StoredAnswer::error(402, reason)),
+                Err(RefundRefusal::NotRefundable) => (false, "not_refundable"),
             },
-            _ => StoredAnswer {
-                status: 200,
-                body: json!({"id": id, "status": status.name()}),
-            },
+            Self::Bank(action) => {
+                let webhook = payment.apply(action).map(StoredAnswer::ok);
+                return webhook.ok_or_else(|| StoredAnswer::error(409, "not_possible"));
+            }
         };
-        (answer, Some(id), true)
-    }
-
-    /// Decides about a payment that awaits its buyer or the provider. Returns whether it did.
-    pub fn decide(&mut self, id: &str, is_authorized: bool) -> bool {
-        let Some(payment) = self.payments.get_mut(id) else {
-            return false;
-        };
-        let is_open = matches!(
-            payment.status,
-            ProviderState::AwaitingBuyer | ProviderState::Processing
-        );
-        if is_open {
-            payment.status = match is_authorized {
-                true => ProviderState::Authorized,
-                false => ProviderState::Declined,
-            };
+        let body = json!({"id": payment.id, "status": payment.status});
+        match is_done {
+            true => Ok(StoredAnswer::ok(body)),
+            false => Err(StoredAnswer::refusal(409, error, payment)),
         }
-        is_open
-    }
-
-    fn refund(
-        &mut self,
-        key: &str,
-        id: &str,
-        amount: Option<u64>,
-    ) -> (StoredAnswer, Option<String>, bool) {
-        let Some(payment) = self.payments.get_mut(id) else {
-            return (StoredAnswer::error(404, "no_such_payment"), None, false);
-        };
-        payment.calls += 1;
-        let left = payment.captured_amount - payment.refunded_amount;
-        let amount = amount.unwrap_or(left);
-        if payment.status == ProviderState::Captured
-            && let Some(reason) = payment.refund_refusal(amount)
-        {
-            payment
-                .refund_refusals
-                .insert(key.to_owned(), reason.to_owned());
-            return (StoredAnswer::error(402, reason), Some(id.to_owned()), false);
-        }
-        if payment.status != ProviderState::Captured || amount == 0 || amount > left {
-            let status = payment.status.name();
-            let body = json!({"error": "not_refundable", "id": id, "status": status});
-            let answer = StoredAnswer { status: 409, body };
-            return (answer, Some(id.to_owned()), false);
-        }
-        payment.refunded_amount += amount;
-        payment.refund_keys.push(key.to_owned());
-        if amount == left {
-            payment.status = ProviderState::Refunded;
-        }
-        let body = json!({"id": id, "status": "refunded", "amount": amount});
-        let answer = StoredAnswer { status: 200, body };
-        (answer, Some(id.to_owned()), true)
-    }
-
-    fn act_as_bank(
-        &mut self,
-        id: &str,
-        action: &BankAction,
-    ) -> (StoredAnswer, Option<String>, bool) {
-        let Some(payment) = self.payments.get_mut(id) else {
-            return (StoredAnswer::error(404, "no_such_payment"), None, false);
-        };
-        match payment.apply(action) {
-            Some(body) => (
-                StoredAnswer { status: 200, body },
-                Some(id.to_owned()),
-                true,
-            ),
-            None => (
-                StoredAnswer::error(409, "not_possible"),
-                Some(id.to_owned()),
-                false,
-            ),
-        }
-    }
-
-    fn transition(
-        &mut self,
-        id: &str,
-        step: PaymentStep,
-        refusal: &str,
-    ) -> (StoredAnswer, Option<String>, bool) {
-        let Some(payment) = self.payments.get_mut(id) else {
-            return (StoredAnswer::error(404, "no_such_payment"), None, false);
-        };
-        payment.calls += 1;
-        let next = payment.status.after(step);
-        let Some(next) = next.filter(|next| *next != payment.status) else {
-            let status = payment.status.name();
-            let body = json!({"error": refusal, "id": id, "status": status});
-            let answer = StoredAnswer { status: 409, body };
-            return (answer, Some(id.to_owned()), false);
-        };
-        payment.status = next;
-        if next == ProviderState::Captured {
-            payment.captured_amount = payment.amount;
-            payment.fee = payment.amount * FEE_PER_MILLE / 1_000 + FEE_FIXED;
-        }
-        let body = json!({"id": id, "status": next.name()});
-        (
-            StoredAnswer { status: 200, body },
-            Some(id.to_owned()),
-            true,
-        )
     }
 }
 

@@ -8,12 +8,12 @@ use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::{Method, Request, Response};
 use payments::ProviderState;
-use serde::Deserialize;
+use payments::model::{BankAction, Payment};
 use serde_json::{Value, json};
 
 use super::faults::FaultsUpdate;
-use super::payments::{Authorization, Begun, Operation, Payment, StoredAnswer, Verdict};
-use super::{BankAction, Shared, bank, lock, now_ms};
+use super::payments::{Authorization, Begun, Change, Operation, StoredAnswer};
+use super::{Shared, bank, lock, now_ms};
 
 const BODY_BYTES_MAX: usize = 64 * 1024;
 /// Payments in one page of the list.
@@ -73,16 +73,6 @@ struct Call {
     step: Value,
 }
 
-#[derive(Deserialize)]
-struct AuthorizeBody {
-    order: String,
-    amount: u64,
-    currency: String,
-    method: String,
-    #[serde(default)]
-    capture: bool,
-}
-
 /// The error is the status and the code of the answer.
 fn parse_call(path: &str, body: &[u8], return_url: String) -> Result<Call, (u16, &'static str)> {
     let value: Value = match body.is_empty() {
@@ -90,58 +80,38 @@ fn parse_call(path: &str, body: &[u8], return_url: String) -> Result<Call, (u16,
         false => serde_json::from_slice(body).map_err(|_| (400, "not_json"))?,
     };
     let (attempt, step) = (value["attempt"].clone(), value["step"].clone());
-    let call = |operation| {
-        Ok(Call {
-            operation,
-            attempt,
-            step,
-        })
-    };
-    if path == "/v1/payments" {
-        let body: AuthorizeBody =
-            serde_json::from_value(value).map_err(|_| (400, "parameters_invalid"))?;
-        if body.capture || body.amount == 0 {
-            return Err((400, "parameters_invalid"));
-        }
-        let AuthorizeBody {
-            order,
-            amount,
-            currency,
-            method,
-            ..
-        } = body;
-        return call(Operation::Authorize(Authorization {
-            order,
-            amount,
-            currency,
-            method,
+    let operation = if path == "/v1/payments" {
+        let authorization = serde_json::from_value::<Authorization>(value).ok();
+        let authorization = authorization.filter(|it| !it.capture && it.amount > 0);
+        Operation::Authorize(Authorization {
             return_url,
-        }));
-    }
-    let rest = path
-        .strip_prefix("/v1/payments/")
-        .and_then(|rest| rest.split_once('/'));
-    let bank = |id: &str, action| Operation::Bank(id.to_owned(), action);
-    match rest {
-        Some((id, "capture")) => call(Operation::Capture(id.to_owned())),
-        Some((id, "cancel")) => call(Operation::Cancel(id.to_owned())),
-        Some((id, "refund")) => call(Operation::Refund {
-            id: id.to_owned(),
-            amount: value["amount"].as_u64(),
-        }),
-        Some((id, "dispute")) => {
-            let amount = value["amount"].as_u64();
-            let reason = value["reason"].as_str().map(str::to_owned);
-            call(bank(id, BankAction::Dispute { amount, reason }))
-        }
-        Some((id, "dispute/win")) => {
-            let amount = value["amount"].as_u64();
-            call(bank(id, BankAction::WinDispute { amount }))
-        }
-        Some((id, "bounce")) => call(bank(id, BankAction::Bounce)),
-        Some((id, "expire")) => call(bank(id, BankAction::ExpireRefunds)),
-        _ => Err((404, "no_such_route")),
-    }
+            ..authorization.ok_or((400, "parameters_invalid"))?
+        })
+    } else {
+        parse_change(path, &value).ok_or((404, "no_such_route"))?
+    };
+    Ok(Call {
+        operation,
+        attempt,
+        step,
+    })
+}
+
+fn parse_change(path: &str, body: &Value) -> Option<Operation> {
+    let (id, verb) = path.strip_prefix("/v1/payments/")?.split_once('/')?;
+    let amount = body["amount"].as_u64();
+    let reason = body["reason"].as_str().map(str::to_owned);
+    let change = match verb {
+        "capture" => Change::Capture,
+        "cancel" => Change::Cancel,
+        "refund" => Change::Refund(amount),
+        "dispute" => Change::Bank(BankAction::Dispute { amount, reason }),
+        "dispute/win" => Change::Bank(BankAction::WinDispute { amount }),
+        "bounce" => Change::Bank(BankAction::Bounce),
+        "expire" => Change::Bank(BankAction::ExpireRefunds),
+        _ => return None,
+    };
+    Some(Operation::Change(id.to_owned(), change))
 }
 
 /// The content to which an idempotency key is bound. The body is formatted anew, so that the order of its
@@ -171,18 +141,18 @@ async fn execute(
     let (injected, drop_answer) = {
         let mut rng = lock(&shared.rng);
         let mut some = |percent| percent > 0 && rng.percent(percent);
-        let verdict = match () {
-            () if some(faults.decline_percent) => Verdict::Declined,
-            () if some(faults.challenge_percent) => Verdict::AwaitingBuyer,
-            () if some(faults.accepted_percent) => Verdict::Processing,
-            () => Verdict::Authorized,
+        let first_state = match () {
+            () if some(faults.decline_percent) => ProviderState::Declined,
+            () if some(faults.challenge_percent) => ProviderState::AwaitingBuyer,
+            () if some(faults.accepted_percent) => ProviderState::Processing,
+            () => ProviderState::Authorized,
         };
         let authorizes = matches!(call.operation, Operation::Authorize(_));
         let fails = rng.percent(faults.error_percent);
         let injected = Injected {
             fails,
             executed: !fails || !authorizes || rng.percent(50),
-            verdict,
+            first_state,
         };
         (injected, rng.percent(faults.lost_answer_percent))
     };
@@ -211,7 +181,7 @@ struct Injected {
     /// The operation is executed.
     executed: bool,
     /// How an authorization begins.
-    verdict: Verdict,
+    first_state: ProviderState,
 }
 
 /// Executes the operation and appends it to the journal. Both happen under the lock of the payments, so that
@@ -225,10 +195,10 @@ fn settle(
     let mut payments = lock(&shared.payments);
     let (mut answer, mut event) = (None, None);
     if injected.executed {
-        let settled = payments.settle(key, &call.operation, injected.verdict, now_ms());
+        let settled = payments.settle(key, &call.operation, injected.first_state, now_ms());
         let changed = settled.changed.and_then(|id| payments.payment(&id));
         event = changed.map(|payment| match call.operation {
-            Operation::Bank(..) => settled.answer.body.clone(),
+            Operation::Change(_, Change::Bank(_)) => settled.answer.body.clone(),
             _ => event_about(payment, key, call),
         });
         answer = Some(settled.answer);

@@ -1,10 +1,10 @@
 //! Actions of banks on a captured payment: chargebacks, bounces, and the end of the period for refunds.
 
-use payments::ProviderState;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::payments::Payment;
+use super::Payment;
+use crate::ProviderState;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BankAction {
@@ -27,7 +27,7 @@ pub enum BankAction {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Dispute {
+pub struct Chargeback {
     pub id: String,
     /// Minor units.
     pub amount: u64,
@@ -35,31 +35,26 @@ pub struct Dispute {
     pub is_won: bool,
 }
 
-impl Dispute {
+impl Chargeback {
     fn webhook_fields(&self, kind: &str) -> Value {
         json!({"type": kind, "dispute": self.id, "disputed": self.amount, "reason": self.reason})
     }
 }
 
 impl Payment {
-    /// What the provider still has of the payment, in minor units.
-    pub fn left(&self) -> u64 {
-        (self.captured_amount - self.refunded_amount).saturating_sub(self.disputed_amount)
-    }
-
-    /// Carries out an action, and returns its webhook. `None` if the payment's state does not allow it.
+    /// Carries out an action, and returns the sandbox's webhook about it. `None` if the payment's state does not allow it.
     pub fn apply(&mut self, action: &BankAction) -> Option<Value> {
         if self.captured_amount == 0 || self.bounce.is_some() {
             return None;
         }
         let mut webhook = match action {
             BankAction::Dispute { amount, reason } => {
-                let amount = amount.unwrap_or(self.left());
+                let amount = amount.unwrap_or(self.balance());
                 if amount == 0 || amount > self.captured_amount - self.disputed_amount {
                     return None;
                 }
                 self.disputed_amount += amount;
-                self.disputes.push(Dispute {
+                self.disputes.push(Chargeback {
                     id: format!("dp_{}_{}", self.id, self.disputes.len() + 1),
                     amount,
                     reason: reason.as_deref().unwrap_or("fraudulent").to_owned(),
@@ -80,7 +75,7 @@ impl Payment {
                     dispute.webhook_fields("dispute_won")
                 }
             }
-            BankAction::Bounce if self.left() == 0 || self.disputed_amount > 0 => return None,
+            BankAction::Bounce if self.balance() == 0 || self.disputed_amount > 0 => return None,
             BankAction::Bounce => {
                 self.captured_amount = self.refunded_amount;
                 self.status = ProviderState::Refunded;
@@ -98,13 +93,5 @@ impl Payment {
         webhook["amount"] = json!(self.amount);
         webhook["currency"] = json!(self.currency);
         Some(webhook)
-    }
-
-    /// Why a refund of a captured payment is refused for good. `amount` is in minor units.
-    pub(super) fn refund_refusal(&self, amount: u64) -> Option<&'static str> {
-        if self.disputed_amount > 0 && amount > self.left() {
-            return Some("charge_disputed");
-        }
-        self.refunds_expired.then_some("refund_period_expired")
     }
 }
