@@ -15,10 +15,10 @@ use crate::standby::StandbyEntryView;
 pub struct CodeRequest {
     #[schema(max_length = 254)]
     pub email: String,
-    /// Language of the mail.
+    /// Language of the email.
     #[serde(default)]
     pub language: Language,
-    /// Page of the shop that the link in the mail leads to after signing in: a path like `/e/...`.
+    /// Path of the shop page to which the link in the email leads after sign-in, such as `/e/...`.
     #[schema(max_length = 1000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub return_to: Option<String>,
@@ -40,7 +40,7 @@ pub struct MailView {
     pub to: String,
     pub subject: String,
     pub text: String,
-    /// The same as a page; null for mails that are only text.
+    /// The HTML version; null for plain-text emails.
     pub html: Option<String>,
     /// Names of the attached files.
     pub files: Vec<String>,
@@ -48,13 +48,13 @@ pub struct MailView {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MailList {
-    /// Codes with the newest first, then mails about orders.
+    /// Sign-in codes, newest first, followed by emails about orders.
     pub mails: Vec<MailView>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MeView {
-    /// The person's id in orders and feeds. It is a keyed hash of the e-mail address.
+    /// The person's id in orders and feeds. It is a keyed hash of the email address.
     pub person_id: String,
     pub email: String,
     pub name: Option<String>,
@@ -63,11 +63,11 @@ pub struct MeView {
     /// The language of the person's emails and tickets (BCP 47).
     #[serde(default)]
     pub locale: String,
-    /// When the person agreed to get news by e-mail; null without consent.
+    /// When the person agreed to get news by email; null without consent.
     pub news_consent_at: Option<String>,
     /// Staff roles that this person can sign in with. Members of a house sign in as organizers.
     pub roles: Vec<Cow<'static, str>>,
-    /// When the cluster first knew the person.
+    /// When the account was first recorded.
     pub known_since: String,
     pub passkeys: Vec<PasskeyView>,
 }
@@ -80,27 +80,26 @@ pub struct SessionView {
     pub role: Cow<'static, str>,
 }
 
-/// Everything that the cluster stores under the person's name. Orders and tickets are at `/api/v1/orders` and
-/// `/api/v1/tickets`.
+/// All data that the cluster stores about the person. Orders and tickets are at `/api/v1/orders` and `/api/v1/tickets`.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PersonData {
     pub profile: MeView,
     pub sessions: Vec<SessionView>,
-    /// Mails that have not been sent yet.
+    /// Emails that have not been sent yet.
     #[schema(minimum = 0, maximum = 1000000)]
     pub mails_waiting: usize,
-    /// What the person has answered for tickets.
+    /// The person's answers to the questions of events.
     pub answers: Vec<GivenAnswers>,
     pub houses: Vec<Membership>,
     /// Companies to which invoices are addressed.
     pub invoice_addresses: Vec<GivenAddress>,
-    /// Sold-out events for which the person waits.
+    /// The person's entries on waiting lists.
     pub standby: Vec<StandbyEntryView>,
-    /// Tickets in Apple Wallet, one for each phone that wants to know of their changes.
+    /// Tickets in Apple Wallet, one for each device that is registered for updates.
     pub wallet_tickets: Vec<WalletTicket>,
-    /// What box offices have entered about the person.
+    /// Customer records that box offices have entered about the person.
     pub customer_records: Vec<CustomerRecord>,
-    /// Earlier names and languages, which the documents of that time keep. The oldest comes first.
+    /// Earlier names and languages, which documents issued at that time still show. Oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub earlier_profiles: Vec<EarlierProfile>,
@@ -125,7 +124,7 @@ pub struct CustomerRecord {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct WalletTicket {
     pub ticket_id: String,
-    /// When the phone is forgotten.
+    /// When the registration expires.
     pub until: String,
 }
 
@@ -148,7 +147,7 @@ pub struct GivenAnswers {
     pub order: BTreeMap<String, String>,
 }
 
-/// A house for which the person works.
+/// A house of which the person is a member.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Membership {
     pub house_id: String,
@@ -156,7 +155,7 @@ pub struct Membership {
     pub role: Cow<'static, str>,
 }
 
-/// Absent members stay as they are.
+/// Absent fields stay unchanged.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ProfileChange {
@@ -166,7 +165,7 @@ pub struct ProfileChange {
     pub name: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
-    /// Whether the person agrees to get news by e-mail.
+    /// Whether the person agrees to get news by email.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub news_consent: Option<bool>,
 }
@@ -176,7 +175,7 @@ pub struct ProfileChange {
 pub struct SignInRequest {
     /// From the answer to the request for the code.
     pub sign_in_id: String,
-    /// The digits in the mail. Spaces and hyphens are ignored.
+    /// The digits in the email. Spaces and hyphens are ignored.
     #[schema(max_length = 32)]
     pub code: String,
     /// Role of the session: `buyer`, or a staff role that this person was given.
@@ -192,21 +191,22 @@ pub struct RenewalRequest {
     pub renewal_token: String,
 }
 
-/// Without `Debug`, so that it does not get into logs.
+/// A new or renewed session.
+// Without `Debug`, so that it does not get into logs.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct StartedSession {
     /// For `Authorization: Bearer`.
     pub token: String,
     /// When the token expires.
     pub expires_at: String,
-    /// Gets new tokens. To be kept secret.
+    /// Secret with which new tokens are requested.
     pub renewal_token: String,
     /// When the session ends.
     pub session_until: String,
     pub email: String,
 }
 
-/// For `navigator.credentials.get`. Bytes are in Base64 for URLs, here and in all requests.
+/// Options for `navigator.credentials.get`. Bytes are encoded in base64url, here and in all requests.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SignInOptions {
     pub challenge: String,
@@ -214,7 +214,7 @@ pub struct SignInOptions {
     pub rp_id: String,
 }
 
-/// For `navigator.credentials.create`.
+/// Options for `navigator.credentials.create`.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct NewPasskeyOptions {
     pub challenge: String,
@@ -223,7 +223,7 @@ pub struct NewPasskeyOptions {
     /// The shop's name.
     pub rp_name: String,
     pub user_id: String,
-    /// The person's e-mail address.
+    /// The person's email address.
     pub user_name: String,
     /// COSE numbers of the accepted algorithms, the preferred one first.
     pub algorithms: Vec<i32>,
@@ -231,7 +231,7 @@ pub struct NewPasskeyOptions {
     pub known: Vec<String>,
 }
 
-/// What the browser returns for a new passkey. Attestation is not used.
+/// The browser's response for a new passkey. Attestation is not used.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewPasskey {
@@ -244,7 +244,7 @@ pub struct NewPasskey {
     pub client_data: String,
     /// `getAuthenticatorData()`.
     pub authenticator_data: String,
-    /// By which the person recognizes it.
+    /// Display name of the passkey.
     #[schema(max_length = 100)]
     pub name: String,
 }

@@ -21,22 +21,22 @@ pub struct CreditList {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CreditView {
-    /// It pays for events with this `organizer`.
+    /// The credit is valid for events with this `organizer`.
     pub organizer: String,
-    /// What people call the organizer.
+    /// Display name of the organizer.
     pub name: String,
-    /// Without what pays for reserved seats.
+    /// Excludes credit that is applied to reserved seats.
     pub balance: Price,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreditRequest {
-    /// `false`: the order uses no credit any more.
+    /// `false` removes the credit from the order.
     pub spend: bool,
 }
 
-/// A place with laws about passing tickets on and reselling them.
+/// A jurisdiction with laws about transferring and reselling tickets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub enum Jurisdiction {
     /// United Kingdom: no resale above the price that was paid.
@@ -78,16 +78,16 @@ pub struct MoveRequest {
     /// price of the order plus the difference. Needs cluster version 5.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
-    /// What the whole order costs afterwards, as the clerk has seen it: the new seats have their own price. A lower one is returned.
-    /// Absent: the tickets cost what they have cost.
+    /// The new total of the order, as shown to the clerk; the new seats then have their own price. If it is lower, the difference is
+    /// refunded. Absent: the tickets keep their price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
     /// How a higher price was paid: `cash`, `card` for a terminal that is not connected to Usher, or `transfer`.
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
-    /// For a lower price. `false`: what the box office has taken of the difference becomes a debt. Absent or `true`: the caller pays it
-    /// out now, from their own till.
+    /// For a lower price. `false`: the part of the difference that was paid at the box office becomes a debt. Absent or `true`: the caller
+    /// pays it out now, from their own till.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
 }
@@ -96,10 +96,10 @@ pub struct MoveRequest {
 #[serde(deny_unknown_fields)]
 pub struct MovedTicket {
     pub ticket_id: String,
-    /// A numbered seat, also one that is held back.
+    /// A numbered seat, which can be blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seat_id: Option<String>,
-    /// Or a place in this standing section.
+    /// A standing section, instead of `seat_id`.
     #[schema(max_length = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub section: Option<String>,
@@ -132,10 +132,10 @@ pub struct OfferRequest {
     /// Tickets of one event.
     #[schema(min_items = 1, max_items = 64)]
     pub ticket_ids: Vec<String>,
-    /// Of the person who gets them.
+    /// Email address of the recipient.
     #[schema(max_length = 254)]
     pub email: String,
-    /// A line for that person.
+    /// A message for the recipient.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub words: Option<String>,
@@ -175,7 +175,7 @@ pub struct OfferPreview {
     pub event_id: String,
     /// The sender's name, or else their email address.
     pub from: Option<String>,
-    /// One entry for each ticket; null if all tickets of the event are alike.
+    /// One entry for each ticket; null if the event has no ticket types.
     pub ticket_types: Vec<Option<String>>,
     /// Empty unless the caller is the recipient.
     pub ticket_ids: Vec<String>,
@@ -185,7 +185,7 @@ pub struct OfferPreview {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OfferList {
-    /// What others offer to the caller.
+    /// Pending transfers to the caller.
     pub offers: Vec<OfferView>,
 }
 
@@ -193,7 +193,7 @@ pub struct OfferList {
 pub struct OfferView {
     pub ticket_id: String,
     pub event_id: String,
-    /// The seat as the shop names it, or the standing section.
+    /// The seat's label in the shop, or the standing section.
     pub place: String,
     /// Name of the ticket's section.
     #[serde(default)]
@@ -202,13 +202,13 @@ pub struct OfferView {
     pub seat_id: Option<String>,
     /// Labels and entrance of the seat. Null in a standing section.
     pub seat: Option<PlaceView>,
-    /// Null if all tickets of the event are alike.
+    /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
-    /// Name or address of the person who offers it.
+    /// Name or email address of the sender.
     pub from: Option<String>,
     /// End of the offer.
     pub until: String,
-    /// What the organizer asks the holder of the ticket.
+    /// The organizer's questions for the holder of the ticket.
     pub questions: Vec<Question>,
 }
 
@@ -218,7 +218,7 @@ pub struct ResaleRequest {
     /// Tickets of one event.
     #[schema(min_items = 1, max_items = 64)]
     pub ticket_ids: Vec<String>,
-    /// The sum of their `resale_refund`, as the holder has seen it.
+    /// The sum of their `resale_refund`, as shown to the holder.
     pub refund: ExpectedPrice,
 }
 
@@ -235,29 +235,29 @@ pub struct ReturnRequest {
     /// Tickets of one order.
     #[schema(min_items = 1, max_items = 64)]
     pub ticket_ids: Vec<String>,
-    /// The sum of their `refund`, as the holder has seen it.
+    /// The sum of their `refund`, as shown to the holder.
     pub refund: ExpectedPrice,
     /// The same for their `refund_credit`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_credit: Option<ExpectedPrice>,
 }
 
-/// What holders may do with their tickets. Without these rules, they can pass them on, and only the organizer returns them.
+/// Rules for transfers, returns and resale. Without them, holders can transfer tickets, and only the organizer can refund them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AfterSaleRules {
-    /// Whether a ticket can be given to another person.
+    /// Whether tickets can be transferred.
     #[serde(default = "yes")]
     #[schema(default = true)]
     pub pass_on: bool,
-    /// Null: only the organizer returns tickets.
+    /// Null: only the organizer can refund tickets.
     #[serde(default)]
     pub returns: Option<ReturnRules>,
-    /// How buyers sell tickets on: the seat is for sale, and the price returns to them when somebody has bought it. Null: they do not.
+    /// Resale: the seat is offered for sale, and the holder is refunded when it is sold. Null: resale is disabled.
     #[serde(default)]
     pub resale: Option<ReturnRules>,
-    /// When all of that ends, RFC 3339. Null: transfers end when a ticket is used, resales an hour before the doors open, and returns as
-    /// `returns_end_at` says.
+    /// When transfers, returns and resale end, RFC 3339. Null: transfers end when a ticket is used, resale an hour before the doors open,
+    /// and returns according to `returns_end_at`.
     #[serde(default)]
     #[schema(format = "date-time")]
     pub ends_at: Option<String>,
@@ -266,7 +266,7 @@ pub struct AfterSaleRules {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub returns_end_at: Option<String>,
-    /// Rules that the law of this place forbids are refused.
+    /// Rules that the law of this jurisdiction forbids are refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub law: Option<Jurisdiction>,
 }
@@ -289,14 +289,14 @@ impl AfterSaleRules {
     }
 }
 
-/// What goes back to buyers.
+/// Refund terms for buyers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReturnRules {
     /// The part of the price that the organizer keeps, in basis points: 1000 is 10 %.
     #[schema(minimum = 0, maximum = 10000)]
     pub kept: u16,
-    /// The rest becomes credit for other events of the organizer, and no money goes back. Not for `resale`.
+    /// The rest is granted as credit for other events of the organizer, and no money is refunded. Not for `resale`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub as_credit: bool,
@@ -325,7 +325,7 @@ pub fn yes() -> bool {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReseatingRequest {
-    /// Seats that are no longer used. None of them is proposed to anybody.
+    /// Seats to vacate. None of them is proposed as a replacement.
     #[schema(min_items = 1, max_items = 5000)]
     pub seats: Vec<String>,
 }
@@ -334,9 +334,9 @@ pub struct ReseatingRequest {
 pub struct ReseatingView {
     /// Paid orders with tickets for these seats, in the order of the seats.
     pub orders: Vec<ReseatedOrder>,
-    /// Reservations of the box office that nobody has paid yet. They stay where they are: free them, and reserve other seats.
+    /// Unpaid reservations of the box office. They are not moved: release them, and reserve other seats.
     pub reservations: Vec<KeptOrder>,
-    /// Seats that people are paying for online. They become free, or have to be asked for again in some minutes.
+    /// Seats that online buyers are paying for. They become available, or need another request in a few minutes.
     #[schema(minimum = 0, maximum = 5000)]
     pub unpaid: usize,
 }
@@ -347,22 +347,22 @@ pub struct KeptOrder {
     pub number: String,
     /// As in `orders`.
     pub name: Option<String>,
-    /// Those of the named seats that it has.
+    /// The requested seats that belong to this order.
     pub seats: Vec<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReseatedOrder {
     pub order_id: String,
-    /// The order's name for people, as in mails and on tickets.
+    /// The order number, as printed in emails and on tickets.
     pub number: String,
-    /// The buyer's name, or else the address; null without an account, or if the caller may not find people.
+    /// The buyer's name, or else the email address; null without an account, or if the caller lacks the right `people`.
     pub name: Option<String>,
     /// The tickets for the named seats, and no others.
     pub tickets: Vec<ReseatedTicket>,
-    /// Whether all new seats are side by side.
+    /// Whether all new seats are adjacent.
     pub together: bool,
-    /// Why there is no proposal, as a refusal of the move would say: `NOT_ENOUGH_SEATS` or `TICKET_USED`.
+    /// The error code that explains why there is no proposal: `NOT_ENOUGH_SEATS` or `TICKET_USED`.
     pub error: Option<Cow<'static, str>>,
 }
 

@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TokenRequest {
-    /// Anything that tells people apart, 1 to 200 characters.
+    /// Any text that identifies the person, 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200)]
     pub subject: String,
     /// `buyer`, `organizer`, `operator` or `gate`.

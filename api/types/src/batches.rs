@@ -17,7 +17,7 @@ pub const TICKETS_PER_GUEST_MAX: usize = ledger::limits::SEATS_PER_LEG_MAX;
 pub const DATES_MAX: usize = 60;
 pub const KEY_CHARS_MAX: usize = 255;
 
-/// `done`; `refused`: `refusal` says why; `unfinished`: the time ran out or the outcome is not known, so repeat the request.
+/// `done`; `refused`: see `refusal`; `unfinished`: the request timed out or the outcome is unknown, so repeat it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ItemStatus {
@@ -26,7 +26,7 @@ pub enum ItemStatus {
     Unfinished,
 }
 
-/// The refusal of one item of a batch, with the members of a problem document.
+/// The refusal of one item of a batch, with the fields of a problem document.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ItemRefusal {
     /// The HTTP status with which a request for this item alone is refused.
@@ -65,7 +65,7 @@ impl ItemRefusal {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReseatingApplyRequest {
-    /// Seats that are no longer used. They are blocked before any order is moved.
+    /// Seats to vacate. They are blocked before any order is moved.
     #[schema(min_items = 1, max_items = 5000)]
     pub seats: Vec<String>,
     /// Each order at most once.
@@ -118,7 +118,7 @@ pub struct GuestListRequest {
     #[serde(default)]
     #[schema(max_items = 2000)]
     pub sections: Vec<String>,
-    /// `en` or `de`, of the emails.
+    /// Language of the emails: `en` or `de`.
     #[serde(default)]
     pub language: Language,
     /// Requests of one caller with the same value share their orders. So a later one can add guests at the end of the list. By default
@@ -173,10 +173,10 @@ pub struct GuestOrderResult {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesRequest {
-    /// When the copies begin, RFC 3339, each date once. All other times keep their distance to the beginning.
+    /// Start times of the copies, RFC 3339, without duplicates. All other times keep their offset from the start.
     #[schema(min_items = 1, max_items = 60)]
     pub dates: Vec<String>,
-    /// When all their sales open, RFC 3339. By default as long before each date as the sale of the copied event.
+    /// When all their sales open, RFC 3339. By default, each has the same offset from its start as in the copied event.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub opens_at: Option<String>,

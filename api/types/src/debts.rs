@@ -10,10 +10,9 @@ use crate::orders::{ExpectedPrice, Price};
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PayoutRequest {
-    /// All that is owed for the order (`money.owed`). If it is another amount now, nothing is recorded, and the answer is
-    /// `PRICE_CHANGED`.
+    /// The whole debt of the order (`money.owed`). If it has changed, nothing is recorded, and the answer is `PRICE_CHANGED`.
     pub amount: ExpectedPrice,
-    /// Absent: each part is paid out the way it came, and an online payment by transfer.
+    /// Absent: each part is paid out with its original payment method, and an online payment by bank transfer.
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
@@ -34,7 +33,7 @@ pub struct DebtList {
     pub more: bool,
 }
 
-/// What is owed for one order.
+/// The debt of one order.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct DebtView {
     pub order_id: String,

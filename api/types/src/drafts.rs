@@ -15,7 +15,7 @@ pub struct DraftView {
     pub changed_at: String,
     /// The `Idempotency-Key` with which `event` is sent to `POST /api/v1/events` to publish it.
     pub publish_key: String,
-    /// Fields of `POST /api/v1/events`, as far as they are known.
+    /// The fields of `POST /api/v1/events` that have been entered.
     #[schema(value_type = Object)]
     pub event: Value,
 }
@@ -39,7 +39,7 @@ pub struct DraftList {
     pub drafts: Vec<DraftSummary>,
 }
 
-/// An empty request begins an empty draft.
+/// An empty request creates an empty draft.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewDraft {
@@ -47,14 +47,14 @@ pub struct NewDraft {
     #[schema(value_type = Option<Object>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<Value>,
-    /// Id of one of the caller's events, of which the draft is a copy. In the place of `event`.
+    /// Id of one of the caller's events to copy, instead of `event`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub copy_of: Option<String>,
-    /// With `copy_of`: when the new event begins, RFC 3339. All other times keep their distance to it.
+    /// With `copy_of`: when the new event begins, RFC 3339. All other times keep their offset from it.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_at: Option<String>,
-    /// With `copy_of`: when its sale opens, RFC 3339. By default as long before the beginning as that of the copied event.
+    /// With `copy_of`: when its sale opens, RFC 3339. By default, it has the same offset from the start as in the copied event.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub opens_at: Option<String>,
@@ -66,7 +66,7 @@ pub struct SavedDraft {
     /// The revision that was read and is replaced.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     pub revision: u64,
-    /// Fields of `POST /api/v1/events`, in the place of all earlier ones.
+    /// Fields of `POST /api/v1/events`. They replace all earlier ones.
     #[schema(value_type = Object)]
     pub event: Value,
 }
@@ -81,7 +81,7 @@ pub struct DeleteQuery {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PublishRequest {
-    /// The revision that was reviewed. Another one is not published.
+    /// The revision that was reviewed. Any other revision is refused.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     pub revision: u64,
 }

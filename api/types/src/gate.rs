@@ -17,13 +17,13 @@ pub struct Attendance {
     /// Valid tickets, those that another system has sold included.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub tickets: u64,
-    /// Valid tickets with which nobody has come yet.
+    /// Valid tickets that have not been scanned yet.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub missing: u64,
     pub doors: Vec<DoorCount>,
-    /// People who came in, by minute.
+    /// Entries by minute.
     pub arrivals: Vec<Arrivals>,
-    /// Tickets with which more people came in than they admit.
+    /// Tickets that were used for more entries than they allow.
     pub clashes: Vec<Clash>,
 }
 
@@ -49,7 +49,7 @@ pub struct Clash {
 pub struct Entry {
     pub at: String,
     pub door: String,
-    /// Whether the ticket did not admit this person.
+    /// Whether the ticket was not valid for this entry.
     pub is_clash: bool,
 }
 
@@ -71,16 +71,16 @@ pub struct Attendee {
     pub ticket_id: String,
     /// Null if another system has sold the ticket.
     pub order_id: Option<String>,
-    /// The e-mail address if the buyer has given no name.
+    /// The email address if the buyer has given no name.
     pub name: Option<String>,
-    /// As on the chair, for example `F 12`. Null in a standing section.
+    /// The seat's label, for example `F 12`. Null in a standing section.
     pub seat: Option<String>,
     /// The part of the hall.
     pub section: Option<String>,
     pub ticket_type: Option<String>,
-    /// The last letters of the code, to compare with a ticket on paper.
+    /// The last characters of the code, for comparison with a printed ticket.
     pub code_end: String,
-    /// When the ticket was used first.
+    /// When the ticket was first used.
     pub came_at: Option<String>,
     pub door: Option<String>,
 }
@@ -101,14 +101,14 @@ pub struct ChangesAnswer {
     pub cursor: String,
     /// Whether there are more changes already.
     pub more: bool,
-    /// Another one than in `GET /api/v1/gate/event`: load that again.
+    /// If it differs from `version` of `GET /api/v1/gate/event`, load the event again.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub event_version: u64,
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub people_in: u32,
     pub doors: Vec<DoorCount>,
-    /// Hash of a ticket, what it is now, and for used ones the door and the time in seconds since 1970. The fifth value
-    /// of a sold one is its link, if it has one.
+    /// Hash of a ticket, its new state, and for used ones the door and the time in seconds since 1970. The fifth value of a sold one is its
+    /// link, if it has one.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub changes: Vec<Value>,
 }
@@ -116,12 +116,12 @@ pub struct ChangesAnswer {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct DoorCount {
     pub name: String,
-    /// Scans that have admitted somebody.
+    /// Scans that admitted a person.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub entered: u32,
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub left: u32,
-    /// People who came in with a ticket that was used before or not valid, because the door had no connection.
+    /// Entries with a used or invalid ticket while the door was offline.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub clashes: u32,
 }
@@ -131,14 +131,14 @@ pub struct DoorCount {
 pub struct DeviceRequest {
     #[schema(max_length = 1000)]
     pub setup_code: String,
-    /// 32 random bytes that the phone has chosen, in hexadecimal digits. With the same ones the request can be repeated.
+    /// 32 random bytes that the scanner has chosen, in hexadecimal. The request can be repeated with the same value.
     #[schema(pattern = "^[0-9a-f]{64}$")]
     pub device: String,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct DeviceAnswer {
-    /// The phone's key, to send as a bearer token.
+    /// The scanner's key, to be sent as a bearer token.
     pub token: String,
     pub event_id: String,
     pub door: String,
@@ -167,9 +167,9 @@ pub struct GateEvent {
     pub doors_at: Option<String>,
     pub ends_at: Option<String>,
     pub time_zone: Option<String>,
-    /// The server's time, because phones can be wrong.
+    /// The server's time, because the scanner's clock can be wrong.
     pub now: String,
-    /// When the caller's key ends.
+    /// When the caller's key expires.
     pub until: String,
     /// The caller's door.
     pub door: String,
@@ -178,13 +178,13 @@ pub struct GateEvent {
     /// Names of the doors that also refuse the sections that no rule names. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub exclusive_doors: Vec<String>,
-    /// Whether people who have left may come in again.
+    /// Whether re-entry with the same ticket is allowed.
     pub re_entry: bool,
     /// Names of the sections, by their number in codes.
     pub sections: Vec<String>,
     /// Keys that verify codes without a connection.
     pub keys: Vec<PublishedKey>,
-    /// If codes change, the key of the digits behind them.
+    /// For changing codes: the key of their digit suffix.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code_key: Option<String>,
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
@@ -211,7 +211,7 @@ pub struct OtherEventDate {
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct Holder {
-    /// As on the chair, for example `F 12`. Absent in a standing section.
+    /// The seat's label, for example `F 12`. Absent in a standing section.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seat: Option<String>,
     /// The part of the hall.
@@ -220,14 +220,14 @@ pub struct Holder {
     /// The door of the hall that is nearest to the seat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub entrance: Option<String>,
-    /// Who will use the ticket if that was asked, or else the buyer's name. Absent if there is none.
+    /// The attendee's name if it was asked for, or else the buyer's name. Absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
 }
 
-/// All tickets of an event. `docs/integrators/scanners.md` says how a scanned code opens its details.
+/// All tickets of an event. `docs/integrators/scanners.md` describes how a scanned code decrypts its details.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct TicketsDocument {
     /// For `GET /api/v1/gate/changes`.
@@ -239,7 +239,7 @@ pub struct TicketsDocument {
     /// 8 bytes for each row, by which tokens and earlier QR codes find it; zeros if it has none.
     pub links: String,
     pub details: String,
-    /// Row, what the ticket is, and for used ones the door and the time in seconds since 1970.
+    /// Row, state of the ticket, and for used ones the door and the time in seconds since 1970.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub states: Vec<Value>,
 }
@@ -265,7 +265,7 @@ pub struct ScannerView {
     pub created_at: String,
     /// Time of its latest request, up to about a minute too early. Null if none is recorded, as below cluster version 5.
     pub last_contact_at: Option<String>,
-    /// Null for a key without an end.
+    /// Null for a key that does not expire.
     pub until: Option<String>,
 }
 
@@ -292,13 +292,13 @@ pub struct ScanRequest {
     pub scan_id: String,
     #[serde(default)]
     pub kind: ScanKind,
-    /// Everything that the scanner has read, or what somebody has typed.
+    /// The complete scanned or typed code.
     #[schema(max_length = 2000)]
     pub code: String,
     /// When it was scanned, RFC 3339.
     #[schema(format = "date-time")]
     pub at: String,
-    /// The door could not ask and has decided by itself: the person is in, or out. It is recorded in any case.
+    /// Whether the scanner decided offline to let the person in or out. Such a scan is always recorded.
     #[serde(default)]
     pub offline: bool,
     /// For the kind `undo`: the scan that no longer counts.
@@ -319,7 +319,7 @@ pub enum ScanKind {
 pub struct ScansAnswer {
     /// In the order of the request.
     pub results: Vec<ScanView>,
-    /// At all doors together.
+    /// Total over all doors.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub people_in: u32,
 }
@@ -328,9 +328,9 @@ pub struct ScansAnswer {
 pub struct ScanView {
     pub scan_id: String,
     /// `admitted`, `left`, `undone`, `already_in`, `clash`, `copied`, `wrong_door`, `too_early`, `too_late`, `void`, `renewed`,
-    /// `other_event`, `unknown` or `not_inside`. `copied`: the code has to change, and this one is older than two minutes.
+    /// `other_event`, `unknown` or `not_inside`. `copied`: a changing code is older than two minutes.
     pub result: Cow<'static, str>,
-    /// Where the ticket was used first.
+    /// The door at which the ticket was first used.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first_door: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -376,9 +376,9 @@ pub struct FoundTicket {
     pub seat: Option<String>,
     pub section: Option<String>,
     pub ticket_type: Option<String>,
-    /// To scan the ticket with.
+    /// The code to send in a scan of this ticket.
     pub code: String,
-    /// When the ticket was used first.
+    /// When the ticket was first used.
     pub first_at: Option<String>,
     pub first_door: Option<String>,
     /// Whether the holder has gone out since.
@@ -388,7 +388,7 @@ pub struct FoundTicket {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetupRequest {
-    /// As in `Door 2`. Rules for doors (`about.doors` of the event) apply to the door with the same name.
+    /// For example `Door 2`. Rules for doors (`about.doors` of the event) apply to the door with the same name.
     #[schema(max_length = 64)]
     pub door: String,
 }
@@ -398,21 +398,22 @@ pub struct SetupAnswer {
     pub door: String,
     /// For one phone.
     pub setup_code: String,
-    /// The gate's page with the code. Null if the shop's address is not configured.
+    /// URL of the scanner page, with the code. Null if the shop's URL is not configured.
     pub url: Option<String>,
-    /// A QR code with the address, or with the code alone, as an SVG image.
+    /// A QR code of the URL, or of the code alone, as an SVG image.
     pub qr_svg: String,
-    /// When the code and the phone's key end.
+    /// When the code and the scanner's key expire.
     pub until: String,
 }
 
-/// Without `Debug`, so that it does not get into logs.
+/// The details of an imported ticket.
+// Without `Debug`, so that it does not get into logs.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[schema(as = ImportedTicketDetails)]
 pub struct Details {
     /// The text of the ticket's QR code or barcode.
     pub code: String,
-    /// As on the chair, for example `F 12`.
+    /// The seat's label, for example `F 12`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seat: Option<String>,
     /// The part of the hall.
@@ -431,7 +432,7 @@ pub struct PreviewTicket {
     pub is_void: bool,
 }
 
-/// What was understood of a list.
+/// The result of reading a ticket list.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ImportAnswer {
     /// Tickets that admit their holders.
@@ -442,7 +443,7 @@ pub struct ImportAnswer {
     pub void: u64,
     /// The first ticket of the list.
     pub first: Details,
-    /// What was guessed or left out, as sentences.
+    /// Assumptions and omissions, as English sentences.
     pub notes: Vec<String>,
     /// The first five valid tickets, and the first five void ones.
     pub examples: Vec<PreviewTicket>,

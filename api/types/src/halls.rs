@@ -28,12 +28,12 @@ pub struct ChartCategory {
     /// Prices of an event refer to it.
     pub key: String,
     pub name: String,
-    /// Chairs and standing places.
+    /// Number of seats and general admission places.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub places: u64,
 }
 
-/// What was understood of a hall plan.
+/// The result of reading a hall plan.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ChartAnswer {
     /// Null if the plan was only checked.
@@ -45,7 +45,7 @@ pub struct ChartAnswer {
     pub categories: Vec<ChartCategory>,
     /// The sections of an event in this hall.
     pub sections: Vec<String>,
-    /// What was guessed or left out, as sentences for people who know the hall.
+    /// Assumptions and omissions, as English sentences.
     pub notes: Vec<String>,
     /// For each of the `notes`, an object with a `code` and its values. Later releases can add codes.
     #[serde(default)]
@@ -80,24 +80,24 @@ pub struct PictureAnswer {
     pub picture_id: String,
 }
 
-/// Where a seat is, as people read it in the hall.
+/// The location of a seat, by its labels in the hall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PlaceView {
     /// The part of the hall.
     #[serde(default)]
     #[schema(required = true)]
     pub block: String,
-    /// As painted in the hall.
+    /// The row's label in the hall.
     #[serde(default)]
     #[schema(required = true)]
     pub row_label: String,
-    /// As painted on the chair.
+    /// The seat's label in the hall.
     #[serde(default)]
     #[schema(required = true)]
     pub seat_label: String,
-    /// The door through which people reach the seat; null if it is not known.
+    /// The door that leads to the seat; null if it is not known.
     pub entrance: Option<String>,
-    /// `wheelchair`, `companion`, `restricted_view` and other features of the chair.
+    /// `wheelchair`, `companion`, `restricted_view` and other features of the seat.
     #[serde(default)]
     #[schema(required = true)]
     pub features: Vec<Cow<'static, str>>,

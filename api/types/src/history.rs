@@ -98,10 +98,10 @@ pub struct TicketSummary {
     pub seat_id: Option<String>,
     /// Null in a standing section.
     pub place: Option<PlaceView>,
-    /// `valid`, `void`, or `passed_on` if it belongs to somebody else now.
+    /// `valid`, `void`, or `passed_on` if it was transferred.
     pub status: Cow<'static, str>,
-    /// What can be typed at the door instead of scanning the code. It changes when the ticket gets a new code, and is empty for one that
-    /// was passed on, or that the holder gets later. Where codes change on phones, digits follow it (`changing_code` of the ticket).
+    /// The code that can be typed at the door instead of scanning. It changes when the ticket gets a new code, and is empty for a
+    /// transferred ticket and until a delayed delivery. With changing codes, digits follow it (`changing_code` of the ticket).
     pub short_code: String,
     /// When the holder gets the code. Absent if they have it.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -8,8 +8,8 @@ use utoipa::ToSchema;
 
 use crate::receipts::Tax;
 
-/// What a house says about itself, in place of the shop. Absent fields are not set, or stay as they are when the house is changed. An
-/// empty text removes one.
+/// The organizer profile of a house, which replaces the shop's branding. Absent fields are not set, or stay unchanged when the house is
+/// changed. An empty string removes a field.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Face {
@@ -19,34 +19,34 @@ pub struct Face {
     /// Id of a picture, see `POST /api/v1/pictures`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub logo: Option<String>,
-    /// As in `#1b5e7a`. Text on it is black or white, whichever is read more easily.
+    /// For example `#1b5e7a`. Text on it is black or white, whichever has more contrast.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub colour: Option<String>,
-    /// Who is responsible: a text, or the address of a page. Paragraphs are separated by empty lines.
+    /// The legal notice: a text or a URL. Paragraphs are separated by empty lines.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub imprint: Option<String>,
-    /// What happens to personal data, like `imprint`.
+    /// The privacy policy, in the format of `imprint`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub privacy: Option<String>,
-    /// Like `imprint`.
+    /// The terms and conditions, in the format of `imprint`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub terms: Option<String>,
-    /// Where to ask: an e-mail address, a text, or the address of a page.
+    /// Contact details: an email address, a text or a URL.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub contact: Option<String>,
-    /// The sender's name in mails about orders.
+    /// The sender's name in emails about orders.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub sender: Option<String>,
-    /// The e-mail address to which people answer these mails.
+    /// The reply-to address of these emails.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 254)]
     pub reply_to: Option<String>,
-    /// Where customers pay by bank transfer, as printed on pro forma invoices.
+    /// Bank details for transfers, as printed on pro forma invoices.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub bank_details: Option<String>,
@@ -74,7 +74,7 @@ pub struct MemberView {
     pub member_id: String,
     /// Null for a program, and if the person has deleted their data.
     pub email: Option<String>,
-    /// Of a program, and of whoever has founded the house.
+    /// Set for a program, and for the founder of the house.
     pub name: Option<String>,
     /// `everything`, `sale`, `box_office`, `gate` or `numbers`.
     pub role: String,
@@ -82,7 +82,7 @@ pub struct MemberView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub events: Option<Vec<String>>,
-    /// Every change adds 1; 0 for somebody who is alone in the house.
+    /// Every change adds 1; 0 for the only member of a house.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     /// Whether it is the caller.
@@ -105,7 +105,7 @@ pub struct InvitationRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub events: Option<Vec<String>>,
-    /// Language of the mail to somebody who has not signed in before.
+    /// Language of the email if the invited person has not signed in before.
     #[serde(default)]
     pub language: Language,
 }
@@ -123,7 +123,7 @@ pub struct MemberChange {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub all_events: bool,
-    /// The revision that was read. The change is refused if somebody else has changed the member since.
+    /// The revision that was read. The change is refused if the member has changed since.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub revision: Option<u64>,
@@ -134,19 +134,19 @@ pub struct HouseView {
     pub house_id: String,
     /// The caller's role: `everything`, `sale`, `box_office`, `gate` or `numbers`.
     pub role: String,
-    /// What the caller may do: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`.
+    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`.
     pub may: Vec<String>,
     /// Whether the caller is a member who is limited to certain events. `may` then applies only to those.
     #[serde(default)]
     pub limited: bool,
-    /// Every change adds 1; 0 if the house says nothing about itself.
+    /// Every change adds 1; 0 if the house has no profile.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
     /// The seller and the tax with which new events and drafts start. Absent if the house has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
-    /// All houses of the caller. The first one is meant by requests without the header `Usher-House`.
+    /// All houses of the caller. The first one is the default for requests without the header `Usher-House`.
     pub houses: Vec<HouseSummary>,
 }
 
@@ -177,13 +177,13 @@ pub struct ShowQuery {
     pub event_id: Option<String>,
 }
 
-/// The house that runs an event, with the addresses of its legal pages. Those that begin with `/` are pages of this shop.
+/// The house that runs an event, with the URLs of its legal pages. Those that begin with `/` are pages of this shop.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PublicHouse {
     pub name: Option<String>,
     /// Id of a picture.
     pub logo: Option<String>,
-    /// As in `#1b5e7a`.
+    /// For example `#1b5e7a`.
     pub colour: Option<String>,
     pub imprint: Option<String>,
     pub privacy: Option<String>,
@@ -191,7 +191,7 @@ pub struct PublicHouse {
     pub contact: Option<String>,
 }
 
-/// What the house of an event says about itself: texts, or addresses of pages.
+/// The profile and legal texts of an event's house: texts or URLs.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct HouseTexts {
     pub name: Option<String>,

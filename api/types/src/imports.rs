@@ -12,7 +12,7 @@ pub const GUEST_FILE_BYTES_MAX: usize = 2 << 20;
 #[serde(default, deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ImportQuery {
-    /// Only reads the list. A guest list is always only read.
+    /// Dry run: only reads the list. Always the case for a guest list.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub check: bool,
     /// A guest list was typed into a form. Unless it has a header or tabs, commas do not separate columns.
@@ -113,11 +113,11 @@ pub struct ListPreview {
     pub header_line: u64,
     /// The query numbers them from 1. Columns of a workbook that are entirely empty are left out.
     pub columns: Vec<PreviewColumn>,
-    /// What was assumed or left out.
+    /// Assumptions and omissions.
     pub notes: Vec<ListFinding>,
     /// The first reasons why the list cannot be used.
     pub faults: Vec<ListFinding>,
-    /// Doubts that do not stop the import. Each is gone once the query answers it.
+    /// Ambiguities that do not stop the import. Each disappears once the query resolves it.
     #[serde(default)]
     pub questions: Vec<ListFinding>,
     /// Names in a guest list that may stand for several people.

@@ -10,24 +10,24 @@ use utoipa::ToSchema;
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewLetter {
-    /// Ids of your events. Somebody who has tickets for several of them gets one mail.
+    /// Ids of your events. A holder of tickets for several of them gets one email.
     #[schema(min_items = 1, max_items = 60)]
     pub events: Vec<String>,
-    /// Only people with tickets for this part of the hall.
+    /// Only holders of tickets for this part of the hall.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub block: Option<String>,
-    /// Only people with tickets of this price category.
+    /// Only holders of tickets of this price category.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
-    /// Only people with tickets of this type.
+    /// Only holders of tickets of this type.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
     #[schema(min_length = 1, max_length = 200)]
     pub subject: String,
-    /// Plain text. Empty lines begin paragraphs, and addresses of web pages become links.
+    /// Plain text. Empty lines separate paragraphs, and URLs become links.
     #[schema(min_length = 1, max_length = 10000)]
     pub text: String,
 }
@@ -47,13 +47,13 @@ pub struct LettersQuery {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct LetterList {
-    /// The newest first.
+    /// Newest first.
     pub letters: Vec<LetterView>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct LetterView {
-    /// Null if the letter was only checked.
+    /// Null for a dry run.
     pub letter_id: Option<String>,
     /// Ids of the events.
     pub events: Vec<String>,
@@ -62,18 +62,18 @@ pub struct LetterView {
     pub ticket_type: Option<String>,
     pub subject: String,
     pub text: String,
-    /// When it was written; null if it was only checked.
+    /// When it was created; null for a dry run.
     pub at: Option<String>,
     /// Recipients, each with one address.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub people: u32,
-    /// Recipients whose mail the mail server has accepted.
+    /// Recipients whose email the mail server has accepted.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub sent: u32,
     /// Recipients who cannot be reached.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub missed: u32,
-    /// The complete mail as plain text, in English and in German.
+    /// The complete email as plain text, in English and in German.
     pub mails: Vec<WrittenView>,
 }
 

@@ -9,11 +9,11 @@ use utoipa::{IntoParams, ToSchema};
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = ListColumn)]
 pub struct Column {
-    /// For programs. Those of questions are the ids of the questions.
+    /// Machine-readable id. The column of a question has the question's id.
     pub id: String,
-    /// For people, in the language of the request.
+    /// Display name, in the language of the request.
     pub name: String,
-    /// `text`, `number`, `amount` (as in `68.50`), `time` (as in `2027-03-05 19:30:00`, at the place of the event) or `day`.
+    /// `text`, `number`, `amount` (such as `68.50`), `time` (such as `2027-03-05 19:30:00`, in the venue's time zone) or `day`.
     pub kind: Cow<'static, str>,
     #[serde(skip)]
     pub letters: usize,
@@ -38,58 +38,58 @@ impl Column {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ListQuery {
-    /// ids of 1 to 60 of your events, separated by commas
+    /// Ids of 1 to 60 of your events, separated by commas.
     #[param(
         pattern = "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(,[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}){0,59}$"
     )]
     pub events: String,
-    /// first day of the orders, at the place of the event
+    /// First order date, in the venue's time zone.
     #[param(format = "date")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
-    /// last day of the orders
+    /// Last order date.
     #[param(format = "date")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// name of a category of the hall, or of a section of an event without a hall plan
+    /// Name of a category of the hall, or of a section of an event without a hall plan.
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
-    /// name of a part of the hall
+    /// Name of a part of the hall.
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub block: Option<String>,
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_type: Option<String>,
-    /// of orders: paid and refunded ones unless given; `open` ones are reserved or being paid
+    /// For orders. The default is paid and refunded ones; `open` ones are reserved or being paid.
     #[param(pattern = "^(paid|refunded|open)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<String>,
-    /// of attendees: whether their ticket was used
+    /// For attendees: whether their ticket was used.
     #[param(pattern = "^(yes|no)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub checked_in: Option<String>,
-    /// beginnings of words in names and e-mail addresses, or the number of an order
+    /// Beginnings of words in names and email addresses, or an order number.
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// of attendees: by seat, or by last name
+    /// Sort order of attendees: by seat, or by last name.
     #[param(pattern = "^(seat|name)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order: Option<String>,
-    /// leaves out the e-mail addresses
+    /// Omits the email addresses.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub without_email: Option<bool>,
-    /// json, or a spreadsheet: xlsx, or CSV for programs in English (en) or German (de)
+    /// `json`, `xlsx`, or CSV for spreadsheet programs in English (`en`) or German (`de`).
     #[param(pattern = "^(json|xlsx|en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
-    /// of the columns' names
+    /// Language of the column names.
     #[param(pattern = "^(en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
-    /// most lines in JSON, 50 unless given. Answers with more than 100 lines stand in the audit log, as all files do
+    /// Maximum number of lines in JSON; 50 by default. Answers with more than 100 lines are recorded in the audit log, as are all files.
     #[param(minimum = 0, maximum = 10000, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
@@ -98,10 +98,10 @@ pub struct ListQuery {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ListView {
     pub columns: Vec<Column>,
-    /// A cell for each column: a number for `number`, and a text otherwise. Cells without content are empty texts.
+    /// A cell for each column: a number for `number`, and a string otherwise. Empty cells are empty strings.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub lines: Vec<Vec<Value>>,
-    /// The same for all lines, also for those that are not in the answer; one for each currency.
+    /// Totals over all lines, including those that are not in the answer; one for each currency.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub sums: Vec<Vec<Value>>,
     /// Number of all lines.

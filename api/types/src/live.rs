@@ -22,14 +22,14 @@ pub enum AttentionKind {
     MailsWait,
 }
 
-/// One thing that needs attention. A kind appears at most once.
+/// An alert. Each kind appears at most once.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct AttentionView {
-    /// `not_ready`: this node cannot sell now, see `GET /readyz`. `draw_waits`: the value that decides the draw is missing, so
-    /// nobody is admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`,
-    /// `refunds_wait`: money has not reached its buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were
-    /// bought more than ten minutes ago, and the mail server has not accepted them. `payouts_owed`: the box office has to pay out
-    /// refunds. `chargebacks`: banks have taken back payments after disputes that are open or lost.
+    /// `not_ready`: this node cannot sell now, see `GET /readyz`. `draw_waits`: the value that decides the draw is missing, so no buyer is
+    /// admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`, `refunds_wait`:
+    /// refunds have not reached their buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were bought more than ten
+    /// minutes ago, and the mail server has not accepted them. `payouts_owed`: the box office has to pay out refunds. `chargebacks`: banks
+    /// have reversed payments after disputes that are open or lost.
     #[schema(value_type = String)]
     pub kind: AttentionKind,
     /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders.
@@ -45,7 +45,7 @@ pub struct LiveSale {
     pub name: String,
     /// When the figures were read.
     pub at: String,
-    /// They contain everything that had happened this many milliseconds before `at`.
+    /// The figures include all changes up to this many milliseconds before `at`.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub age_ms: u64,
     /// When the event begins; null if it is not known.
@@ -59,7 +59,7 @@ pub struct LiveSale {
     pub sale: Cow<'static, str>,
     /// ISO 4217.
     pub currency: String,
-    /// Money that was taken and not returned, in minor units. 0 if chargebacks have made it a loss.
+    /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub income: u64,
     pub counts: CountsView,
@@ -68,15 +68,15 @@ pub struct LiveSale {
     pub paying: u64,
     /// The price zones, the best one first.
     pub categories: Vec<CategoryView>,
-    /// Days on which tickets were bought that are valid now, the latest first.
+    /// Valid tickets by day of purchase, latest first.
     pub days: Vec<DayView>,
     /// Valid tickets that were bought in each of the last 60 minutes, the present one last.
     pub by_minute: Vec<u32>,
-    /// When the last ticket will probably be sold; null if that cannot be said yet.
+    /// Estimated time at which the event sells out; null if there is no estimate yet.
     pub sold_out: Option<SpanView>,
     /// Null without a waiting room.
     pub queue: Option<LiveQueueView>,
-    /// What somebody has to look at; empty if all is well.
+    /// Alerts; empty if there are none.
     pub attention: Vec<AttentionView>,
 }
 
@@ -99,7 +99,7 @@ pub struct CategoryView {
     pub counts: CountsView,
 }
 
-/// Valid tickets by the day at the venue on which they were bought.
+/// Valid tickets by day of purchase, in the venue's time zone.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct DayView {
     #[schema(format = "date")]
@@ -113,7 +113,7 @@ pub struct DayView {
     pub by_category: Vec<u32>,
 }
 
-/// The earliest and the latest time that are likely.
+/// The earliest and the latest likely time.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SpanView {
     pub from: String,
@@ -124,15 +124,15 @@ pub struct SpanView {
 pub struct LiveQueueView {
     /// `lobby`, `drawing`, `open`, `paused`, `sold_out` or `closed`.
     pub state: Cow<'static, str>,
-    /// People who wait for their turn.
+    /// Buyers who are waiting.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub waiting: u64,
-    /// People whose turn has come.
+    /// Buyers who have been admitted.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub admitted: u64,
-    /// People admitted a minute, at most.
+    /// Maximum number of buyers admitted per minute.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
-    /// When everybody who waits now will have been admitted; null if that cannot be said yet.
+    /// Estimated time by which all waiting buyers are admitted; null if there is no estimate yet.
     pub empty: Option<SpanView>,
 }

@@ -12,11 +12,11 @@ use crate::reserve::{BestAvailable, StandingWant};
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BlockingRequest {
-    /// Seats that nobody can buy any more. Those that somebody has are taken out of the sale when they become free.
+    /// Seats to block. Held or sold seats are blocked when they become available.
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub block: Vec<String>,
-    /// Seats that are for sale again.
+    /// Seats to unblock.
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub release: Vec<String>,
@@ -33,13 +33,13 @@ pub struct BlockingAnswer {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct EndedReservation {
     pub order_id: String,
-    /// The order's name for people, as in emails.
+    /// The order number, as printed in emails.
     pub number: String,
     /// Null if the customer gave none, or was erased.
     pub name: Option<String>,
     /// Where the email about the cancellation goes. Null: the customer gets none.
     pub email: Option<String>,
-    /// As on the chairs, for example `F 12, F 13`.
+    /// The seats' labels, for example `F 12, F 13`.
     pub seats: String,
     /// The box office's notes about the order, oldest first.
     pub notes: Vec<String>,
@@ -50,7 +50,7 @@ pub struct EndedReservation {
 pub struct OfficeRequest {
     #[schema(format = "uuid")]
     pub event_id: String,
-    /// Numbered seats, also those that are held back.
+    /// Numbered seats, including blocked ones.
     #[serde(default)]
     #[schema(max_items = 64)]
     pub seat_ids: Vec<String>,
@@ -58,10 +58,11 @@ pub struct OfficeRequest {
     #[serde(default)]
     #[schema(max_items = 8)]
     pub general_admission: Vec<StandingWant>,
-    /// Or the best free seats.
+    /// Alternatively, the best available seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub best_available: Option<BestAvailable>,
-    /// Or the seats of this unpaid order of the box office, which is cancelled. The new order has the ordinary prices, and no `names`.
+    /// Alternatively, the seats of this unpaid order of the box office, which is cancelled. The new order has the ordinary prices, and no
+    /// `names`.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
@@ -73,14 +74,14 @@ pub struct OfficeRequest {
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Who will use the tickets, in the order of `seats` of the answer. The names stand on the tickets and on the lists of the doors.
+    /// Names of the attendees, in the order of `seats` of the answer. They are printed on the tickets and on the door lists.
     #[serde(default)]
     #[schema(max_items = 64)]
     pub names: Vec<String>,
-    /// `en` or `de`, of the mails.
+    /// Language of the emails: `en` or `de`.
     #[serde(default)]
     pub language: Language,
-    /// Until when the seats are kept without a payment, RFC 3339, at most 45 days. By default ten minutes.
+    /// Payment deadline, RFC 3339, at most 45 days. By default ten minutes.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
@@ -95,7 +96,7 @@ pub struct FindQuery {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct FoundOrders {
-    /// Those of the next events first, and past ones at the end. Without a text, the latest first.
+    /// Orders of upcoming events first, and those of past ones last. Without a search text, the latest first.
     pub orders: Vec<FoundOrder>,
     /// Whether there are more.
     pub more: bool,
@@ -104,7 +105,7 @@ pub struct FoundOrders {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct FoundOrder {
     pub order_id: String,
-    /// The order's name for people, as in mails and on tickets.
+    /// The order number, as printed in emails and on tickets.
     pub number: String,
     pub event_id: String,
     pub event: String,
@@ -121,9 +122,9 @@ pub struct FoundOrder {
     pub name: Option<String>,
     /// Null if the buyer has no account, or has deleted it.
     pub email: Option<String>,
-    /// People who fit the search, and have tickets of this order from the buyer.
+    /// Recipients of transfers from this order who match the search.
     pub holders: Vec<String>,
-    /// As on the chairs, for example `F 12`, or `2 × Floor` in a standing section.
+    /// The seats' labels, for example `F 12`, or `2 × Floor` in a standing section.
     pub seats: Vec<String>,
     pub price: Price,
 }
@@ -148,17 +149,17 @@ pub struct MailToRequest {
     #[schema(max_length = 254)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// `en` or `de`, of the mails to somebody who has no account.
+    /// Language of the emails to a customer without an account: `en` or `de`.
     #[serde(default)]
     pub language: Language,
 }
 
-/// Where the mails about an order go.
+/// The address for emails about an order.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MailToView {
     /// Null if the order has no address at all.
     pub email: Option<String>,
-    /// The address of the buyer's account, to which no mails about this order go; null if there is no other one.
+    /// The address of the buyer's account, which no longer gets emails about this order; null if it is not replaced.
     pub instead_of: Option<String>,
 }
 
@@ -183,7 +184,7 @@ pub struct OfficePayRequest {
     /// `cash`, `card` for a terminal that is not connected to Usher, `transfer`, or `free` for complimentary tickets.
     #[schema(pattern = "^(cash|card|transfer|free)$")]
     pub method: String,
-    /// `price` of the order, as the clerk has seen it.
+    /// `price` of the order, as shown to the clerk.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
 }
@@ -199,14 +200,14 @@ pub struct SplitRequest {
     #[serde(default)]
     #[schema(max_items = 64)]
     pub seats: Vec<bool>,
-    /// Of the person who gets them. Paid tickets need one.
+    /// Email address of the recipient. Required for paid tickets.
     #[schema(max_length = 254)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// `en` or `de`, of the mails.
+    /// Language of the emails: `en` or `de`.
     #[serde(default)]
     pub language: Language,
 }
@@ -225,12 +226,12 @@ pub struct Takings {
     pub takings: Vec<Taken>,
 }
 
-/// What one person has taken in one way.
+/// Takings of one clerk with one payment method.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Taken {
-    /// The person's name or e-mail address; null for programs, and for people who have deleted their account.
+    /// The person's name or email address; null for programs, and for people who have deleted their account.
     pub clerk: Option<String>,
-    /// Tells people apart who have the same name.
+    /// Distinguishes clerks with the same name.
     pub clerk_id: String,
     /// `cash`, `card` or `transfer`.
     pub method: Cow<'static, str>,
@@ -247,7 +248,7 @@ pub struct Taken {
     pub payments: u32,
 }
 
-/// Members that do not apply to the kind are left out.
+/// Fields that do not apply to the kind are left out.
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct HistoryEntry {
     pub at: String,
@@ -259,7 +260,7 @@ pub struct HistoryEntry {
     /// `dispute_won`, `payment_failed`, `type_changed`, `exchanged_to` or `exchanged_from`. There can be others later.
     #[serde(rename = "type")]
     pub kind: Cow<'static, str>,
-    /// Name or e-mail address of the person of the house who did it, or the name of their key.
+    /// Name or email address of the member who did it, or the name of their key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
     /// How the order was reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online`, `credit`, `exchange` or `free`),
@@ -268,10 +269,10 @@ pub struct HistoryEntry {
     pub method: Option<Cow<'static, str>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<Price>,
-    /// Of a receipt, or of what corrects it.
+    /// Number of a receipt or a correction.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
-    /// The place of the ticket that was scanned, for example `F 12`.
+    /// The seat of the scanned ticket, for example `F 12`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub place: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -291,11 +292,11 @@ pub struct OrderHistory {
     /// Oldest first.
     pub history: Vec<HistoryEntry>,
     pub mail_to: MailToView,
-    /// Whether the box office has opened the order, and with it perhaps the buyer's account.
+    /// Whether the box office has created the order, and possibly the buyer's account with it.
     pub by_office: bool,
-    /// Valid tickets that belong to somebody else than the buyer now.
+    /// Valid tickets that the buyer has transferred.
     pub passed_on: Vec<PassedOnTicket>,
-    /// What the box office has to pay out, by the method with which it was paid. Absent without debts.
+    /// Refunds that the box office has to pay out, by original payment method. Absent without debts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub debts: Vec<RefundPart>,
@@ -319,7 +320,7 @@ pub struct RefundLimitsView {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PassedOnTicket {
     pub ticket_id: String,
-    /// The holder's name, or else the address. Null if they have deleted their account.
+    /// The holder's name, or else the email address. Null if they have deleted their account.
     pub holder: Option<String>,
 }
 
@@ -337,9 +338,9 @@ pub struct ClosingsQuery {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ClosingList {
-    /// What the caller has taken and not closed yet, by currency.
+    /// The caller's takings since their last closing, by currency.
     pub open: Vec<OpenTill>,
-    /// Those of all people of the house, the newest first.
+    /// Closings of all members of the house, newest first.
     pub closings: Vec<ClosingView>,
 }
 
@@ -352,35 +353,35 @@ pub struct ClosingRequest {
     /// ISO 4217.
     #[schema(pattern = "^[A-Z]{3}$")]
     pub currency: String,
-    /// What was in the till before the first sale, in minor units.
+    /// The opening float, in minor units.
     #[schema(minimum = 0, maximum = 1000000000000i64)]
     pub opening: u64,
-    /// The cash that is in the till now, in minor units.
+    /// The counted cash, in minor units.
     #[schema(minimum = 0, maximum = 1000000000000i64)]
     pub counted: u64,
-    /// The sum of the card terminal, in minor units.
+    /// The total of the card terminal, in minor units.
     #[schema(minimum = 0, maximum = 1000000000000i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub terminal: Option<u64>,
     #[schema(max_length = 1000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub remark: Option<String>,
-    /// `seen` of the open till that was compared with the money. If it has changed since, nothing is closed.
+    /// `seen` of the open till at the time of counting. If it has changed since, nothing is closed.
     #[schema(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seen: Option<String>,
 }
 
-/// What the caller has taken in one currency since their last closing.
+/// The caller's takings in one currency since their last closing.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OpenTill {
     /// ISO 4217.
     pub currency: String,
-    /// When the caller has closed the till before; null if never.
+    /// Time of the caller's previous closing; null if there is none.
     pub since: Option<String>,
-    /// The till's name then.
+    /// The till's name at that closing.
     pub till: Option<String>,
-    /// The cash that was counted then, in minor units.
+    /// The cash counted at that closing, in minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub left: Option<u64>,
     pub sums: Vec<OpenSum>,
@@ -395,7 +396,7 @@ pub struct OpenSum {
     /// Minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub taken: u64,
-    /// Minor units, of refunds.
+    /// Refunds, in minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub returned: u64,
     /// Number of payments.
@@ -410,20 +411,20 @@ pub struct ClosingView {
     #[schema(minimum = 1, maximum = 4294967295i64)]
     pub number: u32,
     pub at: String,
-    /// The house's time zone at that time, as in `Europe/Berlin`; empty if it had none. Absent in closings of earlier releases.
+    /// The house's time zone at that time, for example `Europe/Berlin`; empty if it had none. Absent in closings of earlier releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
-    /// Name or e-mail address at that time; null for programs, and for people who have deleted their account.
+    /// Name or email address at that time; null for programs, and for people who have deleted their account.
     pub clerk: Option<String>,
-    /// Tells people apart who have the same name.
+    /// Distinguishes clerks with the same name.
     pub clerk_id: String,
     pub till: String,
     /// ISO 4217.
     pub currency: String,
-    /// What was in the till before.
+    /// The opening float.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub opening: u64,
-    /// By way of payment. There is always one for cash.
+    /// By payment method. There is always an entry for cash.
     pub sums: Vec<ClosingSum>,
     pub remark: String,
 }
@@ -439,13 +440,13 @@ pub struct ClosingSum {
     /// Number of payments.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub payments: u32,
-    /// What was taken less what was returned, for cash with the opening money.
+    /// Takings less refunds; for cash, plus the opening float.
     #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]
     pub expected: i64,
-    /// Null if nobody has counted it.
+    /// Null if it was not counted.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub counted: Option<u64>,
-    /// `counted` less `expected`: below 0, money is missing.
+    /// `counted` less `expected`; negative for a shortfall.
     #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]
     pub difference: Option<i64>,
 }

@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 use crate::halls::PlaceView;
 use crate::questions::Question;
 
-/// `price` of an order, as the buyer has seen it.
+/// `price` of an order, as shown to the buyer.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ExpectedPrice {
@@ -30,7 +30,7 @@ pub struct PayRequest {
     #[schema(pattern = "^[!-~]{1,128}$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payment_method: Option<String>,
-    /// `price` of the order, as the buyer has seen it. If the order has another price now, nothing is charged, and the answer is
+    /// `price` of the order, as shown to the buyer. If the order has another price now, nothing is charged, and the answer is
     /// `PRICE_CHANGED`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<ExpectedPrice>,
@@ -38,19 +38,19 @@ pub struct PayRequest {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PayAnswer {
-    /// `paid`; `processing`: repeat the request; `action_required`: the buyer has to confirm the payment. After
-    /// `DELETE` also `pending`: the order can be paid in another way.
+    /// `paid`; `processing`: repeat the request; `action_required`: the buyer has to confirm the payment. After `DELETE` also `pending`:
+    /// the order can be paid with another method.
     pub status: Cow<'static, str>,
     /// Empty until the order is paid.
     pub ticket_ids: Vec<String>,
-    /// What the buyer has to do; null unless `status` is `action_required`.
+    /// The action that the buyer has to take; null unless `status` is `action_required`.
     pub action: Option<BuyerActionView>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ResumeRequest {
-    /// What the provider's page gave the buyer's browser; empty with `stripe` and `sandbox`.
+    /// The value that the provider's page returned to the buyer's browser; empty with `stripe` and `sandbox`.
     #[serde(default)]
     #[schema(pattern = "^[!-~]{0,128}$")]
     pub proof: String,
@@ -63,18 +63,18 @@ pub struct RefundRequest {
     #[schema(min_items = 1, max_items = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_ids: Option<Vec<String>>,
-    /// `true`: the refunds of this order that have failed (`GET /api/v1/events/{id}/refunds`) are not tried again and its debts end,
-    /// because you return their money in another way, for example by bank transfer. Nothing else is refunded, and no till changes.
+    /// `true`: the failed refunds of this order (`GET /api/v1/events/{id}/refunds`) are not retried and its debts end, because you refund
+    /// them with another method, for example by bank transfer. Nothing else is refunded, and no till changes.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_otherwise: bool,
-    /// What the organizer keeps of the price of these tickets together.
+    /// The total fee that the organizer retains for these tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fee: Option<ExpectedPrice>,
     /// Refunds this amount instead of tickets, which stay valid. It comes from retained fees first; the rest is deducted from later
     /// refunds. Send an `Idempotency-Key`: without one, a repetition refunds it again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<ExpectedPrice>,
-    /// Takes back credit that this order has granted, instead of refunding tickets. It needs an `Idempotency-Key` as `amount` does.
+    /// Withdraws credit that this order has granted, instead of refunding tickets. It needs an `Idempotency-Key` as `amount` does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credit: Option<CreditRefund>,
     /// `false`: money that the box office has taken becomes a debt. Absent or `true`: the caller pays it out now, from their own till.
@@ -108,13 +108,14 @@ pub struct RefundQuery {
 pub struct RefundAnswer {
     /// The same values as `status` of an order. With `check`, it is the present one.
     pub status: Cow<'static, str>,
-    /// What goes where because of this request. Absent if no money moves, with `paid_otherwise`, and below cluster version 5.
+    /// The refunds that this request causes, by payment method. Absent if no money moves, with `paid_otherwise`, and below cluster version
+    /// 5.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub parts: Vec<RefundPart>,
 }
 
-/// The part of a refund that goes back with one payment method.
+/// The part of a refund that uses one payment method.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct RefundPart {
     /// `online`, `cash`, `card`, `transfer` or `credit`.
@@ -147,7 +148,7 @@ pub struct NumberedSeat {
     pub number: u16,
     #[serde(flatten)]
     pub place: PlaceView,
-    /// Null if all tickets of the event are alike.
+    /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
     /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -156,11 +157,11 @@ pub struct NumberedSeat {
     /// Minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price: u64,
-    /// What a voucher has taken off the ordinary price, in minor units. Absent if it is 0.
+    /// Discount from a promo code, in minor units. Absent if it is 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
     pub discount: u64,
-    /// What the buyer's credit pays beside `price`, in minor units. Absent if it is 0.
+    /// The amount paid with credit in addition to `price`, in minor units. Absent if it is 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
     pub credit: u64,
@@ -171,9 +172,9 @@ pub struct StandingPlaces {
     pub section: String,
     #[schema(minimum = 1, maximum = 64)]
     pub count: u8,
-    /// The door through which people reach the section; null if it is not known.
+    /// The door that leads to the section; null if it is not known.
     pub entrance: Option<String>,
-    /// Null if all tickets of the event are alike.
+    /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
     /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -182,11 +183,11 @@ pub struct StandingPlaces {
     /// Price of one place, in minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price: u64,
-    /// What a voucher has taken off the ordinary price of one place, in minor units. Absent if it is 0.
+    /// Discount from a promo code on one place, in minor units. Absent if it is 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
     pub discount: u64,
-    /// What the buyer's credit pays beside `price`, in minor units. Absent if it is 0.
+    /// The amount paid with credit in addition to `price`, in minor units. Absent if it is 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
     pub credit: u64,
@@ -245,26 +246,26 @@ pub struct OrderView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub exchanged: bool,
-    /// When the hold expires; null when the order is over.
+    /// When the hold expires; null once the order has ended.
     pub held_until: Option<String>,
-    /// Empty when the order is over.
+    /// Empty once the order has ended.
     pub seats: Vec<SeatView>,
     /// 0 until all seats are held, which takes a moment if they belong to several sections.
     pub price: Price,
-    /// What was paid, and what of it goes back. Only in the answer to `GET`, and absent if nothing was paid.
+    /// Payments and refunds. Only in the answer to `GET`, and absent if nothing was paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub money: Option<MoneyView>,
-    /// Chargebacks and payments that failed after the sale, oldest first. Only in the answer to `GET`, and absent without any.
+    /// Chargebacks and payments that failed after the sale, oldest first. Only in the answer to `GET`, and absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub disputes: Vec<DisputeView>,
     /// Absent without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<OrderVoucher>,
-    /// Absent if the order has nothing to do with credit.
+    /// Absent if the order has neither used nor granted credit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credit: Option<OrderCreditView>,
-    /// How many of the reserved seats their holders sell on. Only in the answer to `GET`, and absent without any.
+    /// Number of the reserved seats that are resale tickets. Only in the answer to `GET`, and absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 64)]
     pub resold_seats: Option<u8>,
@@ -274,55 +275,55 @@ pub struct OrderView {
     pub reserved_by_office: bool,
     /// Empty until the order is paid.
     pub ticket_ids: Vec<String>,
-    /// Tickets that were returned or sold on while the order kept others. Absent without any.
+    /// Tickets that were returned or resold while the order kept others. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub returned_ticket_ids: Vec<String>,
-    /// How often the buyer may still try to pay.
+    /// Remaining payment attempts.
     #[schema(minimum = 0, maximum = 255)]
     pub attempts_left: u8,
-    /// What the buyer has to do; null unless `status` is `action_required`, and for everyone but the buyer.
+    /// The action that the buyer has to take; null unless `status` is `action_required`, and for all callers but the buyer.
     pub action: Option<BuyerActionView>,
     /// When the buyer can reserve seats for the event again, after too many unpaid orders. Absent if that is possible now, and for
     /// everyone but the buyer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paused_until: Option<String>,
-    /// The latest mail about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail
-    /// server refuses it.
+    /// The latest email about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail server refuses
+    /// it.
     #[serde(default)]
     #[schema(required = true)]
     pub mail: Cow<'static, str>,
 }
 
-/// What has become of the money of an order.
+/// The payments and refunds of an order.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MoneyView {
-    /// Also for tickets that were returned since. Without `failed`.
+    /// Includes tickets that were returned since. Excludes `failed`.
     pub paid: Price,
     /// Refunds that are complete, pending or owed. The organizer can keep a part of the price of returned tickets.
     pub returned: Price,
-    /// The part of that which the buyer's bank has sent back, for example because the card was closed. Absent if it is nothing.
+    /// The part of `returned` that the buyer's bank has rejected, for example because the card was closed. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stuck: Option<Price>,
-    /// The part of `returned` that the payment provider still has to carry out. Absent if it is nothing.
+    /// The part of `returned` that the payment provider still has to carry out. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pending: Option<Price>,
-    /// The part of `returned` that the box office has to pay out. Absent if it is nothing.
+    /// The part of `returned` that the box office has to pay out. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub owed: Option<Price>,
-    /// The part of `returned` that the box office has paid out, or that the organizer has paid in another way. Absent if it is nothing.
+    /// The part of `returned` that the box office has paid out, or that the organizer has paid in another way. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paid_out: Option<Price>,
-    /// The part of `returned` that has paid for tickets of another event in an exchange. Absent if it is nothing.
+    /// The part of `returned` that has paid for tickets of another event in an exchange. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exchanged: Option<Price>,
-    /// Taken back by the buyer's bank after a dispute; not a part of `returned`. Absent if it is nothing.
+    /// Charged back by the buyer's bank after a dispute; not a part of `returned`. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub charged_back: Option<Price>,
-    /// A debit that has bounced after the sale. Absent if it is nothing.
+    /// A debit that has bounced after the sale. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failed: Option<Price>,
-    /// Retained by the organizer for returned tickets. Absent if it is nothing.
+    /// Retained by the organizer for returned tickets. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fees: Option<Price>,
 }
@@ -340,10 +341,10 @@ pub struct DisputeView {
     pub at: String,
 }
 
-/// What an order has done with its buyer's credit.
+/// Credit that an order has used and granted.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OrderCreditView {
-    /// Paid for its seats, beside the money.
+    /// Credit used for its seats, in addition to the money.
     pub spent: Price,
     /// Added to the credit after the sale, for tickets that were returned or got cheaper seats.
     pub granted: Price,
@@ -353,10 +354,10 @@ pub struct OrderCreditView {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OrderVoucher {
     pub code: String,
-    /// What it takes off the price of all seats, in minor units. `price` is what is left.
+    /// The discount on all seats, in minor units. `price` is the remainder.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub discount: u64,
-    /// Tickets for which it counts.
+    /// Tickets to which it applies.
     #[schema(minimum = 0, maximum = 64)]
     pub tickets: u32,
     /// The seats could not be reserved without it, so it can be neither removed nor replaced.
@@ -366,7 +367,7 @@ pub struct OrderVoucher {
 /// The buyer has to confirm the payment before it is authorized, for example with their bank (3-D Secure).
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct BuyerActionView {
-    /// The page at which the buyer does it. It leads back to the order's page in the shop.
+    /// URL of the confirmation page, which redirects back to the order's page in the shop.
     pub url: String,
     /// The payment is cancelled if the buyer has not acted by then.
     pub until: String,
@@ -380,11 +381,11 @@ pub struct OrderStatusAnswer {
 
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct AnswersView {
-    /// What is asked for each ticket; empty if nothing is.
+    /// The questions for each ticket; empty if there are none.
     pub questions: Vec<Question>,
     /// The seats that the order has, in the order of its `seats`, and one for each place in a standing section.
     pub tickets: Vec<TicketAnswers>,
-    /// What is asked once for the order. Absent if nothing is, and for the recipient of a transfer.
+    /// The questions that are asked once per order. Absent if there are none, and for the recipient of a transfer.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub order_questions: Vec<Question>,
@@ -392,7 +393,7 @@ pub struct AnswersView {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(required = false)]
     pub order: BTreeMap<String, String>,
-    /// Whether there are all answers that are needed for the payment.
+    /// Whether all answers that the payment requires are present.
     pub complete: bool,
 }
 
@@ -405,26 +406,26 @@ pub struct TicketAnswers {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub transferred: bool,
-    /// As on the chair, for example `F 12`. Null in a standing section.
+    /// The seat's label, for example `F 12`. Null in a standing section.
     pub seat: Option<String>,
     /// The part of the hall.
     pub section: String,
-    /// Null if all tickets of the event are alike.
+    /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
     /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub complimentary: bool,
-    /// Who will use the ticket; null if that is not known.
+    /// Name of the attendee; null if it is not known.
     pub name: Option<String>,
-    /// By the id of the question. Who consents answers `yes`.
+    /// By the id of the question. Consent is the answer `yes`.
     pub answers: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AnswersRequest {
-    /// For each ticket, in their order: answers by the id of the question. Absent ones stay as they are, and empty ones are deleted.
+    /// For each ticket, in their order: answers by the id of the question. Absent ones stay unchanged, and empty ones are deleted.
     #[schema(min_items = 1, max_items = 64)]
     pub tickets: Vec<BTreeMap<String, String>>,
     /// The same for the questions that are asked once for the order.

@@ -390,13 +390,13 @@ impl fmt::Display for FieldCause {
     }
 }
 
-/// The document that a refused request is answered with (RFC 9457).
+/// The problem document of a refused request (RFC 9457).
 #[derive(Serialize, ToSchema)]
 pub struct ProblemBody {
     /// A URI that names the kind of problem.
     #[serde(rename = "type")]
     kind: String,
-    /// The kind, for people.
+    /// A short, human-readable summary of the kind of problem.
     title: &'static str,
     /// The HTTP status.
     #[schema(minimum = 400, maximum = 599)]
@@ -404,12 +404,12 @@ pub struct ProblemBody {
     /// What is wrong with this request.
     #[schema(value_type = String)]
     detail: Cow<'static, str>,
-    /// The kind, for programs; stable.
+    /// The stable, machine-readable error code.
     error: &'static str,
     /// The offending field.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<String>,
-    /// Seconds until asking again makes sense.
+    /// Seconds to wait before retrying.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 86400)]
     retry_after: Option<u32>,

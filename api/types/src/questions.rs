@@ -11,7 +11,7 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(pattern = "^[0-9a-f]{8}$")]
     pub id: Option<String>,
-    /// `name` (of the person who will use the ticket, at most one such question), `text`, `choice`, or `consent` to something.
+    /// `name` (of the attendee; at most one such question), `text`, `choice` or `consent`.
     #[schema(pattern = "^(name|text|choice|consent)$")]
     pub kind: String,
     /// May be empty for `name`.
@@ -22,7 +22,7 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 50)]
     pub options: Vec<String>,
-    /// Whether people can pay without an answer.
+    /// Whether the order can be paid without an answer.
     #[serde(default)]
     pub optional: bool,
     /// Whether the buyer answers once for the order. Not for `name`. Needs cluster version 5.

@@ -19,10 +19,10 @@ pub struct QueueDocument {
     /// Number of positions that have been admitted.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub admitted: u64,
-    /// People admitted a minute.
+    /// Buyers admitted per minute.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
-    /// Seats that are for sale, as the waiting room last heard. A buyer's chance follows from them.
+    /// Available seats, as last reported to the waiting room. A buyer's chance is calculated from them.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub available: u64,
@@ -46,11 +46,11 @@ pub struct JoinAnswer {
     /// Counts from 1; null before the draw.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     pub queue_position: Option<u64>,
-    /// At the present rate; null before the draw and while no one is admitted.
+    /// At the present rate; null before the draw and while admission is stopped.
     pub estimated_wait_minutes: Option<f64>,
 }
 
-/// The closed roster of an event and what its draw follows from. Hashes and the signature are hexadecimal.
+/// The closed roster of an event, and the inputs of its draw. Hashes and the signature are hexadecimal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DrawView {
     /// Where the random value comes from: `drand quicknet`, or `test` in demonstrations.
@@ -93,7 +93,7 @@ impl DrawView {
     }
 }
 
-/// What decides an event's draw.
+/// The inputs of an event's draw.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(untagged)]
 pub enum DrawDocument {
@@ -106,7 +106,7 @@ pub enum DrawDocument {
 pub struct BeaconDraw {
     #[serde(flatten)]
     pub draw: DrawView,
-    /// What the positions follow from; null before the draw.
+    /// The seed from which the positions are derived; null before the draw.
     pub seed: Option<String>,
     /// Always null: there is no secret.
     pub commitment: Option<String>,
@@ -125,7 +125,7 @@ pub struct SecretDraw {
     pub n: Option<u64>,
     /// Root of the roster's Merkle tree.
     pub root: Option<String>,
-    /// What the positions follow from.
+    /// The seed from which the positions are derived.
     pub seed: Option<String>,
     pub secret: Option<String>,
     /// The public value that was mixed with the secret; null if there is none.
@@ -146,11 +146,11 @@ pub struct BeaconProof {
     pub proof: ProofAnswer,
     /// The same as `pseudonym`.
     pub buyer: String,
-    /// What the positions follow from.
+    /// The seed from which the positions are derived.
     pub seed: String,
 }
 
-/// One person's part in a draw with a secret of the organizer.
+/// One participant's proof in a draw with a secret of the organizer.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SecretProof {
     pub event_id: String,
@@ -166,14 +166,14 @@ pub struct SecretProof {
     pub root: String,
     /// Sibling hashes from the person's leaf up to the root.
     pub path: Vec<String>,
-    /// What the positions follow from.
+    /// The seed from which the positions are derived.
     pub seed: String,
     /// The drawn position, from 0.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub position: u64,
 }
 
-/// One person's part in a draw. Less than 2 KB for rosters of any size.
+/// One participant's proof in a draw. Less than 2 KB for rosters of any size.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ProofAnswer {
     pub event_id: String,
@@ -201,21 +201,21 @@ pub struct QueueStatusAnswer {
     /// Null before the draw.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub people_ahead: Option<u64>,
-    /// At the present rate. Null before the draw, while no one is admitted, and if the position will only be admitted
-    /// when seats become free.
+    /// At the present rate. Null before the draw, while admission is stopped, and if the position will only be admitted when seats become
+    /// available.
     pub estimated_wait_minutes: Option<f64>,
-    /// When the turn ends. Null until the position is admitted, and for a turn that began again because nobody waits: it
-    /// ends when others wait.
+    /// When the turn ends. Null until the position is admitted, and for a turn that was renewed because the queue is empty: that ends when
+    /// other buyers wait.
     pub admitted_until: Option<String>,
     /// The chance that seats are left: `good`, `fair` or `poor`; null before the draw.
     pub odds: Option<Cow<'static, str>>,
-    /// The same chance as a number of 20: 17 means that 17 of 20 people in this position get tickets. Null before the draw.
+    /// The same chance in twentieths: 17 means that 17 of 20 buyers in this position get tickets. Null before the draw.
     #[schema(minimum = 1, maximum = 19)]
     pub chance_in_20: Option<u8>,
-    /// While the draw is awaited: the root of the closed roster's Merkle tree. Whoever keeps it can prove later that the
-    /// roster was not changed when the random value was known.
+    /// While the draw is pending: the root of the closed roster's Merkle tree. A buyer who keeps it can prove later that the roster was not
+    /// changed after the random value was known.
     pub roster_root: Option<String>,
-    /// While the draw is awaited: when the random value is published, RFC 3339.
+    /// While the draw is pending: when the random value is published, RFC 3339.
     pub draw_at: Option<String>,
     /// When to poll again.
     #[serde(default)]
@@ -223,7 +223,7 @@ pub struct QueueStatusAnswer {
     pub poll_after_ms: u64,
 }
 
-/// As drand publishes it.
+/// A beacon's value, in the format of drand.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BeaconValue {

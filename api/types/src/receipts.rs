@@ -7,7 +7,8 @@ use utoipa::ToSchema;
 
 use crate::orders::Price;
 
-/// The company to which an invoice is addressed. Without `Debug`, so that it does not get into logs.
+/// The company to which an invoice is addressed.
+// Without `Debug`, so that it does not get into logs.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Address {
@@ -21,14 +22,14 @@ pub struct Address {
     pub postcode: String,
     #[schema(min_length = 1, max_length = 200)]
     pub town: String,
-    /// ISO 3166-1, as in `DE`.
+    /// ISO 3166-1, for example `DE`.
     #[schema(pattern = "^[A-Z]{2}$")]
     pub country: String,
-    /// With the letters of its country, as in `DE123456789`.
+    /// With the country prefix, for example `DE123456789`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
     pub vat_id: Option<String>,
-    /// By which the company finds the order in its books. Authorities in Germany have a "Leitweg-ID", without which they pay nothing.
+    /// The company's own reference for the order. German authorities require their "Leitweg-ID" here.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub reference: Option<String>,
@@ -47,7 +48,7 @@ pub struct ReceiptsView {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReceiptView {
-    /// Numbers of an event and a shard follow each other without gaps.
+    /// Numbers are consecutive within an event and a shard.
     pub number: String,
     pub issued_at: String,
     /// Number of the receipt that this one corrects; null for the receipt itself.
@@ -55,7 +56,7 @@ pub struct ReceiptView {
     /// Number of the cancelled invoice that this one replaces for another recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
-    /// What was paid, or goes back.
+    /// The amount paid or refunded.
     pub price: Price,
     /// Tax by rate. Empty if the organizer has stated none.
     pub tax: Vec<RateView>,
@@ -85,7 +86,7 @@ pub struct FileQuery {
     pub document: Option<u16>,
 }
 
-/// Who sells the tickets, and the tax that their prices contain.
+/// The seller of the tickets, and the tax included in their prices.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Tax {
@@ -129,7 +130,7 @@ impl Tax {
     }
 }
 
-/// The seller as invoices have to name them.
+/// The seller's legal details for invoices.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Seller {
@@ -143,17 +144,17 @@ pub struct Seller {
     pub postcode: String,
     #[schema(min_length = 1, max_length = 200)]
     pub town: String,
-    /// ISO 3166-1, as in `DE`.
+    /// ISO 3166-1, for example `DE`.
     #[schema(pattern = "^[A-Z]{2}$")]
     pub country: String,
-    /// With the letters of its country, as in `DE123456789`. Sellers without one have a tax number.
+    /// With the country prefix, for example `DE123456789`. Sellers without one have a tax number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
     pub vat_id: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
     pub tax_number: Option<String>,
-    /// Whom authorities ask about an invoice. XRechnung needs it with `email`.
+    /// Contact for questions about an invoice. XRechnung requires it together with `email`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 30)]
     pub phone: Option<String>,
@@ -168,7 +169,7 @@ pub struct TaxRate {
     /// In basis points: 1900 is 19 %.
     #[schema(minimum = 0, maximum = 5000)]
     pub rate: u16,
-    /// With a rate of 0: why there is no tax, as it stands on receipts.
+    /// With a rate of 0: the reason for the exemption, as printed on receipts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub exemption: Option<String>,

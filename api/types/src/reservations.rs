@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use crate::orders::Price;
 use crate::receipts::Address;
 
-/// Equal tickets of a reservation.
+/// Identical tickets of a reservation.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReservedTickets {
@@ -43,10 +43,10 @@ pub struct ReservationRequest {
     #[schema(max_length = 254)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// Of the customer's emails and documents.
+    /// Language of the customer's emails and documents.
     #[serde(default)]
     pub language: Language,
-    /// Until when the seats are kept without a payment, at most 45 days from now. A time after the event becomes its end.
+    /// Payment deadline, at most 45 days from now. A time after the event becomes its end.
     #[schema(format = "date-time")]
     pub until: String,
     /// Whether a customer with an email address gets a confirmation.
@@ -54,7 +54,7 @@ pub struct ReservationRequest {
     pub send_email: bool,
 }
 
-/// What is absent stays as it is.
+/// Absent fields stay unchanged.
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReservationChange {
@@ -70,7 +70,7 @@ pub struct ReservationChange {
     #[serde(default)]
     #[schema(max_items = 64)]
     pub seat_ids: Vec<String>,
-    /// Or the best seats together in one of these sections.
+    /// Alternatively, the best adjacent seats in one of these sections.
     #[serde(default)]
     #[schema(max_items = 2000)]
     pub sections: Vec<String>,
@@ -126,7 +126,7 @@ pub struct ProFormaRequest {
     #[schema(min_length = 1, max_length = 500)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bank_details: Option<String>,
-    /// Of the document, if the customer has no email address and therefore no language.
+    /// Language of the document, if the customer has no email address and therefore no language.
     #[serde(default)]
     pub language: Language,
     /// Whether a customer with an email address gets the confirmation with this invoice.

@@ -37,8 +37,7 @@ pub struct ReserveRequest {
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
-    /// A voucher's code. `best_available` takes seats that are kept for its holders, if there are any. The voucher of a replaced order
-    /// stays.
+    /// A promo code. `best_available` prefers seats that are reserved for its holders. The promo code of a replaced order is kept.
     #[schema(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<String>,
@@ -62,7 +61,7 @@ pub struct StandingWant {
     pub count: u8,
 }
 
-/// The best free seats next to each other in one section.
+/// The best available adjacent seats in one section.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BestAvailable {

@@ -27,7 +27,7 @@ pub struct ReviewRequest {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReviewAnswer {
-    /// When the tickets come; null if the buyers have them.
+    /// When the tickets are delivered; null if the buyers have them.
     pub delivered_at: Option<String>,
 }
 
@@ -43,9 +43,9 @@ pub struct OrderReviews {
     /// Groups with a lower score are not listed.
     #[schema(minimum = 1, maximum = 100)]
     pub threshold: u8,
-    /// When tickets come that are delivered later. Null if the event has no date, or begins so soon that nothing can be held back.
+    /// When delayed tickets are delivered. Null if the event has no date, or begins too soon for a delay.
     pub delivers_at: Option<String>,
-    /// Those about which nobody has decided yet come first, with the highest scores at the top.
+    /// Undecided groups first, by descending score.
     pub groups: Vec<ReviewedGroup>,
     /// Whether there are more.
     pub more: bool,
@@ -71,7 +71,7 @@ pub struct ReviewSignView {
     pub speaks_for_buyer: bool,
 }
 
-/// Absent members stay as they are.
+/// Absent fields stay unchanged.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReviewRulesChange {
@@ -91,12 +91,12 @@ pub struct ReviewRulesChange {
 pub struct ReviewSignPoints {
     /// As in the answer, for example `shared_card`.
     pub sign: String,
-    /// 0: the sign does not count. Those that speak for a reseller have 100 together at most.
+    /// 0 disables the signal. The signals that indicate a reseller have at most 100 points in total.
     #[schema(minimum = 0, maximum = 100)]
     pub points: u8,
 }
 
-/// Rules to try. Absent members are as they count now.
+/// Rules to test. Absent fields have their current values.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReviewTrialRequest {
@@ -123,7 +123,7 @@ pub struct ReviewTrial {
 pub struct ReviewHits {
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub orders: u32,
-    /// Those of people who have come to the event, which is the sign of an honest buyer.
+    /// Orders whose buyers attended the event, which indicates a genuine buyer.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub came: u32,
 }
@@ -137,12 +137,12 @@ pub struct ReviewSignHits {
 /// Orders of one person, or of accounts that share a card, a pattern of addresses or a recipient of their tickets.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReviewedGroup {
-    /// How much the orders look like a reseller's.
+    /// The risk score: higher for more likely resellers.
     #[schema(minimum = 0, maximum = 100)]
     pub score: u8,
-    /// When the tickets come, if somebody has decided to deliver them later; null if nobody has decided yet.
+    /// When the tickets are delivered, if their delivery was delayed; null if the group is undecided.
     pub delivered_at: Option<String>,
-    /// How many accounts the orders are of.
+    /// Number of accounts in the group.
     #[schema(minimum = 1, maximum = 64)]
     pub people: usize,
     #[schema(minimum = 0, maximum = 1000000)]
@@ -157,30 +157,30 @@ pub struct ReviewedGroup {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReviewedOrder {
     pub order_id: String,
-    /// The order's name for people, as in mails and on tickets.
+    /// The order number, as printed in emails and on tickets.
     pub number: String,
     /// The buyer's name, if they have given one.
     pub name: Option<String>,
     /// Null if the buyer has no account, or has deleted it.
     pub email: Option<String>,
-    /// As on the chairs, for example `F 12`, or `2 × Floor` in a standing section.
+    /// The seats' labels, for example `F 12`, or `2 × Floor` in a standing section.
     pub seats: Vec<String>,
     pub price: Price,
 }
 
-/// `docs/organizers/fraud-review.md` describes the signs, and what the numbers count.
+/// `docs/organizers/fraud-review.md` describes the risk signals and their numbers.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReviewReason {
     /// For example `shared_card`. There can be others later.
     pub sign: Cow<'static, str>,
-    /// Tells the forms of a sign apart, for example `domain` for `address_pattern`. There can be others later.
+    /// Distinguishes the forms of a signal, for example `domain` for `address_pattern`. There can be others later.
     #[serde(default)]
     pub variant: Option<Cow<'static, str>>,
-    /// How many accounts of the group show the sign.
+    /// Number of accounts in the group that show the signal.
     #[serde(default)]
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub accounts: u32,
-    /// The sign's weight, scaled by its strength. Negative if it speaks for the buyer.
+    /// The signal's weight, scaled by its strength. Negative if it indicates a genuine buyer.
     #[schema(minimum = -100, maximum = 100)]
     pub points: i32,
     #[schema(minimum = 0, maximum = 4294967295i64)]

@@ -11,7 +11,7 @@ pub struct StandbyRequest {
     /// Number of tickets: 1 to `max` of `GET /api/v1/events/{id}/standby`.
     #[schema(minimum = 1, maximum = 16)]
     pub count: u8,
-    /// Whether only seats side by side will do.
+    /// Whether the seats must be adjacent.
     #[serde(default)]
     pub together: bool,
     /// Whether one of them has to be a wheelchair space.
@@ -23,14 +23,14 @@ pub struct StandbyRequest {
     pub categories: Vec<String>,
 }
 
-/// The standby list of an event, as everybody sees it.
+/// The public state of an event's waiting list.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct StandbyView {
-    /// Whether people can join now.
+    /// Whether buyers can join now.
     pub open: bool,
     /// When the list closes; null if the event has no date.
     pub closes_at: Option<String>,
-    /// Tickets that a person can wait for.
+    /// Maximum number of tickets per entry.
     #[schema(minimum = 0, maximum = 16)]
     pub max: u8,
     /// Whether there are wheelchair spaces.
@@ -39,7 +39,7 @@ pub struct StandbyView {
     pub categories: Vec<String>,
 }
 
-/// What the caller waits for.
+/// The caller's entry on a waiting list.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct StandbyEntryView {
     pub event_id: String,
@@ -52,12 +52,12 @@ pub struct StandbyEntryView {
     /// Empty: all.
     pub categories: Vec<String>,
     pub joined_at: String,
-    /// `waiting`, `offered` or `closed`: nobody gets an offer at present.
+    /// `waiting`, `offered`, or `closed` if the list makes no offers at present.
     pub status: Cow<'static, str>,
-    /// The best place that the caller may have in the line. It depends on which seats become free. Null with an offer.
+    /// The caller's best possible position, which depends on the seats that become available. Null with an offer.
     #[schema(minimum = 1, maximum = 20000)]
     pub place_from: Option<u32>,
-    /// The worst place.
+    /// The caller's worst possible position.
     #[schema(minimum = 1, maximum = 20000)]
     pub place_to: Option<u32>,
     /// The order that holds the seats, which the caller pays like any other.
@@ -71,11 +71,11 @@ pub struct StandbyEntries {
     pub entries: Vec<StandbyEntryView>,
 }
 
-/// Absent fields stay as they are.
+/// Absent fields stay unchanged.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StandbyChange {
-    /// Nobody can join a closed list, and nobody gets an offer. People keep their places.
+    /// A closed list accepts no entries and makes no offers. Existing entries keep their positions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub closed: Option<bool>,
     /// How long seats are reserved for a person. Before the event, it is at most a quarter of the time until the list closes.
@@ -99,13 +99,13 @@ pub struct StandbyFigures {
     pub closes_minutes_before: u64,
     /// When the list closes; null if the event has no date.
     pub closes_at: Option<String>,
-    /// People who wait.
+    /// Number of waiting buyers.
     #[schema(minimum = 0, maximum = 20000)]
     pub people: usize,
-    /// Tickets that they want.
+    /// Number of tickets that they have requested.
     #[schema(minimum = 0, maximum = 320000)]
     pub tickets: usize,
-    /// People for whom seats are reserved now.
+    /// Buyers for whom seats are reserved now.
     #[schema(minimum = 0, maximum = 20000)]
     pub offered: usize,
     /// Offers that were made.

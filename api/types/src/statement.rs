@@ -7,11 +7,11 @@ use utoipa::{IntoParams, ToSchema};
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct StatementQuery {
-    /// as in 2027-03; the present month unless given
+    /// For example `2027-03`; the current month by default.
     #[param(pattern = "^[2-8][0-9]{3}-(0[1-9]|1[0-2])$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub month: Option<String>,
-    /// json, or a spreadsheet: xlsx, CSV with commas (csv or en), or CSV with semicolons and decimal commas (de)
+    /// `json`, `xlsx`, CSV with commas (`csv` or `en`), or CSV with semicolons and decimal commas (`de`).
     #[param(pattern = "^(json|xlsx|csv|en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
@@ -19,7 +19,7 @@ pub struct StatementQuery {
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct StatementView {
-    /// As in `2027-03`.
+    /// For example `2027-03`.
     pub month: String,
     /// IANA name of the time zone in which the month begins and ends: that of the house's earliest event, or `UTC`.
     pub time_zone: String,

@@ -52,7 +52,7 @@ pub struct NewSubscription {
     pub scheme: Option<SignatureScheme>,
 }
 
-/// Absent fields stay as they are. A change ends the pause after a failure.
+/// Absent fields stay unchanged. A change ends the pause after a failure.
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SubscriptionChange {
@@ -103,7 +103,7 @@ pub struct SubscriptionView {
     /// version 6.
     #[serde(default)]
     pub set_up_by: Option<String>,
-    /// Whether that member is no admin any more. Nothing is sent until an admin enables the webhook, and so takes it over.
+    /// Whether that member is no longer an admin. Nothing is sent until an admin enables the webhook, and thereby takes it over.
     #[serde(default)]
     pub has_lost_admin: bool,
     pub enabled: bool,
@@ -130,7 +130,7 @@ pub struct SubscriptionList {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SubscriptionSecret {
     pub scheme: SignatureScheme,
-    /// What the receiver verifies with: the secret `whsec_...` for `hmac`, the public key `whpk_...` for `ed25519`.
+    /// The verification key: the secret `whsec_...` for `hmac`, the public key `whpk_...` for `ed25519`.
     pub key: String,
     /// Until when an earlier secret signs too; null if none does.
     pub previous_secret_expires_at: Option<String>,

@@ -41,7 +41,7 @@ pub struct RenewRequest {
     pub revision: u16,
 }
 
-/// Where and when the holder of a valid ticket may come in instead.
+/// The doors and times at which the holder of a valid ticket can enter instead.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 pub struct Instead {
     /// Doors that serve the seat. For `too_early` and `too_late`, only those that are open now.
@@ -65,22 +65,22 @@ pub struct TicketView {
     pub section: String,
     /// Null in a standing section.
     pub place: Option<PlaceView>,
-    /// Null if all tickets of the event are alike.
+    /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
     /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub complimentary: bool,
-    /// `valid`, `used` after the first entry, `void`, or `passed_on` for the buyer if it belongs to somebody else now.
+    /// `valid`, `used` after the first entry, `void`, or `passed_on` for a buyer who has transferred it.
     pub status: Cow<'static, str>,
     /// When the ticket was used; null before, and for a buyer who has transferred it.
     pub used_at: Option<String>,
-    /// The content of the QR code. It can be verified offline. Only the holder sees it, as `short_code` and `token`; they are empty for
-    /// a buyer who has passed the ticket on.
+    /// The content of the QR code, which can be verified offline. Like `short_code` and `token`, it is visible only to the holder, and
+    /// empty for a buyer who has transferred the ticket.
     #[serde(default)]
     #[schema(required = true)]
     pub code: String,
-    /// What can be typed if the QR code cannot be read.
+    /// The code to type if the QR code cannot be read.
     #[serde(default)]
     #[schema(required = true)]
     pub short_code: String,
@@ -88,28 +88,27 @@ pub struct TicketView {
     /// holder has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delivered_at: Option<String>,
-    /// If the code changes: what is behind it, after a slash. Typed codes have the same digits at the end.
+    /// For a changing code: the parameters of the digits that follow it after a slash. Typed codes end with the same digits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changing_code: Option<ChangingCode>,
-    /// Only a paper of the box office admits. The codes are empty then.
+    /// Whether only the ticket printed by the box office is valid. The codes are empty then.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub printed: bool,
-    /// How often the ticket got a new code. Codes with a lower revision do not admit. 0 for a buyer who has transferred it.
+    /// How often the ticket got a new code. Codes with a lower revision are invalid. 0 for a buyer who has transferred it.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 65535)]
     pub revision: u16,
-    /// A longer form of the code, which the QR codes of earlier releases contain. It is worthless once the ticket has a
-    /// revision above 0.
+    /// A longer form of the code, which the QR codes of earlier releases contain. It is invalid once the ticket has a revision above 0.
     pub token: String,
     /// The key that signed the token and the code.
     pub key_id: String,
-    /// To whom the holder has offered the ticket. Absent if it is not offered.
+    /// The pending transfer. Absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offer: Option<MadeOffer>,
-    /// What goes back if the holder returns the ticket now. Absent if that is not possible.
+    /// The refund if the holder returns the ticket now. Absent if that is not possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund: Option<Price>,
-    /// What is added to the credit of the order's buyer then. Absent if it is nothing.
+    /// The credit that the order's buyer gets for a return. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_credit: Option<Price>,
     /// The box office has taken money for the order, and pays out that part of `refund` or `resale_refund` itself. Absent otherwise, and
@@ -117,13 +116,13 @@ pub struct TicketView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub paid_at_box_office: bool,
-    /// The ticket is for sale, and valid until somebody has bought it. Absent if it is not.
+    /// The ticket is listed for resale, and valid until it is sold. Absent if it is not listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resale: Option<Resale>,
-    /// What goes back if the holder sells the ticket on, once somebody has bought it. Absent if that is not possible.
+    /// The refund if the holder resells the ticket, paid once it is sold. Absent if resale is not possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resale_refund: Option<Price>,
-    /// What returns to the buyer's credit then, because it has paid for the ticket. Absent if it is nothing.
+    /// The credit that is restored to the buyer after a resale, because it has paid for the ticket. Absent if it is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resale_credit: Option<Price>,
 }
@@ -172,7 +171,7 @@ impl TicketView {
     }
 }
 
-/// One-time passwords by time (RFC 6238, with SHA-1).
+/// Time-based one-time passwords (RFC 6238, with SHA-1).
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ChangingCode {
     /// In hexadecimal digits. It changes with the ticket's revision.
@@ -193,33 +192,33 @@ pub struct MadeOffer {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Resale {
-    /// When the holder gets the ticket back, if nobody buys it.
+    /// When the listing ends if the ticket is not sold.
     pub until: String,
-    /// Somebody is buying the seat, and has it until then. The holder cannot take the ticket back before. Absent if the seat is free, and
-    /// in a standing section.
+    /// A buyer holds the seat until this time, and the listing cannot be removed before. Absent if the seat is available, and in a standing
+    /// section.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reserved_until: Option<String>,
 }
 
-/// Members that do not apply to the kind are left out.
+/// Fields that do not apply to the kind are left out.
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct TicketHistoryEntry {
     pub at: String,
-    /// `bought`, `passed_on`, `renewed` for a new code, `moved` for another seat, `entered`, `left`, `used_again`, `returned`, or `resold`
-    /// if somebody else has bought the seat. There can be others later.
+    /// `bought`, `passed_on` for a transfer, `renewed` for a new code, `moved` for another seat, `entered`, `left`, `used_again`,
+    /// `returned` or `resold`. There can be others later.
     #[serde(rename = "type")]
     pub kind: Cow<'static, str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub door: Option<String>,
-    /// The new seat as on the chair, for example `F 12`, or the standing section.
+    /// The label of the new seat, for example `F 12`, or the standing section.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub place: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub earlier_place: Option<String>,
-    /// Name or address of the person who has passed the ticket on. Only for people of the house who may find people.
+    /// Name or email address of the sender of a transfer. Only for members with the right `people`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
-    /// The same of the person who has it now.
+    /// The same for the recipient.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }

@@ -9,7 +9,7 @@ use crate::productions::DateChange;
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CodeList {
-    /// Empty if the voucher has a common code.
+    /// Empty if the voucher has a shared code.
     pub codes: Vec<SingleCode>,
 }
 
@@ -24,50 +24,50 @@ pub struct SingleCode {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherRequest {
-    /// What you call it, 1 to 64 characters. Buyers do not see it.
+    /// Internal name, 1 to 64 characters. Buyers do not see it.
     #[schema(min_length = 1, max_length = 64)]
     pub name: String,
-    /// A code for everybody: 4 to 32 characters. Spaces, hyphens and capitals make no difference.
+    /// A shared promo code: 4 to 32 characters. Spaces, hyphens and case are ignored.
     #[schema(min_length = 4, max_length = 32)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
-    /// Or this many codes of their own.
+    /// Alternatively, the number of individual codes to generate.
     #[schema(minimum = 1, maximum = 100000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub single_codes: Option<u32>,
     #[serde(default)]
     pub discount: DiscountView,
-    /// Keys or names of categories in which it counts, or names of sections without a hall plan. Everywhere when absent.
+    /// Keys or names of the categories to which it applies, or names of sections without a hall plan. All when absent.
     #[serde(default)]
     #[schema(max_items = 2000)]
     pub categories: Vec<String>,
-    /// Ids of seats that are held back, and that holders of a code can buy.
+    /// Ids of blocked seats that holders of a code can buy.
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub seats: Vec<String>,
-    /// How many tickets all codes are good for together. By default, as many as the codes have, or any number with a common code.
+    /// Maximum number of tickets for all codes together. By default the sum over the individual codes, or unlimited with a shared code.
     #[schema(minimum = 1, maximum = 4294967295i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tickets: Option<u32>,
-    /// How many tickets each single code is good for (by default 1), or each person with a common one.
+    /// Maximum number of tickets per individual code (1 by default), or per buyer with a shared code.
     #[schema(minimum = 1, maximum = 65535)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tickets_each: Option<u16>,
-    /// Holders can buy from then on, before the sale opens for everybody, and without the waiting room. RFC 3339.
+    /// Start of the presale, RFC 3339: from then on, holders can buy before the public sale and without the waiting room.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub opens_at: Option<String>,
-    /// Until when the code counts, RFC 3339.
+    /// When the code expires, RFC 3339.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<String>,
-    /// Also creates it for the other dates of the production. Each has its own single codes and counts its own tickets.
+    /// Also creates it for the other dates of the production. Each has its own individual codes and counts its own tickets.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub all_dates: bool,
 }
 
-/// Fields that are absent stay as they are. Codes, discount and seats never change.
+/// Absent fields stay unchanged. Codes, discount and seats never change.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherChange {
@@ -84,7 +84,7 @@ pub struct VoucherChange {
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<String>,
-    /// Also changes it at the other dates of the production. A valid common code is copied to those that lack it.
+    /// Also changes it at the other dates of the production. A valid shared code is copied to those that lack it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub all_dates: bool,
@@ -104,21 +104,21 @@ pub struct OfferQuery {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct VoucherOfferView {
     pub discount: DiscountView,
-    /// Where it counts; everywhere if empty.
+    /// Categories to which it applies; all if empty.
     pub categories: Vec<String>,
-    /// Free seats that are kept for holders of the code.
+    /// Available seats that are reserved for holders of the code.
     pub seats: Vec<String>,
-    /// For how many tickets the code is still good. A common code may be good for fewer for one person.
+    /// Remaining number of tickets for the code. A shared code may have a lower limit per buyer.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub left: u32,
     /// The same for the caller, whose orders count towards `tickets_each`. Absent unless the request has a token.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub left_for_caller: Option<u32>,
-    /// How many tickets a single code is good for, or a person with a common one.
+    /// Maximum number of tickets per individual code, or per buyer with a shared code.
     #[schema(minimum = 1, maximum = 65535)]
     pub tickets_each: u16,
-    /// From when its holders can buy before everybody else.
+    /// Start of the presale for holders of a code.
     pub opens_at: Option<String>,
     pub ends_at: Option<String>,
 }
@@ -126,21 +126,21 @@ pub struct VoucherOfferView {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherCodeRequest {
-    /// As people type it. Null: the order has no voucher any more.
+    /// The promo code as the buyer has typed it. Null removes it from the order.
     #[schema(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
 }
 
-/// One of the three fields, or none if the code only opens seats or the sale.
+/// One of the three fields, or none if the code only unlocks seats or a presale.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DiscountView {
-    /// Each ticket costs so much less, in minor units.
+    /// Discount on each ticket, in minor units.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 1000000000000i64)]
     pub amount: Option<u64>,
-    /// Each ticket costs this share less, in hundredths of a percent: 2000 is 20 %.
+    /// Discount on each ticket, in hundredths of a percent: 2000 is 20 %.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 10000)]
     pub share: Option<u16>,
@@ -189,9 +189,9 @@ pub struct VoucherView {
     #[schema(minimum = 1, maximum = 65535)]
     pub number: u16,
     pub name: String,
-    /// The code for everybody; null if there are single ones, see `GET /api/v1/events/{id}/vouchers/{number}/codes`.
+    /// The shared promo code; null if there are individual ones, see `GET /api/v1/events/{id}/vouchers/{number}/codes`.
     pub code: Option<String>,
-    /// How many single codes there are.
+    /// Number of individual codes.
     #[schema(minimum = 1, maximum = 100000)]
     pub single_codes: Option<u32>,
     pub discount: DiscountView,
@@ -199,13 +199,13 @@ pub struct VoucherView {
     pub categories: Vec<String>,
     /// Ids of the seats that only holders of a code can buy.
     pub seats: Vec<String>,
-    /// How many tickets all codes are good for together.
+    /// Maximum number of tickets for all codes together.
     #[schema(minimum = 1, maximum = 4294967295i64)]
     pub tickets: u32,
-    /// For each single code, or for each person with a common one.
+    /// Maximum number of tickets per individual code, or per buyer with a shared code.
     #[schema(minimum = 1, maximum = 65535)]
     pub tickets_each: u16,
-    /// From when holders can buy before the sale opens for everybody.
+    /// Start of the presale for holders of a code.
     pub opens_at: Option<String>,
     pub ends_at: Option<String>,
     /// Tickets that are reserved or were bought with it.

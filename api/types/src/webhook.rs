@@ -2,7 +2,8 @@
 
 use utoipa::ToSchema;
 
-/// The sandbox's format, for the API's documentation: `payments::SandboxWebhook` reads it.
+/// A notification in the format of the sandbox provider.
+// Only for the OpenAPI document: `payments::SandboxWebhook` reads it.
 #[derive(ToSchema)]
 pub struct SandboxWebhookBody {
     /// The same for every repetition.

@@ -18,7 +18,7 @@ pub struct Refusal {
     pub status: u16,
     /// The stable name of a [`Code`]. It is text because a newer server may have codes that this client lacks.
     pub error: String,
-    /// Seconds until asking again makes sense.
+    /// Seconds to wait before retrying.
     pub retry_after: Option<u32>,
     /// The request's id, for questions to the operator.
     pub instance: String,

@@ -8,8 +8,8 @@ use crate::events::DoorRules;
 use crate::questions::Question;
 use crate::receipts::Tax;
 
-/// What people read about an event. Absent fields are unknown, or stay as they are when an event is changed. If `starts_at` moves to
-/// another day, or past one of the other times, absent times keep their distance to it, as do unchanged ones in `doors` and `after_sale`.
+/// Public details of an event. Absent fields are unknown, or stay unchanged when an event is changed. If `starts_at` moves to another day,
+/// or past one of the other times, absent times keep their offset from it, as do unchanged ones in `doors` and `after_sale`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct About {
@@ -17,7 +17,7 @@ pub struct About {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub starts_at: Option<String>,
-    /// When people are let in, RFC 3339. Doors refuse scans before.
+    /// When the doors open, RFC 3339. Earlier scans are refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub doors_at: Option<String>,
@@ -29,7 +29,7 @@ pub struct About {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = "date-time")]
     pub sale_ends_at: Option<String>,
-    /// Name of the venue's time zone, as in `Europe/Berlin`. Times are shown in it.
+    /// Name of the venue's time zone, for example `Europe/Berlin`. Times are shown in it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 64)]
     pub time_zone: Option<String>,
@@ -44,45 +44,44 @@ pub struct About {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 10000)]
     pub description: Option<String>,
-    /// Id of a picture, see `POST /api/v1/pictures`. An empty text removes it.
+    /// Id of a picture, see `POST /api/v1/pictures`. An empty string removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub picture: Option<String>,
-    /// Who sells the tickets.
+    /// Name of the seller.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub seller: Option<String>,
-    /// Youngest age at which people get in; 0 for everybody.
+    /// Minimum age; 0 for no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 99)]
     pub age_min: Option<u8>,
-    /// When tickets can be returned.
+    /// The refund policy.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 10000)]
     pub refund_rules: Option<String>,
-    /// Whether people who have left may come in again with the same ticket.
+    /// Whether re-entry with the same ticket is allowed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub re_entry: Option<bool>,
-    /// `true`: buyers who choose seats themselves cannot leave a single free one beside them, as long as other seats are possible.
+    /// `true`: buyers who choose seats cannot leave a single available seat beside them, as long as other seats are possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub no_single_seats: Option<bool>,
-    /// `true`: the codes of tickets change on the phones of their holders, so that a picture of a code is soon worthless. Can be chosen
-    /// until the first ticket is sold.
+    /// `true`: ticket codes rotate on the holders' phones, so that a screenshot soon becomes invalid. Can be set until the first ticket is
+    /// sold.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changing_codes: Option<bool>,
-    /// Doors that serve a part of the hall only, or that have times of their own. Stewards at other doors are told where to send
-    /// people.
+    /// Doors that serve only a part of the hall, or that have their own times. Scanners at other doors show the correct door.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 250)]
     pub doors: Option<Vec<DoorRules>>,
-    /// What the holder of each ticket is asked. The answers belong to orders, see `GET /api/v1/orders/{id}/answers`.
+    /// Questions for the holder of each ticket. The answers belong to orders, see `GET /api/v1/orders/{id}/answers`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 10)]
     pub questions: Option<Vec<Question>>,
-    /// Who sells the tickets, and the tax in their prices, as receipts and invoices state it. Absent in public answers: see
-    /// `GET /api/v1/events/{id}/tax`.
+    /// The seller and the tax in the prices, as receipts and invoices state them. Absent in public answers: see `GET
+    /// /api/v1/events/{id}/tax`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
-    /// Absent: tickets can be passed on, and only the organizer returns them.
+    /// Absent: tickets can be transferred, and only the organizer can refund them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after_sale: Option<AfterSaleRules>,
 }

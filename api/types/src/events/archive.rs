@@ -62,15 +62,15 @@ pub struct ArchivedList {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ArchivedQuery {
-    /// `next` of the page before
+    /// `next` of the previous page.
     #[param(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
-    /// 100 unless given
+    /// Page size; 100 by default.
     #[param(minimum = 1, maximum = 500, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
-    /// words in the name or the venue
+    /// Words in the name or the venue.
     #[param(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub search: Option<String>,

@@ -15,7 +15,7 @@ pub struct EventSummary {
     #[serde(default)]
     #[schema(required = true)]
     pub production_id: String,
-    /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    /// The event's organizer: the parameter `organizer` of `GET /api/v1/events`.
     #[serde(default)]
     #[schema(required = true)]
     pub organizer: String,
@@ -55,7 +55,7 @@ pub struct EventList {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct QueueView {
-    /// People admitted a minute.
+    /// Buyers admitted per minute.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
 }
@@ -63,7 +63,7 @@ pub struct QueueView {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct TicketTypeView {
     pub name: String,
-    /// Only beside a wheelchair place.
+    /// Sold only beside a wheelchair space.
     pub companion: bool,
     /// No longer sold. Its tickets stay valid.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -84,11 +84,11 @@ pub struct SectionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(maximum = 65535)]
     pub seats_per_row: Option<u16>,
-    /// Number of wheelchair places.
+    /// Number of wheelchair spaces.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 1000000)]
     pub accessible: u32,
-    /// Ids of the wheelchair places. Absent with a hall plan, which contains them.
+    /// Ids of the wheelchair spaces. Absent with a hall plan, which contains them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub accessible_seats: Vec<String>,
     /// Price of one seat, in minor units.
@@ -122,7 +122,7 @@ pub struct EventView {
     #[serde(default)]
     #[schema(required = true)]
     pub production_id: String,
-    /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    /// The event's organizer: the parameter `organizer` of `GET /api/v1/events`.
     #[serde(default)]
     #[schema(required = true)]
     pub organizer: String,
@@ -134,10 +134,10 @@ pub struct EventView {
     pub currency: String,
     #[schema(minimum = 0, maximum = 86400)]
     pub hold_seconds: u64,
-    /// Seats that one order may have.
+    /// Maximum number of seats per order.
     #[schema(minimum = 1, maximum = 64)]
     pub max_per_order: u16,
-    /// Seats one person may have.
+    /// Maximum number of seats per buyer.
     #[schema(minimum = 1, maximum = 65535)]
     pub max_per_buyer: u16,
     /// `scheduled`, `open`, `paused`, `closed` or `sold_out`.
@@ -146,7 +146,7 @@ pub struct EventView {
     pub queue: Option<QueueView>,
     /// The hall plan, see `GET /api/v1/charts/{id}`; null for an event with rectangular sections.
     pub chart_id: Option<String>,
-    /// For whom tickets are, the ordinary type first. Empty if all tickets are alike.
+    /// The ticket types, the ordinary one first. Empty if the event has no ticket types.
     #[serde(default)]
     #[schema(required = true)]
     pub ticket_types: Vec<TicketTypeView>,
@@ -156,14 +156,14 @@ pub struct EventView {
     /// Names of the doors that also refuse the sections that no rule names. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub exclusive_doors: Vec<String>,
-    /// Who runs the event, in place of the shop. Absent if the organizer has no name or legal pages of their own.
+    /// The organizer's branding, which replaces the shop's. Absent if the organizer has no name or legal pages of their own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub house: Option<PublicHouse>,
-    /// When the event was to begin before its latest change of time; null if there was none.
+    /// The start before the latest change of time; null if there was none.
     pub previous_starts_at: Option<String>,
-    /// When the doors were to open before the latest change of that; null if there was none.
+    /// The opening of the doors before its latest change; null if there was none.
     pub previous_doors_at: Option<String>,
-    /// The name before the latest change of it; null if there was none.
+    /// The name before its latest change; null if there was none.
     pub previous_name: Option<String>,
     /// Venue, address and town in one line before the latest change of one of them; null if there was none.
     pub previous_place: Option<String>,
@@ -236,42 +236,42 @@ impl EventView {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ListQuery {
-    /// `next` of the page before
+    /// `next` of the previous page.
     #[param(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
-    /// 100 unless given, if there are other parameters
+    /// Page size; 100 by default if there are other parameters.
     #[param(minimum = 1, maximum = 500, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
-    /// words in the name, the venue, the town or the seller
+    /// Words in the name, the venue, the town or the seller.
     #[param(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub search: Option<String>,
     #[param(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub town: Option<String>,
-    /// events of one organizer, as `organizer` of an event names them
+    /// Only events with this `organizer`.
     #[param(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub organizer: Option<String>,
-    /// the dates of one production, as `production_id` of an event names it
+    /// Only events with this `production_id`.
     #[param(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub production: Option<String>,
-    /// events that begin then or later
+    /// Only events that begin at this time or later.
     #[param(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
-    /// events that begin before
+    /// Only events that begin before this time.
     #[param(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
-    /// events that end then or later; without an end, their start counts
+    /// Only events that end at this time or later. For events without an end, the start counts.
     #[param(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_from: Option<String>,
-    /// by id, or the next event first
+    /// Sort order: by id, or by start time.
     #[param(pattern = "^(id|start)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order: Option<String>,

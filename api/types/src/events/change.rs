@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use crate::events::{About, Amount, CategoryPrice, HeldBack};
 use crate::productions::DateChange;
 
-/// Fields that are absent stay as they are.
+/// Absent fields stay unchanged.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ChangeRequest {
@@ -26,20 +26,18 @@ pub struct ChangeRequest {
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub opens_at: Option<String>,
-    /// Seats that one order may have.
+    /// Maximum number of seats per order.
     #[schema(minimum = 1, maximum = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_per_order: Option<u16>,
-    /// Seats one person may have.
+    /// Maximum number of seats per buyer.
     #[schema(minimum = 1, maximum = 65535)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_per_buyer: Option<u16>,
-    /// With a hall plan: new prices of categories, in minor units and with all fees. Whoever has reserved seats pays the price that
-    /// was shown.
+    /// With a hall plan: new prices of categories, in minor units and including fees. Existing holds keep their price.
     #[serde(default)]
     pub prices: BTreeMap<String, CategoryPrice>,
-    /// With a hall plan: all seats that are not for sale, in place of the earlier list. Seats that somebody has are taken out of the
-    /// sale when they become free.
+    /// With a hall plan: all blocked seats, replacing the earlier list. Held or sold seats are blocked when they become available.
     #[schema(max_items = 1000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held_back: Option<Vec<HeldBack>>,
@@ -51,7 +49,7 @@ pub struct ChangeRequest {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub ticket_types: Vec<TicketTypeChange>,
-    /// Id of an event of the same house, whose production this event joins. With an empty text it leaves its production.
+    /// Id of an event of the same house, whose production this event joins. An empty string removes it from its production.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,
     /// Also changes the other dates of the production that are neither over nor cancelled. They keep their times, doors and blocked seats.
@@ -74,7 +72,7 @@ pub struct TicketTypeChange {
     /// Adds the type if the event lacks it. It then needs all `prices`.
     #[serde(default)]
     pub add: bool,
-    /// With `add`: only beside a wheelchair place.
+    /// With `add`: sold only beside a wheelchair space.
     #[serde(default)]
     pub companion: bool,
     /// `true` ends the type's sale, and `false` resumes it. The first type cannot be retired.
@@ -113,14 +111,14 @@ pub struct ChangeAnswer {
     /// Version of the event: every change adds 1.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub version: u64,
-    /// The changed fields about which people with tickets get a mail.
+    /// The changed fields about which ticket holders get an email.
     pub announced: Vec<String>,
     /// After a request with `all_dates`: the result for each date, the earliest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub dates: Vec<DateChange>,
 }
 
-/// Fields that are absent stay as they are.
+/// Absent fields stay unchanged.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SectionCorrection {

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DoorRules {
-    /// As in `Door 2`.
+    /// For example `Door 2`.
     #[schema(min_length = 1, max_length = 64)]
     pub name: String,
     /// Names of sections, or of blocks of the hall plan. Empty: all.

@@ -16,7 +16,7 @@ pub enum CategoryPrice {
     ByType(Vec<Amount>),
 }
 
-/// Seats that are not for sale, as painted in the hall.
+/// Blocked seats, by their labels in the hall.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct HeldBack {

@@ -7,26 +7,25 @@ use utoipa::ToSchema;
 
 use crate::office::EndedReservation;
 
-/// Orders of an event that were paid, by what has become of them. Refunded orders are counted as long as the cluster keeps
-/// them.
+/// Paid orders of an event, by refund state. Refunded orders are counted as long as the cluster keeps them.
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct RefundsAnswer {
     /// Paid, and not refunded.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid: u64,
-    /// People who have a paid order.
+    /// Number of buyers with a paid order.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_by: u64,
     /// The money that a cancellation refunds, in minor units of the event's currency: the price of the valid tickets, less what was
     /// refunded or charged back of it.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_amount: u64,
-    /// The money is on its way to the buyer, or is owed.
+    /// The refund is in progress, or is owed.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub refunding: u64,
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub refunded: u64,
-    /// Orders that are neither paid nor over.
+    /// Orders that are neither paid nor ended.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub open: u64,
     /// Refunds that the payment provider has accepted and carries out later, for example when your account there has money.
@@ -35,18 +34,18 @@ pub struct RefundsAnswer {
     /// Refunds that have failed. Their orders are counted above as well.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub failed: u64,
-    /// Orders for which the box office has to pay out a refund. They are counted above as well. Absent without any.
+    /// Orders for which the box office has to pay out a refund. They are counted above as well. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed: u64,
-    /// The sum of these debts, in minor units. Absent without any.
+    /// The sum of these debts, in minor units. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
     pub owed_amount: u64,
     /// The failed refunds, at most 200.
     pub failures: Vec<FailedRefundView>,
-    /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent without any, and for callers who may
-    /// not see customers.
+    /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent if there are none, and for callers who
+    /// may not see customers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub ended_reservations: Vec<EndedReservation>,
@@ -56,9 +55,9 @@ fn is_zero(number: &u64) -> bool {
     *number == 0
 }
 
-/// A refund whose money has not reached the buyer, for example because their card was closed. It is tried again at `next_try`, or
-/// at once if the order is refunded again. If you return the money in another way, say so with `paid_otherwise`
-/// (`POST /api/v1/orders/{id}/refund`), so that the buyer does not get it twice.
+/// A refund that has not reached the buyer, for example because their card was closed. It is retried at `next_try`, or immediately if the
+/// order is refunded again. If you refund the money with another method, record that with `paid_otherwise` (`POST
+/// /api/v1/orders/{id}/refund`), so that the buyer does not get it twice.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct FailedRefundView {
     pub order_id: String,
@@ -72,7 +71,7 @@ pub struct FailedRefundView {
     /// How often the refund has failed.
     #[schema(minimum = 1, maximum = 255)]
     pub failures: u8,
-    /// With `owed` there is no further try, and this is the time of the last one.
+    /// Time of the next attempt. With `owed` there is none, and this is the time of the last one.
     pub next_try: String,
     /// The provider cannot make this refund, so it has become a debt that the box office pays out. Absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -19,7 +19,7 @@ pub struct CreateRequest {
     /// 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200)]
     pub venue: String,
-    /// When the sale opens without an action of the organizer, RFC 3339.
+    /// When the sale opens automatically, RFC 3339.
     #[schema(format = "date-time")]
     pub opens_at: String,
     /// ISO 4217.
@@ -29,10 +29,10 @@ pub struct CreateRequest {
     #[serde(default = "default_hold_seconds")]
     #[schema(minimum = 1, maximum = 86400, default = 600)]
     pub hold_seconds: u32,
-    /// Seats that one order may have.
+    /// Maximum number of seats per order.
     #[schema(minimum = 1, maximum = 64)]
     pub max_per_order: u16,
-    /// Seats one person may have.
+    /// Maximum number of seats per buyer.
     #[schema(minimum = 1, maximum = 65535)]
     pub max_per_buyer: u16,
     /// Null for an event without a waiting room.
@@ -45,9 +45,8 @@ pub struct CreateRequest {
     #[serde(default, serialize_with = "list_or_empty")]
     #[schema(max_items = 2000, value_type = Vec<SectionRequest>, required = false)]
     pub sections: Option<Vec<SectionRequest>>,
-    /// Seats that were reserved and not paid become available at a random time within this one after the reservation has
-    /// ended, so that programs that wait for them gain nothing. With 0 they are available at once. The default is 20 with a
-    /// waiting room and 0 without.
+    /// Seats of an unpaid hold become available at a random time within this many seconds after its end, so that bots that wait for them
+    /// gain nothing. With 0 they are available immediately. The default is 20 with a waiting room and 0 without.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 600)]
     pub release_window_seconds: Option<u16>,
@@ -55,20 +54,20 @@ pub struct CreateRequest {
     /// The hall plan, see `POST /api/v1/charts`. It replaces `sections`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chart: Option<String>,
-    /// With a hall plan: the price of each of its categories, in minor units and with all fees.
+    /// With a hall plan: the price of each of its categories, in minor units and including fees.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub prices: BTreeMap<String, CategoryPrice>,
     /// With a hall plan: seats that are not for sale.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 1000)]
     pub held_back: Vec<HeldBack>,
-    /// For whom tickets are, the ordinary type first. Without types all tickets are alike.
+    /// The ticket types, the ordinary one first. Optional.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub ticket_types: Vec<TicketTypeRequest>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
-    /// Id of an event of the same house. The new event joins its production and inherits its common promo codes.
+    /// Id of an event of the same house. The new event joins its production and inherits its shared promo codes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,
 }
@@ -79,7 +78,7 @@ pub struct TicketTypeRequest {
     /// 1 to 64 characters.
     #[schema(min_length = 1, max_length = 64)]
     pub name: String,
-    /// Only beside a wheelchair place: one such ticket for each place.
+    /// Sold only beside a wheelchair space: one such ticket for each space.
     #[serde(default)]
     pub companion: bool,
 }
@@ -99,7 +98,7 @@ pub fn default_hold_seconds() -> u32 {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct QueueRequest {
-    /// People admitted a minute.
+    /// Buyers admitted per minute.
     #[schema(minimum = 0, maximum = 10000000)]
     pub admit_per_minute: u32,
     /// `random`: one draw at the opening, first come first served after it.

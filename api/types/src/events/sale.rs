@@ -9,11 +9,11 @@ use utoipa::ToSchema;
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SaleRequest {
-    /// `open`, `pause`, `resume`, `close`, or `cancel`: the event does not take place, and every order is refunded.
+    /// `open`, `pause`, `resume`, `close`, or `cancel`, which cancels the event and refunds every order.
     #[schema(pattern = "^(open|pause|resume|close|cancel)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub action: Option<String>,
-    /// People admitted a minute.
+    /// Buyers admitted per minute.
     #[schema(minimum = 0, maximum = 10000000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admit_per_minute: Option<u32>,
@@ -41,7 +41,7 @@ impl SaleRequest {
 pub struct SaleAnswer {
     /// `scheduled`, `open`, `paused`, `closed` or `cancelled`.
     pub sale: Cow<'static, str>,
-    /// People admitted a minute; null without a waiting room.
+    /// Buyers admitted per minute; null without a waiting room.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: Option<u32>,
     /// Version of the event: every change adds 1.

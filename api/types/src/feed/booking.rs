@@ -30,13 +30,13 @@ pub struct ItemView {
     pub seat_id: Option<String>,
     /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
-    /// What was paid with money, in minor units.
+    /// The amount paid with money, in minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price: u64,
-    /// What a promo code has taken off the ordinary price.
+    /// Discount from a promo code.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub discount: u64,
-    /// What was paid with credit, in addition to `price`.
+    /// The amount paid with credit, in addition to `price`.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub credit: u64,
     pub is_valid: bool,

@@ -12,20 +12,20 @@ use utoipa::{IntoParams, ToSchema};
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct FactsQuery {
-    /// only the facts of this event; those of the whole house unless given
+    /// Only facts of this event. By default, those of the whole house.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
-    /// `next` of the previous page, or `now` for the end of the feed; the oldest kept fact unless given
+    /// `next` of the previous page, or `now` for the end of the feed. By default, the page starts at the oldest retained fact.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
-    /// types of facts, separated by commas; all unless given
+    /// Types of facts, separated by commas; all by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub types: Option<String>,
-    /// facts per page; 200 unless given
+    /// Facts per page; 200 by default.
     #[param(minimum = 1, maximum = 1000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
-    /// seconds to wait for a fact if there is none yet; only with the cursor of a previous page
+    /// Seconds to wait for a fact if there is none yet. Requires the cursor of a previous page.
     #[param(minimum = 0, maximum = 30)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait: Option<u8>,
@@ -106,7 +106,7 @@ pub struct FactView {
     /// When the door has scanned the ticket, by its own clock.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scanned_at: Option<String>,
-    /// The event's version, the number of people in the waiting room, the admission cursor, or how often a ticket got a new code.
+    /// The event's version, the number of buyers in the waiting room, the admission cursor, or the revision of a ticket's code.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub value: Option<u64>,
@@ -125,6 +125,6 @@ pub struct EventFactView {
     pub name: String,
     pub venue: String,
     pub starts_at: Option<String>,
-    /// `scheduled` (it opens by itself at its time), `open`, `paused`, `closed` or `cancelled`.
+    /// `scheduled` (it opens automatically), `open`, `paused`, `closed` or `cancelled`.
     pub sale: String,
 }
