@@ -10,16 +10,11 @@ use axum::extract::Request;
 use bytes::Bytes;
 use futures::{StreamExt, stream};
 use http::request::Parts;
-use services::after_sale::reseating::apply;
 use services::auth::{Caller, ChosenHouse, Task};
 use services::body_rights::BodyRight;
-use services::gate::scans;
 use services::halls::pictures;
-use services::input::{BODY_BYTES_MAX, EVENT_BYTES_MAX, FILE_BYTES_MAX};
-use services::office::{SEATS_BYTES_MAX, guest_list};
-use services::orders::answers;
+use services::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
 use services::shares::{BODY_CLAIM_BYTES_MAX, Permit, Tenant};
-use services::{drafts, houses, letters};
 use tokio::time::timeout;
 
 use crate::{AppState, extract};
@@ -38,7 +33,7 @@ pub struct FromPage;
 #[derive(Clone, Copy)]
 pub struct FromFront;
 
-/// What a route or a form accepts.
+/// The limits for the body of a route or a form.
 #[derive(Clone, Copy, Debug)]
 pub struct BodyRule {
     pub bytes_max: usize,
@@ -48,7 +43,7 @@ pub struct BodyRule {
 }
 
 impl BodyRule {
-    /// That of all routes without a row in [`Self::of_route`].
+    /// The rule of most routes. Only larger bodies need a right.
     pub const SMALL: Self = Self {
         bytes_max: BODY_BYTES_MAX,
         weight: 2,
@@ -71,35 +66,11 @@ impl BodyRule {
     }
 
     /// A list of short strings takes eight times its text.
-    const fn json(bytes_max: usize, right: BodyRight) -> Self {
+    pub(crate) const fn json(bytes_max: usize, right: BodyRight) -> Self {
         Self {
             weight: 8,
             ..Self::file(bytes_max, right)
         }
-    }
-
-    /// The rule of a route that accepts more than [`Self::SMALL`].
-    #[rustfmt::skip] // one route a line
-    pub(crate) fn of_route(route: &str) -> Option<Self> {
-        use BodyRight::{AnyEvent, Event, House};
-        Some(match route {
-            "chart_create" => Self::HALL_PLAN,
-            "picture_create" => Self::PICTURE,
-            "imported_tickets_create" => Self::TICKET_LIST,
-            "guest_list_preview" => Self::GUEST_LIST,
-            "guest_list_issue" => Self::json(guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
-            "event_create" => Self::json(EVENT_BYTES_MAX, House(Task::Sale)),
-            "event_change" | "voucher_create" => Self::json(EVENT_BYTES_MAX, Event(&[Task::Sale])),
-            "seats_change" | "reseating" => Self::json(SEATS_BYTES_MAX, Event(&[Task::Orders])),
-            "reseating_apply" => Self::json(apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
-            "draft_create" | "draft_save" => Self::json(drafts::REQUEST_BYTES_MAX, AnyEvent(Task::Sale)),
-            "house_change" => Self::json(houses::own::REQUEST_BYTES_MAX, House(Task::House)),
-            "letter_create" => Self::json(letters::manage::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
-            "order_answers_change" => Self::json(answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
-            "order_names" => Self::json(answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
-            "gate_scans" => Self::json(scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
-            _ => return None,
-        })
     }
 
     /// The rule with which the guard has admitted a request.

@@ -1,13 +1,11 @@
 //! Extractors for bodies, queries, paths and headers. Their refusals name the offending field.
-//!
-//! A body that cannot be parsed is parsed a second time to find the field, so valid requests pay nothing for
-//! it.
 
 use std::pin::pin;
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use axum::body::Body;
+use axum::extract::rejection::QueryRejection;
 use axum::extract::{FromRequest, FromRequestParts, Query as AxumQuery, RawPathParams, Request};
 use bytes::Bytes;
 use http::request::Parts;
@@ -36,9 +34,14 @@ impl<S: Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
 
     async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
         let (parts, content) = request.into_parts();
-        require_json(&parts.headers)?;
-        parse(&body(&parts, content).await?).map(Self)
+        parse(&json_body(&parts, content).await?).map(Self)
     }
+}
+
+/// As [`body`], and refuses other media types than JSON.
+pub(crate) async fn json_body(request: &Parts, content: Body) -> Result<Bytes, Problem> {
+    require_json(&request.headers)?;
+    body(request, content).await
 }
 
 /// Collects a body within its route's [`BodyRule`].
@@ -131,25 +134,28 @@ impl<S: Sync, T: DeserializeOwned> FromRequestParts<S> for Query<T> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
-        AxumQuery::<T>::try_from_uri(&parts.uri)
-            .map(|query| Self(query.0))
-            .map_err(|error| {
-                let text = error.body_text();
-                let message = text.rsplit(": ").next().unwrap_or_default().to_owned();
-                let field = field_in_message(&message).or_else(|| {
-                    let mut pieces = text.rsplit(": ").skip(1);
-                    pieces
-                        .next()
-                        .filter(|piece| !piece.contains(' '))
-                        .map(str::to_owned)
-                });
-                let problem = Problem::new(Code::QUERY_INVALID, message);
-                if let Some(field) = field {
-                    problem.at(field)
-                } else {
-                    problem
-                }
-            })
+        query(parts).map(Self)
+    }
+}
+
+pub(crate) fn query<T: DeserializeOwned>(request: &Parts) -> Result<T, Problem> {
+    let query = AxumQuery::try_from_uri(&request.uri).map_err(invalid_query)?;
+    Ok(query.0)
+}
+
+fn invalid_query(error: QueryRejection) -> Problem {
+    let text = error.body_text();
+    let message = text.rsplit(": ").next().unwrap_or_default().to_owned();
+    let field = field_in_message(&message).or_else(|| {
+        let piece = text.rsplit(": ").nth(1);
+        piece
+            .filter(|piece| !piece.contains(' '))
+            .map(str::to_owned)
+    });
+    let problem = Problem::new(Code::QUERY_INVALID, message);
+    match field {
+        Some(field) => problem.at(field),
+        None => problem,
     }
 }
 
@@ -160,32 +166,19 @@ impl<S: Send + Sync> FromRequestParts<S> for PathText {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
-        let unknown = || Problem::new(Code::NOT_FOUND, "the path is malformed");
         let params = RawPathParams::from_request_parts(parts, state)
             .await
-            .map_err(|_| unknown())?;
+            .map_err(|_| malformed_path())?;
         params
             .iter()
             .next()
             .map(|(_, text)| Self(text.to_owned()))
-            .ok_or_else(unknown)
+            .ok_or_else(malformed_path)
     }
 }
 
-/// All parameters in a route's path, in their order.
-pub struct PathTexts<const N: usize>(pub [String; N]);
-
-impl<S: Send + Sync, const N: usize> FromRequestParts<S> for PathTexts<N> {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
-        let malformed = || Problem::new(Code::NOT_FOUND, "the path is malformed");
-        let params = RawPathParams::from_request_parts(parts, state)
-            .await
-            .map_err(|_| malformed())?;
-        let texts: Vec<String> = params.iter().map(|(_, text)| text.to_owned()).collect();
-        texts.try_into().map(Self).map_err(|_| malformed())
-    }
+pub(crate) fn malformed_path() -> Problem {
+    Problem::new(Code::NOT_FOUND, "the path is malformed")
 }
 
 /// The request's `Idempotency-Key`: 1 to 255 printable ASCII characters.

@@ -14,10 +14,10 @@ use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
+use axum::routing::MethodRouter;
 use services::auth::key::PREFIX;
 use services::auth::{Caller, Role};
 use tokio::time::Instant;
-use utoipa_axum::router::{UtoipaMethodRouter, UtoipaMethodRouterExt};
 
 use crate::auth::access::Access;
 use crate::auth::bearer;
@@ -82,8 +82,8 @@ enum SenderAtFront {
 /// A route that a front answers with the response of a core node.
 pub(crate) fn forwarded(
     state: &AppState,
-    handler: UtoipaMethodRouter<AppState>,
-) -> UtoipaMethodRouter<AppState> {
+    handler: MethodRouter<AppState>,
+) -> MethodRouter<AppState> {
     let forward = |State(state): State<AppState>, request, _: Next| async move {
         state.forward(request).await
     };
@@ -93,8 +93,8 @@ pub(crate) fn forwarded(
 /// A route of the sale, with its guard.
 pub(crate) fn from_views(
     guard: Arc<Guard>,
-    handler: UtoipaMethodRouter<AppState>,
-) -> UtoipaMethodRouter<AppState> {
+    handler: MethodRouter<AppState>,
+) -> MethodRouter<AppState> {
     let run = |State(guard): State<Arc<Guard>>, request, next: Next| async move {
         answer(&guard, request, next).await
     };

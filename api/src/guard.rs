@@ -83,8 +83,8 @@ impl Guard {
         Arc::new(Self {
             method: route.method.clone(),
             access: route.access,
-            scope: Scope::of(route.name, &route.path),
-            body: BodyRule::of_route(route.name),
+            scope: Scope::of(route.scope, route.path),
+            body: route.body.right.map(|_| route.body),
             ..Self::public(state, route.name, route.class)
         })
     }

@@ -5,7 +5,7 @@
 
 use api_types::problem::Problem;
 use axum::body::Body;
-use axum::extract::{FromRequestParts, Request, State};
+use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 use bytes::Bytes;
@@ -17,27 +17,6 @@ use services::idempotency::{RequestKey, bind, hash, release};
 use services::input::BODY_BYTES_MAX;
 
 use crate::{AppState, extract};
-
-/// Routes of a running sale and of the doors, which must not wait for the system group. Their own log entries recognize a repetition.
-pub const CHECKED_BY_LEDGER: [&str; 5] = [
-    "queue_join",
-    "reserve",
-    "order_pay",
-    "order_pay_resume",
-    "gate_scans",
-];
-
-impl FromRequestParts<AppState> for RequestKey {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
-        let sent = || {
-            extract::idempotency_key(&parts.headers)
-                .map(|key| Self::unbound(key.map(str::to_owned)))
-        };
-        parts.extensions.get().cloned().map_or_else(sent, Ok)
-    }
-}
 
 /// The middleware. It runs inside the guard, which has authenticated the caller and admitted the body.
 pub async fn run(

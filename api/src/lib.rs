@@ -5,9 +5,10 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `routes`, `route` | the route table: each route is declared once |
-//! | `sale` | the routes that a sale needs at full speed, with their rows of the table and their caches |
-//! | `handlers` | all other routes |
+//! | `table`, `route`, `arguments` | the expansion of the route table (`api/routes/`), which declares each route once |
+//! | `routers` | the routers of the listeners |
+//! | `sale` | the routes that a sale needs at full speed, with their caches |
+//! | `handlers` | the other routes that need more than a call of their service |
 //! | `state` | [`AppState`]: the services' context, and the state of the HTTP layer |
 //! | `guard`, `endpoint`, `request_id` | the middleware around every route: access, load shedding, problems, metrics |
 //! | `front`, `front_routes` | which requests a front node answers, and which it forwards |
@@ -18,8 +19,9 @@
 //! | `clients` | limits for a single client address |
 //! | `cors` | access for web pages of other origins |
 //! | `extract`, `download`, `event_stream`, `gzip` | requests and responses |
-//! | `probes`, `openapi` | health probes, metrics and the OpenAPI document |
+//! | `openapi` | the OpenAPI document and its page |
 
+mod arguments;
 pub mod auth;
 pub mod bodies;
 pub mod clients;
@@ -32,21 +34,31 @@ mod front;
 mod front_routes;
 mod guard;
 pub mod gzip;
-pub mod handlers;
+mod handlers;
 mod idempotency;
 mod openapi;
-mod probes;
 mod request_id;
 mod route;
-mod routes;
+mod routers;
 mod sale;
 mod scope;
 mod state;
+mod table;
 
 pub use event_stream::event_stream;
 pub use front::CoreNodes;
-pub use route::Route;
-pub use routes::{admin_router, refusing_router, router, routes};
+pub use route::{KeyRule, Route};
+pub use routers::{admin_router, refusing_router, router, routes};
 pub use sale::{DirectRoutes, QueuePoll};
-pub use scope::State;
+pub use scope::{EventScope, State};
 pub use state::{AppState, Inner};
+
+/// Private parts that `api/tests/parts/` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::clients::forwarded::client_behind;
+    pub use crate::front::recent_writes::RecentWrites;
+    pub use crate::sale::broadcasts::{ChangeBroadcasts, GROUP_STREAMS_MAX, Update};
+    pub use crate::sale::rendered_events::RenderedEvents;
+    pub use crate::sale::rendered_maps::{Rendered, Slot};
+}

@@ -1,92 +1,87 @@
-//! The part of the OpenAPI 3.1 document that does not belong to a route. The route table (`crate::routes`)
-//! adds the routes.
+//! The OpenAPI document of this node, and the page that shows it.
+//!
+//! The program embeds `api/openapi.json`, which a test of `api-types` generates from the route table (ADR 0130). A node adds its version
+//! and languages, and removes the routes that it does not serve.
 
-use http::StatusCode;
-use utoipa::openapi::RefOr;
-use utoipa::openapi::path::{Operation, ParameterBuilder, ParameterIn};
-use utoipa::openapi::schema::{ObjectBuilder, Type};
-use utoipa::openapi::security::{ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder, SecurityScheme};
-use utoipa::{Modify, OpenApi};
+use std::collections::BTreeSet;
+use std::sync::{Arc, LazyLock};
 
-#[derive(OpenApi)]
-#[openapi(
-    info(title = "Usher", description = "Selling seats when everyone comes at once."),
-    servers((url = "/", description = "This node")),
-    modifiers(&SecuritySchemes)
-)]
-pub struct Document;
+use axum::Router;
+use axum::extract::Path;
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::get;
+use bytes::Bytes;
+use http::{StatusCode, header};
+use locale::Language;
+use serde_json::{Map, Value};
+use utoipa_swagger_ui::Config;
 
-/// Their names are those of `Access::security_scheme`.
-struct SecuritySchemes;
+use crate::AppState;
 
-impl Modify for SecuritySchemes {
-    fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
-        let components = document.components.get_or_insert_with(Default::default);
-        let schemes = [
-            ("bearer", "A token of the operator's identity provider"),
-            ("queue_token", "The token that joining gave"),
-        ];
-        for (name, description) in schemes {
-            let scheme = HttpBuilder::new()
-                .scheme(HttpAuthScheme::Bearer)
-                .description(Some(description));
-            components.add_security_scheme(name, SecurityScheme::Http(scheme.build()));
-        }
-        let signature = ApiKeyValue::with_description(
-            "Usher-Signature",
-            "t=<seconds>,v1=<HMAC-SHA256 of the body, hexadecimal>",
-        );
-        let signature = SecurityScheme::ApiKey(ApiKey::Header(signature));
-        components.add_security_scheme("webhook_signature", signature);
-        let token = ApiKeyValue::with_description(
-            "Authorization",
-            "ApplePass, a space, and the token in the file of the ticket for Apple Wallet",
-        );
-        let token = SecurityScheme::ApiKey(ApiKey::Header(token));
-        components.add_security_scheme("pass_token", token);
+const DOCUMENT: &str = include_str!("../openapi.json");
+const DOCUMENT_PATH: &str = "/openapi.json";
+
+/// `/openapi.json` and `/docs`. `served` has the names of the node's routes.
+pub(crate) fn router(served: Vec<&'static str>) -> Router<AppState> {
+    let document = Arc::new(LazyLock::new(move || render(&served)));
+    let json = move || async move {
+        let content_type = [(header::CONTENT_TYPE, "application/json")];
+        (content_type, Bytes::clone(&document))
+    };
+    Router::new()
+        .route(DOCUMENT_PATH, get(json))
+        .route("/docs", get(async || Redirect::to("/docs/")))
+        .route("/docs/", get(page_file))
+        .route("/docs/{*file}", get(page_file))
+}
+
+/// A file of Swagger UI.
+async fn page_file(name: Option<Path<String>>) -> Response {
+    let name = name.as_ref().map_or("", |name| name);
+    match utoipa_swagger_ui::serve(name, Arc::new(Config::from(DOCUMENT_PATH))) {
+        Ok(Some(file)) => ([(header::CONTENT_TYPE, file.content_type)], file.bytes).into_response(),
+        Ok(None) => StatusCode::NOT_FOUND.into_response(),
+        Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()).into_response(),
     }
 }
 
-/// Completes the answers of an operation: each needs a description (OpenAPI 3.1 §4.8.17), and refusals are problem
-/// documents (RFC 9457).
-pub fn complete_answers(operation: &mut Operation) {
-    for (status, answer) in &mut operation.responses.responses {
-        let RefOr::T(answer) = answer else {
-            continue;
-        };
-        let is_refusal = status.starts_with(['4', '5']);
-        if answer.description.is_empty() {
-            let reason = StatusCode::from_bytes(status.as_bytes()).ok();
-            let reason = reason.and_then(|status| status.canonical_reason());
-            let refused = match status.starts_with('4') {
-                true => "The request was refused",
-                false => "The node cannot answer now",
-            };
-            answer.description = reason.unwrap_or(refused).to_owned();
-        }
-        if let Some(document) = answer.content.shift_remove("application/json") {
-            let kind = match is_refusal {
-                true => "application/problem+json",
-                false => "application/json",
-            };
-            answer.content.insert(kind.to_owned(), document);
-        }
-    }
+fn render(served: &[&str]) -> Bytes {
+    let mut document: Value = serde_json::from_str(DOCUMENT).expect("a test has generated it");
+    document["info"]["version"] = env!("CARGO_PKG_VERSION").into();
+    let languages = Language::all().map(Language::code);
+    document["components"]["schemas"]["Language"]["enum"] = languages.collect();
+    object(&mut document["paths"]).retain(|_, methods| {
+        let methods = object(methods);
+        methods.retain(|_, operation| served.iter().any(|name| operation["operationId"] == *name));
+        !methods.is_empty()
+    });
+    let mut used = BTreeSet::new();
+    let schemas = &document["components"]["schemas"];
+    add_references(&document["paths"], schemas, &mut used);
+    object(&mut document["components"]["schemas"]).retain(|name, _| used.contains(name));
+    document.to_string().into()
 }
 
-/// Documents the header that every `POST` accepts.
-pub fn add_idempotency_key(operation: &mut Operation) {
-    let key = ObjectBuilder::new()
-        .schema_type(Type::String)
-        .pattern(Some("^[ -~]{1,255}$"));
-    let description = "A repeated request with the same key and body has the effect of one; with another body \
-                       it is refused (IDEMPOTENCY_KEY_REUSED). A reservation that was \
-                       refused because its seats are taken stays refused for ten minutes: a new try needs a new key.";
-    let header = ParameterBuilder::new()
-        .name("Idempotency-Key")
-        .parameter_in(ParameterIn::Header)
-        .description(Some(description))
-        .schema(Some(key));
-    let parameters = operation.parameters.get_or_insert_default();
-    parameters.push(RefOr::T(header.build()));
+fn object(value: &mut Value) -> &mut Map<String, Value> {
+    value.as_object_mut().expect("a test has generated it")
+}
+
+/// Adds the names of the schemas to which `value` refers, directly or through others.
+fn add_references(value: &Value, schemas: &Value, found: &mut BTreeSet<String>) {
+    match value {
+        Value::String(text) => {
+            if let Some(name) = text.strip_prefix("#/components/schemas/")
+                && found.insert(name.to_owned())
+            {
+                add_references(&schemas[name], schemas, found);
+            }
+        }
+        Value::Array(items) => items
+            .iter()
+            .for_each(|item| add_references(item, schemas, found)),
+        Value::Object(fields) => fields
+            .values()
+            .for_each(|field| add_references(field, schemas, found)),
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
 }

@@ -1,6 +1,6 @@
 //! The state in which a request runs: the live one, or that of the archived event that it names (ADR 0094).
 //!
-//! The guard finds it after the access check, and handlers get it from [`State`]. So handlers and services do not distinguish live and
+//! The guard finds it after the access check, and handlers get it as their first argument. So handlers and services do not distinguish live and
 //! archived events. Routes about several events, such as lists and reports, open archives themselves.
 
 use std::convert::Infallible;
@@ -21,7 +21,7 @@ use crate::auth::bearer;
 use crate::endpoint::Endpoint;
 use crate::{AppState, extract};
 
-/// Extracts the state of a request. Handlers use it instead of axum's `State`, which is always the live one.
+/// Extracts the state of a request. The handlers of the sale use it instead of axum's `State`, which is always the live one.
 pub struct State<S>(pub S);
 
 impl State<AppState> {
@@ -39,16 +39,36 @@ impl FromRequestParts<AppState> for State<AppState> {
     }
 }
 
-/// Where the requests of a route name their event.
+/// Where the requests of a route name their event: the property `scope` of its row. A test of `api-types` compares it with the route's
+/// path and types.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EventScope {
+    /// `{id}` in the path is the id of an event.
+    Event,
+    /// `{id}` in the path is the id of an order.
+    Order,
+    /// `{id}` in the path is the id of a ticket.
+    Ticket,
+    /// The query parameter `event_id`, or else the event of the caller's key.
+    Query,
+    /// `event_id`, `ticket_ids` or `tickets` in the JSON body, or else the event of the caller's key.
+    Body,
+    /// The event of the queue token.
+    QueueToken,
+    /// Requests name no event, order or ticket.
+    NoEvent,
+    /// Requests name an event, but run in the live state: the service refuses an archived event, or opens its archive itself.
+    Live,
+}
+
+/// An [`EventScope`] that can name an archived event, with the position of its id.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Scope {
     /// The id of an event is the path segment with this index.
     Event(usize),
     Order(usize),
     Ticket(usize),
-    /// The parameter `event_id`, or else the event of the caller's key.
     Query,
-    /// [`Names`] in a JSON body, or else the event of the caller's key.
     Body,
     QueueToken,
 }
@@ -69,32 +89,19 @@ struct NamedTicket {
 
 impl Scope {
     /// `None` for routes that always run in the live state.
-    pub(crate) fn of(route: &str, path: &str) -> Option<Self> {
-        match route {
-            // These need only the summary of an archived event.
-            "event_archive_show" | "event_archive" | "event_restore" | "standby_join" => None,
-            "gate_event" | "gate_tickets" | "gate_changes" | "gate_search" | "house_show" => {
-                Some(Self::Query)
-            }
-            "gate_scans"
-            | "ticket_offer_create"
-            | "ticket_offer_withdraw"
-            | "ticket_offer_accept"
-            | "ticket_return"
-            | "ticket_resale_create"
-            | "ticket_resale_withdraw" => Some(Self::Body),
-            "queue_proof" => Some(Self::QueueToken),
-            _ => {
-                let (before, _) = path.split_once("/{id}")?;
-                let index = before.split('/').count();
-                match before.rsplit('/').next()? {
-                    "events" => Some(Self::Event(index)),
-                    "orders" => Some(Self::Order(index)),
-                    // The serial number of a pass is the id of its ticket.
-                    "tickets" | "{pass_type}" => Some(Self::Ticket(index)),
-                    _ => None,
-                }
-            }
+    pub(crate) fn of(declared: EventScope, path: &str) -> Option<Self> {
+        let id_segment = || {
+            let index = path.split('/').position(|segment| segment == "{id}");
+            index.expect("the path of a row with this scope has `{id}`")
+        };
+        match declared {
+            EventScope::Event => Some(Self::Event(id_segment())),
+            EventScope::Order => Some(Self::Order(id_segment())),
+            EventScope::Ticket => Some(Self::Ticket(id_segment())),
+            EventScope::Query => Some(Self::Query),
+            EventScope::Body => Some(Self::Body),
+            EventScope::QueueToken => Some(Self::QueueToken),
+            EventScope::NoEvent | EventScope::Live => None,
         }
     }
 
@@ -204,7 +211,7 @@ impl Names {
     }
 }
 
-/// What a request names.
+/// The event, order or ticket that a request names.
 #[derive(Clone, Copy)]
 enum Subject {
     Event(EventId),

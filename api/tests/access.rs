@@ -91,7 +91,7 @@ async fn every_route_serves_the_roles_of_its_access_rule_and_refuses_all_others(
     let documented = api::routes();
     let rules = documented
         .iter()
-        .map(|route| (route.method.as_str(), &*route.path, route.access));
+        .map(|route| (route.method.as_str(), route.path, route.access));
     let undocumented = [("GET", "/docs"), ("GET", "/no-such-path")];
     let public = undocumented.map(|(method, path)| (method, path, Access::Public));
     let mut calls = 0;
@@ -126,7 +126,7 @@ async fn every_route_serves_the_roles_of_its_access_rule_and_refuses_all_others(
     assert_eq!(head.status, 401, "HEAD needs the role that GET needs");
 }
 
-/// A line for each route: name, method, path, class and the roles that may call it.
+/// A line for each route: name, method, path, class, roles, scope, key rule, and the limit of a large body.
 fn list_of_routes() -> String {
     let describe = |route: &Route| {
         let roles = match route.access {
@@ -145,9 +145,16 @@ fn list_of_routes() -> String {
             method,
             path,
             class,
+            scope,
+            key,
+            body,
             ..
         } = route;
-        format!("{name}: {method} {path}, {class:?}, {roles}\n")
+        let body = body
+            .right
+            .map(|right| format!(", {} bytes for {right:?}", body.bytes_max));
+        let body = body.unwrap_or_default();
+        format!("{name}: {method} {path}, {class:?}, {roles}, {scope:?}, {key:?}{body}\n")
     };
     let mut routes: Vec<_> = api::routes().iter().map(describe).collect();
     routes.sort();
@@ -176,7 +183,7 @@ async fn routes_keep_their_names_paths_and_access_rules_and_are_documented() {
     assert_eq!(operations.sum::<usize>(), api::routes().len());
     for route in api::routes() {
         let method = route.method.as_str().to_lowercase();
-        let operation = &document["paths"][&route.path][method];
+        let operation = &document["paths"][route.path][method];
         assert_eq!(operation["operationId"], route.name);
         let needs_role = operation["security"].to_string().contains("\"bearer\"");
         let has_roles = matches!(route.access, Access::Roles(_));

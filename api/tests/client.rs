@@ -1,102 +1,13 @@
-//! The typed client against the OpenAPI document of this version and the recorded answers of releases.
+//! The typed client against the recorded answers of releases.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 
-use api_types::client::calls::{self, DECLARATIONS, Declaration};
-use api_types::client::{Call, Refusal};
+use api_types::client::{Call, Refusal, calls};
 use api_types::events::SeatMap;
 use api_types::orders::RefundRequest;
 use api_types::reserve::ReserveRequest;
 use http::StatusCode;
 use serde_json::{Value, json};
-
-use crate::support::TestServer;
-
-/// Routes of payment providers, Apple Wallet and probes.
-const WITHOUT_CALL: [&str; 4] = ["/webhooks/", "/api/apple-wallet/", "/livez", "/readyz"];
-/// Its route exists only with `public_metrics`, and on the operators' listener.
-const METRICS: &str = "metrics";
-
-#[test]
-fn every_route_has_a_call_with_its_method_and_path() {
-    let mut routes = api::routes();
-    routes.retain(|route| !WITHOUT_CALL.iter().any(|path| route.path.starts_with(path)));
-    let routes: BTreeSet<_> = routes
-        .iter()
-        .map(|route| (route.name, route.method.as_str(), route.path.as_str()))
-        .collect();
-    let calls: BTreeSet<_> = declarations()
-        .map(|call| (call.name, call.method.as_str(), call.path))
-        .collect();
-    let differences: Vec<_> = routes.symmetric_difference(&calls).collect();
-    assert!(differences.is_empty(), "{differences:#?}");
-}
-
-#[tokio::test]
-async fn every_call_has_the_schemas_of_its_route() {
-    let server = TestServer::start().await;
-    let document = server.get("/openapi.json", "").await.expect(200);
-    let mut differences = Vec::new();
-    for call in declarations() {
-        let operation = &document["paths"][call.path][call.method.as_str().to_lowercase()];
-        assert_eq!(operation["operationId"], call.name);
-        let body = schema_names(&operation["requestBody"]);
-        if body != Vec::from_iter(type_name(call.body)) && !UPLOADS.contains(&call.name) {
-            differences.push(format!("{} sends {:?}, not {body:?}", call.name, call.body));
-        }
-        let responses = operation["responses"].as_object().expect("responses");
-        let successes = responses
-            .iter()
-            .filter(|(status, _)| status.starts_with('2'));
-        let answers: Vec<_> = successes
-            .flat_map(|(_, response)| schema_names(response))
-            .collect();
-        // Some routes have another answer for certain queries, which `Call::answered_with` reads.
-        let agrees = match type_name(call.answer) {
-            Some("Bytes") => true,
-            Some(answer) => answers.contains(&answer),
-            None => answers.is_empty(),
-        };
-        if !agrees {
-            differences.push(format!(
-                "{} reads {}, not {answers:?}",
-                call.name, call.answer
-            ));
-        }
-    }
-    assert!(differences.is_empty(), "{differences:#?}");
-}
-
-/// Calls whose body is a file in one of several formats.
-const UPLOADS: [&str; 4] = [
-    "chart_create",
-    "guest_list_preview",
-    "picture_create",
-    "imported_tickets_create",
-];
-
-fn declarations() -> impl Iterator<Item = &'static Declaration> {
-    DECLARATIONS.iter().filter(|call| call.name != METRICS)
-}
-
-/// The last segment of a type's path; `None` for no type and for `()`.
-fn type_name(path: &str) -> Option<&str> {
-    let name = path.rsplit("::").next()?.trim();
-    name.starts_with(char::is_alphabetic).then_some(name)
-}
-
-/// Names of the schemas that a JSON body can have.
-fn schema_names(message: &Value) -> Vec<&str> {
-    let schema = &message["content"]["application/json"]["schema"];
-    let choices = schema["oneOf"].as_array().into_iter().flatten();
-    let references = choices
-        .chain([schema])
-        .filter_map(|schema| schema["$ref"].as_str());
-    references
-        .filter_map(|reference| reference.rsplit('/').next())
-        .collect()
-}
 
 /// The folder of each release, and the text of a file in it.
 fn released(file: &str) -> Vec<(String, String)> {

@@ -46,7 +46,7 @@ async fn a_page_of_an_allowed_origin_may_send_requests_and_read_their_answers() 
     // Each route can be called, with each header that it reads.
     let description = server.get("/openapi.json", "").await.expect(200);
     for route in api::routes() {
-        let operation = &description["paths"][&route.path][route.method.as_str().to_lowercase()];
+        let operation = &description["paths"][route.path][route.method.as_str().to_lowercase()];
         let parameters = operation["parameters"].as_array();
         let documented = parameters
             .into_iter()
@@ -61,7 +61,7 @@ async fn a_page_of_an_allowed_origin_may_send_requests_and_read_their_answers() 
             "x-request-id",
         ];
         let names: Vec<String> = names.chain(always.map(str::to_owned)).collect();
-        let asked = request("OPTIONS", &route.path, "")
+        let asked = request("OPTIONS", route.path, "")
             .header("origin", SHOP)
             .header("access-control-request-method", route.method.as_str())
             .header("access-control-request-headers", names.join(","));

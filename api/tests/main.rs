@@ -46,6 +46,7 @@ mod limits;
 mod lists;
 mod live;
 mod order_history;
+mod parts;
 mod passkeys;
 mod payouts;
 mod productions;

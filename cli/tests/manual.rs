@@ -159,7 +159,7 @@ fn wrong_word<'a>(program: &clap::Command, words: &'a str) -> Option<&'a str> {
 fn routes_of_the_manual_exist() {
     let known: BTreeSet<String> = api::routes()
         .iter()
-        .map(|route| format!("{} {}", route.method, without_names(&route.path)))
+        .map(|route| format!("{} {}", route.method, without_names(route.path)))
         .collect();
     let mut unknown = BTreeSet::new();
     for (chapter, text) in manual() {

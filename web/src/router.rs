@@ -23,10 +23,9 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
     let api = api::router(state.clone());
     let first_segment = |path: &str| path.split('/').nth(1).unwrap_or_default().to_owned();
     let documented = api::routes().into_iter().map(|route| route.path);
-    let undocumented = ["/docs", "/openapi.json"].map(str::to_owned);
+    let undocumented = ["/docs", "/openapi.json"];
     let api_segments = documented.chain(undocumented);
-    let api_segments: Arc<BTreeSet<_>> =
-        Arc::new(api_segments.map(|path| first_segment(&path)).collect());
+    let api_segments: Arc<BTreeSet<_>> = Arc::new(api_segments.map(first_segment).collect());
     let front = state.is_front().then(|| state.clone());
     let shop = Shop {
         config: Arc::new(config),

@@ -1,10 +1,10 @@
-//! Access rules of routes. The route table (`crate::routes`) gives each route one; the middleware around the
+//! Access rules of routes. The route table (`api/routes/`) gives each route one; the middleware around the
 //! route ([`crate::guard`]) enforces it before the handler runs.
 
 use services::auth::Role;
 use services::auth::Role::{Buyer, Gate, Operator, Organizer, ReadOnly};
 
-/// Who may call a route.
+/// The callers that a route admits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
     Public,
@@ -22,11 +22,11 @@ pub enum Access {
     Roles(&'static [Role]),
 }
 
-/// What buyers do for themselves.
+/// For a buyer's own orders and tickets.
 pub const BUYERS: Access = Access::Roles(&[Buyer]);
-/// What changes an event, or an order as its organizer.
+/// For changes of an event, or of an order by its organizer.
 pub const ORGANIZERS: Access = Access::Roles(&[Organizer, Operator]);
-/// What only the people who run an event may read.
+/// For reads that are restricted to an event's staff.
 pub const EVENT_READERS: Access = Access::Roles(&[Organizer, Operator, ReadOnly]);
 pub const ORDER_READERS: Access = Access::Roles(&[Buyer, Organizer, Operator, ReadOnly]);
 /// Files with the codes of tickets, which admit their reader.
@@ -34,21 +34,23 @@ pub const ORDER_FILES: Access = Access::Roles(&[Buyer, Organizer, Operator]);
 /// A ticket admits its reader, so the role `read-only` is missing.
 pub const TICKET_READERS: Access = Access::Roles(&[Buyer, Organizer, Operator, Gate]);
 
-/// What happens at the doors of an event.
+/// For the doors of an event.
 pub const DOORS: Access = Access::Roles(&[Gate, Organizer, Operator]);
 
-/// What people see and change about themselves.
+/// For the caller's own account.
 pub const SIGNED_IN: Access = Access::Roles(&[Buyer, Organizer, Operator, Gate]);
 
 impl Access {
-    /// Name of the OpenAPI security scheme, see [`crate::openapi`].
-    pub(crate) fn security_scheme(self) -> Option<&'static str> {
-        match self {
-            Self::Roles(_) => Some("bearer"),
-            Self::QueueToken => Some("queue_token"),
-            Self::WebhookSignature => Some("webhook_signature"),
-            Self::PassToken => Some("pass_token"),
-            Self::Public | Self::DevelopmentOnly => None,
+    pub(crate) const fn admits_organizers(self) -> bool {
+        let Self::Roles(mut roles) = self else {
+            return false;
+        };
+        while let [role, rest @ ..] = roles {
+            if matches!(role, Organizer) {
+                return true;
+            }
+            roles = rest;
         }
+        false
     }
 }

@@ -5,9 +5,8 @@
 
 pub mod access;
 
-use api_types::auth::{TokenAnswer, TokenRequest};
-use api_types::problem::{Code, Problem, ProblemBody};
-use axum::extract::{FromRequestParts, State};
+use api_types::problem::{Code, Problem};
+use axum::extract::FromRequestParts;
 use catalogue::backend::read_people;
 use catalogue::{KeyId, KeyRecord, KeyRole, text};
 use http::request::Parts;
@@ -15,25 +14,11 @@ use http::{HeaderMap, header};
 use ledger::Timestamp;
 use people::HouseId;
 use services::auth::key::{ApiKey, PREFIX};
-use services::auth::{AuditContext, Caller, ChosenHouse, RequestId, Role, issue, key, person_id};
+use services::auth::{Caller, ChosenHouse, Role, key, person_id};
 use services::metrics::Kind;
 use subtle::ConstantTimeEq;
 
-use crate::extract::Json;
 use crate::{AppState, request_id};
-
-impl FromRequestParts<AppState> for AuditContext {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
-        let caller = Caller::from_request_parts(parts, state).await?;
-        let request = parts.extensions.get::<RequestId>();
-        Ok(Self {
-            caller,
-            request: request.map_or(String::new(), |id| id.0.clone()),
-        })
-    }
-}
 
 impl AppState {
     /// The request's id: the one its sender chose (header `x-request-id`), or a new one.
@@ -48,13 +33,17 @@ const ISSUER: &str = "usher key";
 /// The same for keys with the role `gate`. Stewards choose their names, so each of these keys is a holder of its own.
 const GATE_ISSUER: &str = "usher gate key";
 
-/// The middleware ([`crate::guard`]) has authenticated the caller and checked the role.
+/// The caller whom the middleware ([`crate::guard`]) has authenticated, and whose role it has checked.
+pub(crate) fn caller(parts: &Parts) -> Result<Caller, Problem> {
+    let caller = parts.extensions.get().copied();
+    caller.ok_or_else(|| Problem::new(Code::FORBIDDEN, "the route is open to no role"))
+}
+
 impl FromRequestParts<AppState> for Caller {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
-        let caller = parts.extensions.get().copied();
-        caller.ok_or_else(|| Problem::new(Code::FORBIDDEN, "the route is open to no role"))
+        caller(parts)
     }
 }
 
@@ -147,16 +136,6 @@ fn holder(id: KeyId, record: &KeyRecord, now: Timestamp) -> Result<Caller, Inval
     })
 }
 
-/// Issues a token for any person. Development only.
-#[utoipa::path(post, path = "/dev/token", tag = "development", request_body = TokenRequest,
-    responses((status = 200, body = TokenAnswer), (status = "4XX", body = ProblemBody)))]
-pub async fn dev_token(
-    State(state): State<AppState>,
-    Json(request): Json<TokenRequest>,
-) -> Result<axum::Json<TokenAnswer>, Problem> {
-    issue::dev_token(&state, request).await.map(axum::Json)
-}
-
 /// The bearer token of a request.
 pub fn bearer(headers: &HeaderMap) -> Result<&str, Problem> {
     let missing = || Problem::new(Code::UNAUTHENTICATED, "send Authorization: Bearer <token>");
@@ -169,14 +148,6 @@ pub fn bearer(headers: &HeaderMap) -> Result<&str, Problem> {
         Ok(token.trim())
     } else {
         Err(missing())
-    }
-}
-
-impl FromRequestParts<AppState> for ChosenHouse {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
-        chosen_house(&parts.headers)
     }
 }
 

@@ -12,7 +12,7 @@ use services::clients::AddressBlock;
 ///
 /// `X-Forwarded-For` is used if there is one, and `Forwarded` otherwise. Where an entry cannot be read, the chain ends
 /// with the proxy that has written it.
-pub(crate) fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[AddressBlock]) -> IpAddr {
+pub fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[AddressBlock]) -> IpAddr {
     let is_trusted = |address: IpAddr| trusted.iter().any(|block| block.contains(address));
     let mut client = peer;
     let mut reported = reported(headers).into_iter().rev();
@@ -25,7 +25,7 @@ pub(crate) fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[Addres
     client
 }
 
-/// The address that the nearest proxy reports, whoever it is.
+/// The address that the nearest proxy reports, whether or not it is trusted.
 pub(crate) fn last_reported(headers: &HeaderMap) -> Option<IpAddr> {
     reported(headers).pop().flatten()
 }
@@ -55,72 +55,4 @@ fn parse_address(text: &str) -> Option<IpAddr> {
     let address = text.parse::<IpAddr>().ok();
     let address = address.or_else(|| Some(text.parse::<SocketAddr>().ok()?.ip()));
     address.or_else(|| text.strip_prefix('[')?.strip_suffix(']')?.parse().ok())
-}
-
-#[cfg(test)]
-mod tests {
-    use http::{HeaderName, HeaderValue};
-
-    use super::*;
-
-    /// `headers` are lines such as `forwarded: for=192.0.2.1`.
-    fn client(peer: &str, headers: &'static str) -> String {
-        let mut map = HeaderMap::new();
-        for line in headers.lines() {
-            let (name, value) = line.split_once(": ").expect("a header");
-            let name = HeaderName::from_static(name);
-            map.append(name, HeaderValue::from_static(value));
-        }
-        let trusted = ["10.0.0.0/8", "fd00::/8"].map(|block| block.parse().expect("a block"));
-        client_behind(peer.parse().expect("an address"), &map, &trusted).to_string()
-    }
-
-    #[test]
-    fn the_client_is_the_last_address_that_is_not_a_trusted_proxy() {
-        for (peer, headers, expected) in [
-            // A client cannot choose its address, neither directly nor in what a proxy appends to.
-            ("192.0.2.1", "x-forwarded-for: 203.0.113.9", "192.0.2.1"),
-            (
-                "10.0.0.1",
-                "x-forwarded-for: 203.0.113.9, 192.0.2.1",
-                "192.0.2.1",
-            ),
-            (
-                "10.0.0.1",
-                "x-forwarded-for: 203.0.113.9\nx-forwarded-for: 192.0.2.1, 10.0.0.2",
-                "192.0.2.1",
-            ),
-            // The proxy's own requests, and chains without a client.
-            ("10.0.0.1", "", "10.0.0.1"),
-            ("10.0.0.1", "x-forwarded-for: 10.0.0.3", "10.0.0.3"),
-            // An entry that is not an address ends the chain.
-            (
-                "10.0.0.1",
-                "x-forwarded-for: 192.0.2.1, unknown, 10.0.0.2",
-                "10.0.0.2",
-            ),
-            (
-                "10.0.0.1",
-                "x-forwarded-for: [2001:db8::1]:4711",
-                "2001:db8::1",
-            ),
-            (
-                "fd00::1",
-                "forwarded: for=192.0.2.60;proto=http;by=203.0.113.43",
-                "192.0.2.60",
-            ),
-            (
-                "fd00::1",
-                "forwarded: for=1.1.1.1, proto=http;For=\"[2001:db8::2]:80\"",
-                "2001:db8::2",
-            ),
-            (
-                "fd00::1",
-                "forwarded: for=1.1.1.1\nx-forwarded-for: 192.0.2.1",
-                "192.0.2.1",
-            ),
-        ] {
-            assert_eq!(client(peer, headers), expected, "{peer} {headers}");
-        }
-    }
 }

@@ -9,7 +9,7 @@
 
 mod apparent;
 mod code_requests;
-mod forwarded;
+pub(crate) mod forwarded;
 pub mod limit;
 
 use std::net::IpAddr;
@@ -163,105 +163,5 @@ impl Clients {
     pub fn is_proxy(&self, peer: IpAddr) -> bool {
         let mut trusted = self.trusted_proxies.iter().flatten();
         trusted.any(|block| block.contains(peer))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use http::HeaderValue;
-
-    use super::*;
-
-    fn clients(trusted_proxies: Option<&[&str]>) -> (Clients, Metrics) {
-        let parse = |text: &&str| text.parse().expect("a block");
-        let limits = ClientLimits {
-            trusted_proxies: trusted_proxies.map(|blocks| blocks.iter().map(parse).collect()),
-            connections_max: 2,
-            streams_max: 1,
-            codes_max: 1,
-            ..ClientLimits::default()
-        };
-        let metrics = Metrics::new();
-        let rates = Arc::new(RequestRates::new(&limits));
-        (Clients::new(&limits, rates, &metrics), metrics)
-    }
-
-    fn request(peer: &str, forwarded_for: &str) -> (Extensions, HeaderMap) {
-        let mut extensions = Extensions::new();
-        extensions.insert(Peer(peer.parse().expect("an address")));
-        let value = HeaderValue::try_from(forwarded_for).expect("text");
-        let headers = [(http::HeaderName::from_static("x-forwarded-for"), value)];
-        (extensions, headers.into_iter().collect())
-    }
-
-    #[test]
-    fn a_client_gets_a_limited_number_of_codes_within_ten_minutes() {
-        let ask = |clients: &Clients, peer, at_s: u64| {
-            let (extensions, headers) = request("10.0.0.1", peer);
-            let at = Timestamp(at_s * 1_000);
-            clients.request_code(&extensions, &headers, at).is_ok()
-        };
-        let (enforced, _) = clients(Some(&["10.0.0.0/8"]));
-        assert!(ask(&enforced, "192.0.2.1", 0) && ask(&enforced, "192.0.2.2", 599));
-        assert!(!ask(&enforced, "192.0.2.1", 599));
-        assert!(ask(&enforced, "192.0.2.1", 600));
-        let (unknown, _) = clients(None);
-        assert!(ask(&unknown, "192.0.2.1", 0) && ask(&unknown, "192.0.2.1", 0));
-    }
-
-    #[test]
-    fn a_client_has_a_limited_number_of_connections_at_a_time() {
-        let (clients, _) = clients(Some(&[]));
-        let connect = |peer: &str| clients.open_connection(peer.parse().expect("an address"));
-        let first = connect("192.0.2.1").expect("below the limit");
-        let _second = connect("192.0.2.1").expect("at the limit");
-        assert!(connect("192.0.2.1").is_err());
-        assert!(
-            connect("192.0.2.2").is_ok(),
-            "another client is not affected"
-        );
-        drop(first);
-        assert!(
-            connect("192.0.2.1").is_ok(),
-            "a closed connection is free again"
-        );
-        assert!(
-            connect("192.0.2.1").is_ok(),
-            "a refused connection was not counted"
-        );
-    }
-
-    #[test]
-    fn behind_a_trusted_proxy_the_running_requests_of_each_client_are_limited() {
-        let (clients, _) = clients(Some(&["10.0.0.0/8"]));
-        let proxy = "10.0.0.1".parse().expect("an address");
-        let connections: Vec<_> = (0..10).map(|_| clients.open_connection(proxy)).collect();
-        assert!(connections.iter().all(|slot| matches!(slot, Ok(None))));
-        let begin = |peer: &str, client: &str| {
-            let (extensions, headers) = request(peer, client);
-            clients.begin_request(&extensions, &headers)
-        };
-        let _running = [
-            begin("10.0.0.1", "192.0.2.1"),
-            begin("10.0.0.1", "192.0.2.1"),
-        ];
-        assert!(begin("10.0.0.1", "192.0.2.1").is_err());
-        assert!(
-            begin("10.0.0.1", "203.0.113.9, 192.0.2.1").is_err(),
-            "invented entries do not help"
-        );
-        assert!(begin("10.0.0.1", "192.0.2.2").is_ok());
-        let direct = begin("192.0.2.1", "203.0.113.9");
-        assert!(matches!(direct, Ok(None)), "its connection is counted");
-    }
-
-    #[test]
-    fn without_a_list_of_proxies_an_exceeded_limit_is_only_counted() {
-        let (clients, metrics) = clients(None);
-        let (extensions, headers) = request("192.0.2.1", "203.0.113.9");
-        let open = || clients.open_stream(&extensions, &headers);
-        let _streams = [open(), open(), open()].map(|stream| stream.expect("not enforced"));
-        let counted = "usher_api_client_limit_exceeded_total{kind=\"streams\"} 2\n";
-        assert!(metrics.render().contains(counted), "{}", metrics.render());
     }
 }

@@ -1,7 +1,7 @@
 //! The state of the HTTP layer that only a front node has (ADR 0100).
 
 mod event_lists;
-mod recent_writes;
+pub(crate) mod recent_writes;
 
 use std::sync::Arc;
 

@@ -16,7 +16,7 @@ const READ_INTERVAL: Duration = Duration::from_millis(20);
 const BURST: Duration = Duration::from_secs(4);
 
 #[derive(Default)]
-pub(crate) struct RecentWrites(Mutex<Option<Times>>);
+pub struct RecentWrites(Mutex<Option<Times>>);
 
 struct Times {
     written: Instant,
@@ -25,7 +25,7 @@ struct Times {
 }
 
 impl RecentWrites {
-    pub(crate) fn record(&self, written: Instant) {
+    pub fn record(&self, written: Instant) {
         let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let reads_until = times.as_ref().map_or(written, |times| times.reads_until);
         *times = Some(Times {
@@ -35,30 +35,12 @@ impl RecentWrites {
     }
 
     /// Whether a read is to be forwarded. It is then counted.
-    pub(crate) fn claim_read(&self, now: Instant) -> bool {
+    pub fn claim_read(&self, now: Instant) -> bool {
         let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let is_claimable =
             |times: &&mut Times| now < times.written + WINDOW && times.reads_until < now + BURST;
         let claimed = times.as_mut().filter(is_claimable);
         let counted = claimed.map(|it| it.reads_until = it.reads_until.max(now) + READ_INTERVAL);
         counted.is_some()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_limited_number_of_reads_is_forwarded_after_a_write() {
-        let (writes, start) = (RecentWrites::default(), Instant::now());
-        let claimed = |now| (0..1_000).filter(|_| writes.claim_read(now)).count();
-        assert_eq!(claimed(start), 0);
-        writes.record(start);
-        assert_eq!(claimed(start), 200);
-        let later = start + Duration::from_secs(1);
-        assert_eq!(claimed(later), 0, "the views show the write by now");
-        writes.record(later);
-        assert_eq!(claimed(later), 50);
     }
 }

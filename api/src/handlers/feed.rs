@@ -7,9 +7,8 @@ use std::convert::Infallible;
 use std::time::Duration;
 
 use api_types::feed::{FactPage, FactsQuery};
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Code, Problem};
 use axum::body::Body;
-use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures::stream::{once, unfold};
@@ -22,36 +21,27 @@ use services::feed::{Cursor, Follower, Reader};
 use tokio::time::timeout;
 
 use crate::event_stream::{KEEP_ALIVE_INTERVAL, OpenStream, accepts_events, event_stream};
-use crate::extract::Query;
-use crate::{AppState, State, download};
+use crate::{AppState, download};
 
-/// What has happened in your house or at one event: orders, payments, tickets, scans and changes of events.
-///
-/// With `Accept: text/event-stream` the facts are sent as server-sent events, whose ids are cursors. The header `Last-Event-ID` takes
-/// precedence over `cursor`. Operators and read-only keys get the facts of all houses unless they send `Usher-House`.
-#[utoipa::path(get, path = "/api/v1/feed", tag = "events", params(FactsQuery),
-    responses((status = 200, body = FactPage), (status = "4XX", body = ProblemBody),
-        (status = "5XX", body = ProblemBody)))]
 pub async fn feed_read(
-    State(state): State<AppState>,
+    state: &AppState,
     caller: Caller,
     chosen: ChosenHouse,
-    Query(mut query): Query<FactsQuery>,
-    request: Request,
+    mut query: FactsQuery,
+    request: &Parts,
 ) -> Result<Response, Problem> {
-    let (request, _) = request.into_parts();
     let is_stream = accepts_events(&request.headers);
     if let Some(id) = request.headers.get("last-event-id").filter(|_| is_stream) {
         query.cursor = Some(String::from_utf8_lossy(id.as_bytes()).into_owned());
     }
-    let mut reader = Reader::open(&state, &caller, chosen, query).await?;
+    let mut reader = Reader::open(state, &caller, chosen, query).await?;
     let from = reader.cursor().clone();
     let page = reader.next_page().await?;
     let is_due = !page.facts.is_empty() || page.has_more || reader.wait().is_zero();
     if is_due && !is_stream {
         return Ok((download::PRIVATE, axum::Json(page)).into_response());
     }
-    let waiting = Waiting::new(state, &caller, request, reader)?;
+    let waiting = Waiting::new(state.clone(), &caller, request, reader)?;
     Ok(match is_stream {
         true => waiting.stream(frames(from, &page)),
         false => waiting.long_poll(),
@@ -71,17 +61,17 @@ impl Waiting {
     fn new(
         state: AppState,
         caller: &Caller,
-        request: Parts,
+        request: &Parts,
         reader: Reader,
     ) -> Result<Self, Problem> {
         let follower = state.feed_followers.add(caller)?;
         Ok(Self {
             _counted: (
-                OpenStream::new(&state, state.tenant.house, &request)?,
+                OpenStream::new(&state, state.tenant.house, request)?,
                 follower,
             ),
             state,
-            headers: request.headers,
+            headers: request.headers.clone(),
             reader,
         })
     }

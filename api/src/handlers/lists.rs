@@ -1,31 +1,24 @@
 //! Handlers for reports on attendees, orders and sales.
 
-use api_types::lists::{ListQuery, ListView};
-use api_types::problem::{Problem, ProblemBody};
+use api_types::lists::ListQuery;
+use api_types::problem::Problem;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use futures::TryStreamExt;
 use services::auth::{AuditContext, Caller};
 use services::lists::export::{self, List};
 
-use crate::extract::{PathText, Query};
-use crate::{AppState, State, download};
+use crate::{AppState, download};
 
-/// A list of your events: `attendees`, `orders`, `sales` (by day, category and ticket type), `journal` (receipts by rate of tax;
-/// only `from` and `to` choose among them) or `answers` to questions, to look at in JSON, or as a file for spreadsheets.
-#[utoipa::path(get, path = "/api/v1/organizer/lists/{id}", tag = "lists",
-    params(("id" = String, Path, pattern = "^(attendees|orders|sales|journal|answers)$"), ListQuery),
-    responses((status = 200, body = ListView), (status = "4XX", body = ProblemBody),
-        (status = "5XX", body = ProblemBody)))]
 pub async fn lists(
-    State(state): State<AppState>,
+    state: &AppState,
     caller: Caller,
     audit: AuditContext,
-    PathText(id): PathText,
-    Query(query): Query<ListQuery>,
+    id: &str,
+    query: ListQuery,
 ) -> Result<Response, Problem> {
     Ok(
-        match export::read(&state, &caller, &audit, &id, query).await? {
+        match export::read(state, &caller, &audit, id, query).await? {
             List::View(view) => (download::PRIVATE, axum::Json(view)).into_response(),
             List::File {
                 stem,

@@ -1,17 +1,15 @@
-//! Handlers of all routes except those in `crate::sale`. Each is named like its route: it extracts the request, calls a service and
-//! renders the result.
+//! Handlers of the routes that need more than a call of their service: headers, files, several statuses, or a cache of the node. Each is
+//! named like its route, and gets the arguments that its row in `api/routes/` lists.
 
 pub mod accounts;
 pub mod after_sale;
 pub mod archive;
 pub mod batches;
 pub mod debts;
-pub mod drafts;
 pub mod events;
 pub mod feed;
 pub mod gate;
 pub mod halls;
-pub mod history;
 pub mod houses;
 pub mod letters;
 pub mod lists;
@@ -19,11 +17,11 @@ pub mod live;
 pub mod mails;
 pub mod office;
 pub mod orders;
+pub mod probes;
 pub mod queue;
 pub mod receipts;
 pub mod reservations;
 pub mod review;
-pub mod standby;
 pub mod statement;
 pub mod subscriptions;
 pub mod tickets;

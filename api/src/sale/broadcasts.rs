@@ -15,7 +15,7 @@ use tokio::sync::broadcast;
 use tokio::time::{Instant, sleep_until};
 
 /// Streams that get an update at the same time. Writing to them takes about a millisecond.
-const GROUP_STREAMS_MAX: usize = 64;
+pub const GROUP_STREAMS_MAX: usize = 64;
 
 /// Updates that a stream may be behind before it has to load the map again.
 const UPDATES_BEHIND_MAX: usize = 16;
@@ -26,7 +26,7 @@ const STREAM_INTERVAL: Duration = Duration::from_micros(100);
 
 /// What is sent to the streams of an event.
 #[derive(Clone)]
-pub(crate) enum Update {
+pub enum Update {
     /// Changes since the last comparison, as server-sent events: of the whole event, and of each section.
     Changes {
         all: Bytes,
@@ -47,7 +47,7 @@ pub struct ChangeBroadcasts {
 
 impl ChangeBroadcasts {
     /// Subscribes to an event's updates. For the first subscriber, `start` starts the task that sends them.
-    pub(crate) fn subscribe(
+    pub fn subscribe(
         &self,
         event: EventId,
         start: impl FnOnce() -> Result<(), Problem>,
@@ -68,7 +68,7 @@ impl ChangeBroadcasts {
 
     /// Sends an update to all streams of an event. Returns when the last group has got it: after a second if the node
     /// has ten thousand streams.
-    pub(crate) async fn send(&self, event: EventId, update: Update) {
+    pub async fn send(&self, event: EventId, update: Update) {
         let groups = self.by_event().get(&event).cloned();
         for group in groups.unwrap_or_default() {
             self.pace.wait(group.receiver_count()).await;
@@ -79,7 +79,7 @@ impl ChangeBroadcasts {
 
     /// Removes an event's broadcast if it has no subscriber. That is decided under the lock, so that no
     /// stream can subscribe to a broadcast whose task is about to end.
-    pub(crate) fn remove_if_unused(&self, event: EventId) -> bool {
+    pub fn remove_if_unused(&self, event: EventId) -> bool {
         let mut by_event = self.by_event();
         let Some(groups) = by_event.get_mut(&event) else {
             return true;
@@ -122,48 +122,5 @@ impl Pace {
         if at > now {
             sleep_until(at).await;
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::pin::pin;
-
-    use futures::FutureExt;
-
-    use super::*;
-
-    /// Ten thousand streams that got an update at once delayed a purchase from 10 to 45 ms.
-    #[tokio::test]
-    async fn streams_get_an_update_in_groups_one_after_the_other() {
-        let (broadcasts, event) = (ChangeBroadcasts::default(), EventId(1));
-        let streams: Vec<_> = (0..200)
-            .map(|_| broadcasts.subscribe(event, || Ok(())).expect("a stream"))
-            .collect();
-        let waiting = || streams.iter().filter(|stream| stream.is_empty()).count();
-        let mut sending = pin!(broadcasts.send(event, Update::KeepAlive));
-        assert!(sending.as_mut().now_or_never().is_none());
-        assert_eq!(waiting(), 200 - GROUP_STREAMS_MAX);
-        sending.await;
-        assert_eq!(waiting(), 0);
-    }
-
-    #[test]
-    fn a_broadcast_ends_with_its_last_stream() {
-        let (broadcasts, event) = (ChangeBroadcasts::default(), EventId(1));
-        let mut started = 0;
-        let mut open = || {
-            let start = || {
-                started += 1;
-                Ok(())
-            };
-            broadcasts.subscribe(event, start).expect("a stream")
-        };
-        let streams = [open(), open()];
-        assert!(!broadcasts.remove_if_unused(event));
-        drop(streams);
-        assert!(broadcasts.remove_if_unused(event));
-        drop(open());
-        assert_eq!(started, 2, "the next stream starts another task");
     }
 }

@@ -20,9 +20,9 @@ use tower_http::cors::CorsLayer;
 
 use super::{QUEUE_DOCUMENT, holds, queue};
 use crate::endpoint::Endpoint;
-use crate::extract::{Json, PathText};
+use crate::extract::PathText;
 use crate::guard::Guard;
-use crate::{AppState, State, cors, front_routes};
+use crate::{AppState, State, cors, front_routes, table};
 
 const ID: &str = "{id}";
 /// Index of [`ID`] among the segments of a path.
@@ -48,7 +48,7 @@ type Start = fn(Arc<Guard>, Request) -> BoxFuture<'static, Response>;
 
 impl DirectRoutes {
     pub fn new(state: &AppState) -> Self {
-        let routes = super::routes().into_iter().filter_map(|route| {
+        let routes = table::all().filter_map(|route| {
             let start: Start = match route.name {
                 "reserve" => start::<Reserve>,
                 "order_cancel" => start::<Cancel>,
@@ -62,7 +62,7 @@ impl DirectRoutes {
                 method: route.method.clone(),
                 prefix: parts.next()?,
                 suffix: parts.next(),
-                guard: Guard::of(state, &route),
+                guard: Guard::of(state, route),
                 start,
             })
         });
@@ -154,7 +154,7 @@ impl Handler for Reserve {
         let state = State::of(&parts, live);
         let caller = extract(&mut parts, live).await?;
         let key = extract(&mut parts, live).await?;
-        let json = Json::from_request(Request::from_parts(parts, body), live).await?;
+        let json = holds::ReserveBody::from_request(Request::from_parts(parts, body), live).await?;
         holds::reserve(state, caller, key, json).await
     }
 }

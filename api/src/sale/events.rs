@@ -1,7 +1,7 @@
 //! Handlers of the list of events and of a single event.
 
-use api_types::events::{EventList, EventView, ListQuery};
-use api_types::problem::{Problem, ProblemBody};
+use api_types::events::ListQuery;
+use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use http::header;
@@ -13,10 +13,6 @@ use super::json_bytes;
 use crate::extract::{PathText, Query};
 use crate::{AppState, State};
 
-/// The events: without parameters all of them, up to 10,000, and otherwise a page. The answer may be a second old, and a minute on a busy node.
-#[utoipa::path(get, path = "/api/v1/events", tag = "events",
-    params(ListQuery),
-    responses((status = 200, body = EventList), (status = "4XX", body = ProblemBody)))]
 pub async fn events_list(
     State(state): State<AppState>,
     Client(client): Client,
@@ -43,9 +39,6 @@ pub(crate) fn list_response(page: Bytes) -> Response {
     (headers, page).into_response()
 }
 
-/// An event with its sections.
-#[utoipa::path(get, path = "/api/v1/events/{id}", tag = "events", params(("id" = String, Path)),
-    responses((status = 200, body = EventView), (status = "4XX", body = ProblemBody)))]
 pub async fn event_show(
     State(state): State<AppState>,
     PathText(event_id): PathText,

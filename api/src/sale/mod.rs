@@ -1,7 +1,7 @@
 //! The routes that a sale needs at full speed, with their caches.
 //!
 //! Every buyer of a busy sale calls them, most of them many times. They are kept apart from [`crate::handlers`], so that
-//! their cost and the state that they depend on can be seen in one place.
+//! their cost and the state that they depend on can be seen in one place. Their rows in `api/routes/` have the property `sale`.
 //!
 //! | module | contents |
 //! |---|---|
@@ -13,14 +13,14 @@
 //! | `holds` | reserving and releasing seats |
 //! | `direct` | calls the busiest routes without the router |
 
-mod broadcasts;
+pub(crate) mod broadcasts;
 mod direct;
-mod events;
-mod holds;
-mod queue;
-mod rendered_events;
-mod rendered_maps;
-mod seats;
+pub(crate) mod events;
+pub(crate) mod holds;
+pub(crate) mod queue;
+pub(crate) mod rendered_events;
+pub(crate) mod rendered_maps;
+pub(crate) mod seats;
 pub(crate) mod state;
 mod stream;
 
@@ -29,14 +29,9 @@ use axum::response::Response;
 use bytes::Bytes;
 use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
-use services::load_class::LoadClass::{Browse, Join, NeverShed, Poll, Reserve};
-use utoipa_axum::routes;
 
 pub use self::direct::DirectRoutes;
 pub(crate) use self::events::list_response;
-use crate::auth::access::Access::{Public, QueueToken};
-use crate::auth::access::BUYERS;
-use crate::route::{Route, row};
 
 /// Name of the route that waiting buyers poll without a token. Its answer is rendered once for all of them.
 pub(crate) const QUEUE_DOCUMENT: &str = "queue_document";
@@ -49,21 +44,6 @@ const USUAL_ANSWER_BYTES: usize = 1_024;
 /// Marks the response to a poll of a waiting room. The listener keeps its connection open until the next poll.
 #[derive(Clone, Copy, Debug)]
 pub struct QueuePoll;
-
-/// The sale's rows of the route table.
-#[rustfmt::skip] // one row a line
-pub(crate) fn routes() -> Vec<Route> {
-    vec![
-        row(EVENTS_LIST, Browse, Public, routes!(events::events_list)),
-        row("event_show", Browse, Public, routes!(events::event_show)),
-        row("seats", Browse, Public, routes!(seats::seats)),
-        row(QUEUE_DOCUMENT, Poll, Public, routes!(queue::queue_document)),
-        row("queue_join", Join, BUYERS, routes!(queue::queue_join)),
-        row("queue_status", Poll, QueueToken, routes!(queue::queue_status)),
-        row("reserve", Reserve, BUYERS, routes!(holds::reserve)),
-        row("order_cancel", NeverShed, BUYERS, routes!(holds::order_cancel)),
-    ]
-}
 
 fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
     serde_json::to_vec(document)

@@ -1,7 +1,7 @@
 //! Handlers of the waiting room that every buyer calls: its public state, joining, and the buyer's position.
 
-use api_types::problem::{Code, Problem, ProblemBody};
-use api_types::queue::{JoinAnswer, JoinQuery, QueueDocument, QueueStatusAnswer};
+use api_types::problem::{Code, Problem};
+use api_types::queue::JoinQuery;
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
@@ -13,9 +13,6 @@ use super::{QueuePoll, json_bytes, json_response};
 use crate::extract::{PathText, Query, challenge_response};
 use crate::{AppState, State, auth};
 
-/// The public state of a waiting room.
-#[utoipa::path(get, path = "/api/v1/events/{id}/queue", tag = "queue", params(("id" = String, Path)),
-    responses((status = 200, body = QueueDocument), (status = "4XX", body = ProblemBody)))]
 pub async fn queue_document(
     State(state): State<AppState>,
     PathText(event_id): PathText,
@@ -32,15 +29,6 @@ pub async fn queue_document(
     Ok((Extension(QueuePoll), headers, body).into_response())
 }
 
-/// Joins an event's waiting room. Joining again gives the same position.
-///
-/// While many people join at once, it takes proof of work: the answer is `CHALLENGE_REQUIRED` with a `challenge` (ALTCHA's
-/// protocol v2), and the request is repeated with the solution in the header `altcha`. Instead of computing, a client can send
-/// the challenge without a solution from `wait_until` on. If the answer has the member `human_check`, the solution does not
-/// count, and the answer of the service's widget is sent in the header `human-check`.
-#[utoipa::path(post, path = "/api/v1/queue/join", tag = "queue",
-    params(("event_id" = String, Query), ("altcha" = Option<String>, Header), ("human-check" = Option<String>, Header)),
-    responses((status = 200, body = JoinAnswer), (status = "4XX", body = ProblemBody)))]
 pub async fn queue_join(
     State(state): State<AppState>,
     caller: Caller,
@@ -53,9 +41,6 @@ pub async fn queue_join(
     json_response(StatusCode::OK, &joined)
 }
 
-/// The caller's position in the waiting room. The bearer token is the queue token.
-#[utoipa::path(get, path = "/api/v1/queue/status", tag = "queue",
-    responses((status = 200, body = QueueStatusAnswer), (status = "4XX", body = ProblemBody)))]
 pub async fn queue_status(
     State(state): State<AppState>,
     headers: HeaderMap,

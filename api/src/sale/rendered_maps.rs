@@ -26,7 +26,7 @@ pub struct SeatMaps {
 
 /// The latest rendering of one map.
 #[derive(Default)]
-pub(crate) struct Slot {
+pub struct Slot {
     /// Number of renderings that were started.
     started: AtomicU64,
     /// The map, and the number of its rendering.
@@ -36,14 +36,14 @@ pub(crate) struct Slot {
 }
 
 #[derive(Clone)]
-pub(crate) struct Rendered {
+pub struct Rendered {
     /// Changes with the revision of every section.
-    pub(super) tag: String,
+    pub tag: String,
     /// Upper bound of the age of all replicas that the map was read from.
-    pub(super) age_ms: u64,
-    pub(super) plain: Bytes,
+    pub age_ms: u64,
+    pub plain: Bytes,
     /// `None` for a short body.
-    pub(super) gzipped: Option<Bytes>,
+    pub gzipped: Option<Bytes>,
 }
 
 impl SeatMaps {
@@ -67,7 +67,7 @@ impl Slot {
     }
 
     /// A map whose rendering was started after this call, by this request or by another one.
-    pub(crate) async fn render<E>(
+    pub async fn render<E>(
         &self,
         render: impl FnOnce() -> Result<Rendered, E>,
     ) -> Result<Rendered, E> {
@@ -83,45 +83,5 @@ impl Slot {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
         *latest = Some((number, map.clone()));
         Ok(map)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::cell::Cell;
-
-    use futures::FutureExt;
-
-    use super::*;
-
-    #[tokio::test]
-    async fn requests_that_arrive_while_a_map_is_rendered_share_the_next_rendering() {
-        let (slot, renderings) = (Slot::default(), Cell::new(0));
-        let render = || {
-            renderings.set(renderings.get() + 1);
-            let tag = renderings.get().to_string();
-            let plain = Bytes::new();
-            Ok::<_, ()>(Rendered {
-                tag,
-                age_ms: 0,
-                plain,
-                gzipped: None,
-            })
-        };
-        let rendering = slot.rendering.lock().await;
-        let mut requests: Vec<_> = (0..50).map(|_| Box::pin(slot.render(render))).collect();
-        for request in &mut requests {
-            assert!(request.as_mut().now_or_never().is_none());
-        }
-        drop(rendering);
-        let maps = futures::future::join_all(requests).await;
-        assert!(
-            maps.iter()
-                .all(|map| map.as_ref().is_ok_and(|map| map.tag == "1"))
-        );
-        assert_eq!(
-            slot.render(render).await.map(|map| map.tag),
-            Ok("2".to_owned())
-        );
     }
 }

@@ -3,7 +3,7 @@
 //! A map is rendered and compressed once per revision and shared by all requests.
 
 use api_types::events::SeatQuery;
-use api_types::problem::{Problem, ProblemBody};
+use api_types::problem::Problem;
 use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
@@ -23,17 +23,6 @@ use crate::{AppState, State};
 /// Shorter bodies are not compressed.
 const GZIP_BYTES_MIN: usize = 1_024;
 
-/// The seat map; with `Accept: text/event-stream`, its changes.
-///
-/// To follow a map: open the stream, then get the map, then apply every change whose `revision`
-/// is above the section's. After `event: reload` get the map again.
-///
-/// `resold` of a section lists the positions in `states` of seats that their holders sell on, and `resold_places` counts those
-/// of a standing section. Both are absent without any.
-#[utoipa::path(get, path = "/api/v1/events/{id}/seats", tag = "events",
-    params(("id" = String, Path), ("section" = Option<String>, Query), ("consistency" = Option<String>, Query, pattern = "^(local|linearizable)$")),
-    responses((status = 200, body = serde_json::Value), (status = 304, description = "Not modified"),
-        (status = "4XX", body = ProblemBody)))]
 pub async fn seats(
     State(state): State<AppState>,
     PathText(event_id): PathText,

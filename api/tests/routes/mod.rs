@@ -1036,6 +1036,22 @@ async fn every_documented_route_exists_and_the_documentation_page_needs_no_other
 }
 
 #[tokio::test]
+async fn the_document_of_a_node_has_its_version_and_only_its_routes_with_their_schemas() {
+    for (dev, public_metrics) in [(true, false), (false, true)] {
+        let server = TestServer::with_config(|config| {
+            (config.dev, config.public_metrics) = (dev, public_metrics);
+        });
+        let document = server.await.get("/openapi.json", "").await.expect(200);
+        let (paths, schemas) = (&document["paths"], &document["components"]["schemas"]);
+        assert_eq!(document["info"]["version"], env!("CARGO_PKG_VERSION"));
+        assert_eq!(paths["/dev/token"].is_object(), dev);
+        assert_eq!(schemas["MailView"].is_object(), dev);
+        assert_eq!(paths["/metrics"].is_object(), public_metrics);
+        assert!(schemas["SeatView"].is_object());
+    }
+}
+
+#[tokio::test]
 async fn a_request_keeps_its_id_and_a_draining_node_is_not_ready() {
     let server = TestServer::start().await;
     let with_id = request("GET", "/nowhere", "")

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use locale::Language;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::receipts::Address;
+use crate::schema::ToSchema;
 use crate::standby::StandbyEntryView;
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

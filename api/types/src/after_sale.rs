@@ -7,11 +7,11 @@ use catalogue::{EventDetails, text};
 use ledger::Timestamp;
 use ledger::event::{AfterSale, Law, ReturnTerms};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::halls::PlaceView;
 use crate::orders::{ExpectedPrice, Price};
 use crate::questions::Question;
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CreditList {
@@ -108,8 +108,9 @@ pub struct MovedTicket {
     pub ticket_type: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 pub struct MoveQuery {
+    /// Dry run: moves nothing, and returns the prices.
     #[serde(default)]
     pub check: bool,
 }
@@ -164,8 +165,9 @@ pub struct AcceptedTicket {
     pub answers: BTreeMap<String, String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 pub struct OfferLinkQuery {
+    /// The value from the link in the email.
     pub transfer: String,
 }
 

@@ -5,10 +5,10 @@
 use locale::Language;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use crate::orders::OrderView;
 use crate::problem::{Code, Problem};
+use crate::schema::ToSchema;
 
 pub const MOVED_ORDERS_MAX: usize = 5_000;
 /// Tickets of one guest list.

@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct DraftView {
@@ -71,9 +72,11 @@ pub struct SavedDraft {
     pub event: Value,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteQuery {
+    /// A later revision is not deleted.
+    #[param(minimum = 1, maximum = 9007199254740991i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub revision: Option<u64>,
 }

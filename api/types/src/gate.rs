@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use crate::events::DoorRules;
 use crate::imports::ListPreview;
+use crate::schema::{IntoParams, ToSchema};
 use crate::tickets::{Instead, PublishedKey};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -53,9 +53,11 @@ pub struct Entry {
     pub is_clash: bool,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct AttendeesQuery {
+    /// `json`, `xlsx`, or CSV for spreadsheet programs in English (`en`) or German (`de`).
+    #[param(pattern = "^(json|xlsx|en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
 }
@@ -85,7 +87,7 @@ pub struct Attendee {
     pub door: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ChangesQuery {
     pub after: String,
@@ -146,7 +148,7 @@ pub struct DeviceAnswer {
 }
 
 /// Phones leave both out: their key belongs to one door of one event.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct DoorQuery {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -349,9 +351,10 @@ pub struct ScanView {
     pub holder: Holder,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct SearchQuery {
+    #[param(min_length = 2)]
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,

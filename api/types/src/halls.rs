@@ -6,19 +6,27 @@ use charts::Cause;
 use locale::format::{has_number, place_name};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+use crate::schema::{IntoParams, ToSchema};
+
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct UploadQuery {
+    /// By default, it is detected from the body.
+    #[param(pattern = "^(usher|pretix|csv|svg)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
+    /// Name for a plan that contains none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// The side of the drawing with the stage. By default, it is detected from the plan.
+    #[param(pattern = "^(top|bottom|left|right)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<String>,
+    /// Dry run: only validates the plan.
     #[serde(default)]
     pub check: bool,
+    /// Also returns the plan in Usher's own format.
     #[serde(default)]
     pub plan: bool,
 }
@@ -68,9 +76,10 @@ pub struct ChartList {
     pub charts: Vec<ChartSummary>,
 }
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuery {
+    /// Only plans that the caller has uploaded, or uses for an event.
     #[serde(default)]
     pub own: bool,
 }
@@ -131,15 +140,17 @@ impl PlaceView {
     }
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct PlanQuery {
+    #[param(pattern = "^(usher|pretix|csv|svg)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct WayQuery {
+    /// Id of a seat of an event in this hall.
     pub seat: String,
 }

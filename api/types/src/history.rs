@@ -4,20 +4,23 @@ use std::borrow::Cow;
 
 use catalogue::seat_ids::parse_seat_id;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::feed::FactView;
 use crate::halls::PlaceView;
 use crate::orders::OrderState;
+use crate::schema::{IntoParams, ToSchema};
 use crate::tickets::TicketState;
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct FeedQuery {
+    #[param(minimum = 1, maximum = 4095)]
     pub shard: u16,
-    /// Number of the first line wanted; default 1.
+    /// Number of the first change wanted; 1 by default.
+    #[param(minimum = 0, maximum = 9007199254740991i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<u64>,
+    #[param(minimum = 1, maximum = 1000, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
 }
@@ -45,11 +48,13 @@ pub struct FeedView {
     pub facts: Vec<FactView>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuery {
+    #[param(pattern = "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
+    #[param(minimum = 1, maximum = 1000, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
 }

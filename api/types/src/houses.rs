@@ -4,9 +4,9 @@ use catalogue::{House, text};
 use locale::Language;
 use locale::format::known;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::receipts::Tax;
+use crate::schema::{IntoParams, ToSchema};
 
 /// The organizer profile of a house, which replaces the shop's branding. Absent fields are not set, or stay unchanged when the house is
 /// changed. An empty string removes a field.
@@ -170,9 +170,10 @@ pub struct HouseChange {
     pub tax: Option<Tax>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ShowQuery {
+    /// Selects the house that runs this event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
 }

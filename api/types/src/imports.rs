@@ -1,16 +1,15 @@
 //! Previews of uploaded ticket lists and guest lists, and the corrections that a caller can make (ADR 0114).
 
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::batches::GuestRequest;
+use crate::schema::{IntoParams, ToSchema};
 
 pub const GUEST_FILE_BYTES_MAX: usize = 2 << 20;
 
 /// The query of a route that reads a list. Whatever it leaves out is detected.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(default, deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct ImportQuery {
     /// Dry run: only reads the list. Always the case for a guest list.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

@@ -5,7 +5,8 @@ use ledger::Timestamp;
 use locale::Language;
 use people::LetterId;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -32,14 +33,15 @@ pub struct NewLetter {
     pub text: String,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct NewLetterQuery {
+    /// Dry run: sends nothing, and returns the email and the number of recipients.
     #[serde(default)]
     pub check: bool,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct LettersQuery {
     pub event_id: String,

@@ -1,6 +1,6 @@
 //! Requests, answers and errors of the public HTTP API, shared by the server and its clients.
 //!
-//! The OpenAPI document is generated from these types, so their names and comments are public. [`client`] has one function per
+//! `api/openapi.json` is generated from these types, so their names and comments are public. [`client`] has one function per
 //! route. Rules and validation are in `services`.
 
 pub mod accounts;
@@ -31,6 +31,7 @@ pub mod record;
 pub mod reservations;
 pub mod reserve;
 pub mod review;
+mod schema;
 pub mod standby;
 pub mod statement;
 pub mod subscriptions;

@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::events::{CountsView, SaleState};
+use crate::schema::ToSchema;
 
 /// The values of `kind` in an [`AttentionView`], ordered by how many people they concern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use locale::Language;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::orders::{ExpectedPrice, Price, RefundPart};
 use crate::reserve::{BestAvailable, StandingWant};
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -87,9 +87,11 @@ pub struct OfficeRequest {
     pub until: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct FindQuery {
+    /// At least three letters or digits, or a seat. Without it, the latest orders are returned.
+    #[param(min_length = 3)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
 }
@@ -212,11 +214,13 @@ pub struct SplitRequest {
     pub language: Language,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct TakingsQuery {
+    #[param(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
+    #[param(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
 }
@@ -324,14 +328,18 @@ pub struct PassedOnTicket {
     pub holder: Option<String>,
 }
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ClosingsQuery {
     /// Only closings with smaller numbers.
+    #[param(minimum = 0, maximum = 4294967295i64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<u32>,
+    #[param(minimum = 1, maximum = 1000, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
+    /// `json`, or a file with all closings: `xlsx`, or CSV for spreadsheet programs in English (`en`) or German (`de`).
+    #[param(pattern = "^(json|xlsx|en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use catalogue::EventRecord;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::halls::PlaceView;
 use crate::questions::Question;
+use crate::schema::{IntoParams, ToSchema};
 
 /// `price` of an order, as shown to the buyer.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -98,8 +98,9 @@ pub enum CreditAction {
     Withdraw,
 }
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 pub struct RefundQuery {
+    /// Dry run: refunds nothing, and returns status 200 with the parts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub check: bool,
 }
@@ -197,9 +198,10 @@ fn is_zero(amount: &u64) -> bool {
     *amount == 0
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ShowQuery {
+    #[param(pattern = "^(local|linearizable)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<String>,
 }

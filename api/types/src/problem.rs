@@ -13,7 +13,8 @@ use catalogue::blobs::BlobError;
 use http::{HeaderValue, StatusCode, header};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
+
+use crate::schema::ToSchema;
 
 /// The beginning of the member `type`.
 const TYPE_PREFIX: &str = "https://usher.invalid/problems/";

@@ -1,9 +1,9 @@
 //! Results of a change to all dates of a production.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::batches::{ItemRefusal, ItemStatus};
+use crate::schema::ToSchema;
 
 /// Dates that are not archived. They fit on one page of the list of events.
 pub const PRODUCTION_DATES_MAX: usize = 500;

@@ -6,7 +6,8 @@ use catalogue::text;
 use ledger::event::EventRules;
 use ledger::queue::{ClosedRoster, RoomView};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct QueueDocument {
@@ -33,7 +34,7 @@ pub struct QueueDocument {
     pub draw: Option<DrawDocument>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct JoinQuery {
     pub event_id: String,

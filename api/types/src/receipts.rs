@@ -3,9 +3,9 @@
 use catalogue::EventDetails;
 use locale::format::known;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::orders::Price;
+use crate::schema::{IntoParams, ToSchema};
 
 /// The company to which an invoice is addressed.
 // Without `Debug`, so that it does not get into logs.
@@ -77,11 +77,16 @@ pub struct RateView {
     pub tax: u64,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct FileQuery {
+    /// Position in the list after the first document, from 1.
+    #[param(minimum = 1, maximum = 65)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub correction: Option<u8>,
+    /// Position in the list of documents, from 0. It takes precedence over `correction`. Without both: the invoice of the current
+    /// recipient.
+    #[param(minimum = 0, maximum = 65535)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub document: Option<u16>,
 }

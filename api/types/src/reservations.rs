@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use locale::Language;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::orders::Price;
 use crate::receipts::Address;
+use crate::schema::{IntoParams, ToSchema};
 
 /// Identical tickets of a reservation.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -147,11 +147,13 @@ pub struct ProFormaView {
     pub current: bool,
 }
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct DocumentQuery {
+    /// Number of a pro forma invoice.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invoice: Option<String>,
+    /// Language of the confirmation for a customer without an email address.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
 }

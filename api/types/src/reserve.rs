@@ -1,9 +1,9 @@
 //! Reservations of seats.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::orders::{Price, SeatView};
+use crate::schema::ToSchema;
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

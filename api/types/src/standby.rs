@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -123,8 +124,10 @@ pub struct StandbyFigures {
     pub next: Option<usize>,
 }
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 pub struct FiguresQuery {
+    /// Lists the entries from this position on. Requires the right `people`.
+    #[param(minimum = 1, maximum = 20000, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub list_from: Option<usize>,
 }

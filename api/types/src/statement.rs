@@ -1,11 +1,11 @@
 //! Request and response for the monthly statement of a house.
 
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct StatementQuery {
     /// For example `2027-03`; the current month by default.
     #[param(pattern = "^[2-8][0-9]{3}-(0[1-9]|1[0-2])$")]

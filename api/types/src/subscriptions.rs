@@ -1,7 +1,8 @@
 //! Requests and answers: outgoing webhooks (Standard Webhooks).
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::ToSchema;
 
 /// Type of the message that the test route sends.
 pub const TEST_TYPE: &str = "webhook.test";

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use catalogue::seat_ids::parse_seat_id;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::halls::PlaceView;
 use crate::orders::Price;
+use crate::schema::ToSchema;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PublishedKey {

@@ -2,10 +2,10 @@
 
 use ledger::vouchers::Discount;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::events::PRICE_MAX;
 use crate::productions::DateChange;
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CodeList {
@@ -95,9 +95,10 @@ pub struct VoucherList {
     pub vouchers: Vec<VoucherView>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct OfferQuery {
+    /// The promo code as the buyer has typed it.
     pub code: String,
 }
 

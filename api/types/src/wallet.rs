@@ -1,7 +1,8 @@
 //! Requests and responses for Apple Wallet and Google Wallet.
 
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct WalletLink {
@@ -17,7 +18,6 @@ pub struct DevicePushToken {
 }
 
 #[derive(Clone, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
 pub struct UpdatedSince {
     /// The `lastUpdated` of an earlier answer.
     #[serde(rename = "passesUpdatedSince")]
@@ -39,7 +39,6 @@ pub struct DeviceLog {
 }
 
 #[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
 pub struct BundleQuery {
     /// Apple Wallet accepts 10 passes per file: 1 (the default) returns the first ten, 2 the next ten.
     #[param(minimum = 1, maximum = 255)]

@@ -1,6 +1,6 @@
 //! Webhooks of the sandbox payment provider.
 
-use utoipa::ToSchema;
+use crate::schema::ToSchema;
 
 /// A notification in the format of the sandbox provider.
 // Only for the OpenAPI document: `payments::SandboxWebhook` reads it.

@@ -1,7 +1,6 @@
 //! Size limits and parsing of input. A refusal names the offending field.
 //!
-//! A body that cannot be parsed is parsed a second time to find the field, so valid requests pay nothing for
-//! it.
+//! [`parse`] has one deserializer for each type, because each one is compiled separately. Only the sale adds a faster one.
 
 use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::text;
@@ -34,6 +33,34 @@ pub fn file_kind(format: Option<&str>) -> Result<Option<Kind>, Problem> {
 
 /// Parses a JSON object. The refusal names the offending field.
 pub fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
+    check_shape(bytes)?;
+    deserialize(bytes).or_else(|problem| {
+        let simplified = with_whole_numbers(bytes);
+        simplified
+            .and_then(|bytes| deserialize(&bytes).ok())
+            .ok_or(problem)
+    })
+}
+
+/// As [`parse`], but a valid body does not pay for tracking the path of each field.
+pub fn parse_quickly<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
+    check_shape(bytes)?;
+    serde_json::from_slice(bytes).or_else(|_| parse(bytes))
+}
+
+fn deserialize<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
+    let mut json = serde_json::Deserializer::from_slice(bytes);
+    let parsed = serde_path_to_error::deserialize(&mut json).map_err(explain)?;
+    match json.end() {
+        Ok(()) => Ok(parsed),
+        Err(_) => Err(Problem::new(
+            Code::BODY_INVALID,
+            "something follows the JSON value",
+        )),
+    }
+}
+
+fn check_shape(bytes: &[u8]) -> Result<(), Problem> {
     // serde accepts a list in place of an object, with the fields in the order of their declaration.
     if bytes.trim_ascii_start().first() != Some(&b'{') {
         return Err(Problem::new(
@@ -45,8 +72,7 @@ pub fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
         let detail = format!("at most {JSON_PARTS_MAX} objects and lists");
         return Err(Problem::new(Code::BODY_TOO_LARGE, detail));
     }
-    serde_json::from_slice(bytes)
-        .or_else(|_| with_whole_numbers(bytes).ok_or_else(|| explain::<T>(bytes)))
+    Ok(())
 }
 
 /// Counts the objects and lists of a JSON text without allocating them.
@@ -72,9 +98,9 @@ pub(crate) fn at_most(field: &str, count: usize, max: usize) -> Result<(), Probl
     }
 }
 
-/// Parses a body that contains integers with a fraction of zero. For JSON Schema, and so for clients that were
-/// generated from the OpenAPI document, `2.0` is an integer. `None` if it contains none, or is invalid nevertheless.
-fn with_whole_numbers<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+/// Rewrites the numbers with a fraction of zero as integers. For JSON Schema, and so for clients that were generated from the
+/// OpenAPI document, `2.0` is an integer. `None` if the body contains none, or is no JSON.
+fn with_whole_numbers(bytes: &[u8]) -> Option<Vec<u8>> {
     /// Returns whether anything was changed.
     fn simplify(value: &mut Value) -> bool {
         match value {
@@ -100,18 +126,11 @@ fn with_whole_numbers<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
         }
     }
     let mut value: Value = serde_json::from_slice(bytes).ok()?;
-    let is_changed = simplify(&mut value);
-    let parsed = is_changed.then(|| serde_json::from_value(value).ok());
-    parsed.flatten()
+    simplify(&mut value).then(|| value.to_string().into_bytes())
 }
 
-/// Parses a body that cannot be parsed again, to find the field.
-fn explain<T: DeserializeOwned>(bytes: &[u8]) -> Problem {
-    let mut json = serde_json::Deserializer::from_slice(bytes);
-    let error = match serde_path_to_error::deserialize::<_, T>(&mut json) {
-        Err(error) => error,
-        Ok(_) => return Problem::new(Code::BODY_INVALID, "something follows the JSON value"),
-    };
+/// The refusal of a body, with the offending field.
+fn explain(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
     let message = error.inner().to_string();
     let message = message
         .split(" at line ")

@@ -27,7 +27,7 @@ impl RouteCalls {
     /// Counts an answer. Requests to paths that are no route are not counted.
     pub fn count(&self, method: &Method, path: &str, status: u16) {
         let mut routes = self.routes.iter();
-        let called = routes.find(|route| route.method == method && is_at(&route.path, path));
+        let called = routes.find(|route| route.method == method && is_at(route.path, path));
         if let Some(route) = called {
             *self.lock().entry((route.name, status)).or_default() += 1;
         }

@@ -1,85 +1,66 @@
 //! Handlers of the web service through which Apple Wallet updates passes.
 
-use api_types::problem::{Problem, ProblemBody};
-use api_types::wallet::{DeviceLog, DevicePushToken, UpdatedPasses, UpdatedSince};
+use api_types::problem::Problem;
+use api_types::wallet::{DeviceLog, DevicePushToken, UpdatedSince};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
 use services::wallet::updates::{self, PassCredentials, Registration};
 
 use super::pass_file;
-use crate::extract::{Json, PathTexts, Query};
-use crate::{AppState, State};
+use crate::AppState;
 
-/// A phone wants to know when a ticket in Apple Wallet changes.
-#[utoipa::path(post, path = "/api/apple-wallet/v1/devices/{device}/registrations/{pass_type}/{id}", tag = "apple wallet",
-    params(("device" = String, Path), ("pass_type" = String, Path), ("id" = String, Path)), request_body = DevicePushToken,
-    responses((status = 200, description = "The phone is known"), (status = 201), (status = "4XX", body = ProblemBody)))]
 pub async fn wallet_device_add(
-    State(state): State<AppState>,
-    PathTexts(path): PathTexts<3>,
-    headers: HeaderMap,
-    Json(body): Json<DevicePushToken>,
+    state: &AppState,
+    device: &str,
+    pass_type: &str,
+    id: &str,
+    headers: &HeaderMap,
+    body: DevicePushToken,
 ) -> Result<StatusCode, Problem> {
-    let [device, pass_type, id] = path;
-    let pass = credentials(&pass_type, &id, &headers);
+    let pass = credentials(pass_type, id, headers);
     Ok(
-        match updates::register(&state, pass, &device, &body.push_token).await? {
+        match updates::register(state, pass, device, &body.push_token).await? {
             Registration::Created => StatusCode::CREATED,
             Registration::Renewed => StatusCode::OK,
         },
     )
 }
 
-/// A phone has removed a ticket from Apple Wallet.
-#[utoipa::path(delete, path = "/api/apple-wallet/v1/devices/{device}/registrations/{pass_type}/{id}", tag = "apple wallet",
-    params(("device" = String, Path), ("pass_type" = String, Path), ("id" = String, Path)),
-    responses((status = 200, description = "The phone is forgotten"), (status = "4XX", body = ProblemBody)))]
 pub async fn wallet_device_remove(
-    State(state): State<AppState>,
-    PathTexts(path): PathTexts<3>,
-    headers: HeaderMap,
-) -> Result<StatusCode, Problem> {
-    let [device, pass_type, id] = path;
-    updates::unregister(&state, credentials(&pass_type, &id, &headers), &device).await?;
-    Ok(StatusCode::OK)
+    state: &AppState,
+    device: &str,
+    pass_type: &str,
+    id: &str,
+    headers: &HeaderMap,
+) -> Result<(), Problem> {
+    updates::unregister(state, credentials(pass_type, id, headers), device).await
 }
 
-/// The tickets on a phone, if one of them has changed. Apple Wallet sends no token here: the phone's id is its secret.
-#[utoipa::path(get, path = "/api/apple-wallet/v1/devices/{device}/registrations/{pass_type}", tag = "apple wallet",
-    params(("device" = String, Path), ("pass_type" = String, Path), UpdatedSince),
-    responses((status = 200, body = UpdatedPasses), (status = 204), (status = "4XX", body = ProblemBody)))]
 pub async fn wallet_passes_updated(
-    State(state): State<AppState>,
-    PathTexts(path): PathTexts<2>,
-    Query(query): Query<UpdatedSince>,
+    state: &AppState,
+    device: &str,
+    pass_type: &str,
+    query: UpdatedSince,
 ) -> Result<Response, Problem> {
-    let [device, pass_type] = path;
     Ok(
-        match updates::updated_passes(&state, &pass_type, &device, query).await? {
+        match updates::updated_passes(state, pass_type, device, query).await? {
             Some(passes) => axum::Json(passes).into_response(),
             None => StatusCode::NO_CONTENT.into_response(),
         },
     )
 }
 
-/// A ticket as it is now, for a phone that has it in Apple Wallet. If it has got another code since, its file is void: the new one is on
-/// the order's page.
-#[utoipa::path(get, path = "/api/apple-wallet/v1/passes/{pass_type}/{id}", tag = "apple wallet",
-    params(("pass_type" = String, Path), ("id" = String, Path)),
-    responses((status = 200, content_type = "application/vnd.apple.pkpass", body = Vec<u8>),
-        (status = 304, description = "The pass is unchanged since `If-Modified-Since`"),
-        (status = "4XX", body = ProblemBody)))]
 pub async fn wallet_pass_show(
-    State(state): State<AppState>,
-    PathTexts(path): PathTexts<2>,
-    headers: HeaderMap,
+    state: &AppState,
+    pass_type: &str,
+    id: &str,
+    headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let [pass_type, id] = path;
-    let pass = credentials(&pass_type, &id, &headers);
+    let pass = credentials(pass_type, id, headers);
     let since = headers.get(header::IF_MODIFIED_SINCE);
     let since = since.and_then(|value| value.to_str().ok());
     let latest = updates::latest_pass(
-        &state,
+        state,
         &state.wallet_pictures,
         &state.pass_versions,
         pass,
@@ -96,12 +77,9 @@ pub async fn wallet_pass_show(
     })
 }
 
-/// What a phone says about faults. It is in the node's log at the level `debug`.
-#[utoipa::path(post, path = "/api/apple-wallet/v1/log", tag = "apple wallet", request_body = DeviceLog,
-    responses((status = 200, description = "The lines were read"), (status = "4XX", body = ProblemBody)))]
-pub async fn wallet_device_log(Json(body): Json<DeviceLog>) -> StatusCode {
+pub async fn wallet_device_log(_: &AppState, body: DeviceLog) -> Result<(), Problem> {
     updates::log(&body);
-    StatusCode::OK
+    Ok(())
 }
 
 fn credentials<'a>(

@@ -1,12 +1,12 @@
 //! An event's description: times, venue, texts and settings.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::after_sale::AfterSaleRules;
 use crate::events::DoorRules;
 use crate::questions::Question;
 use crate::receipts::Tax;
+use crate::schema::ToSchema;
 
 /// Public details of an event. Absent fields are unknown, or stay unchanged when an event is changed. If `starts_at` moves to another day,
 /// or past one of the other times, absent times keep their offset from it, as do unchanged ones in `doors` and `after_sale`.

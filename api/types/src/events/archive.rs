@@ -1,7 +1,8 @@
 //! The archive of finished events: the state of one event, and the list of archived ones.
 
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -60,7 +61,6 @@ pub struct ArchivedList {
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct ArchivedQuery {
     /// `next` of the previous page.
     #[param(format = "uuid")]

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::events::{About, Amount, CategoryPrice, HeldBack};
 use crate::productions::DateChange;
+use crate::schema::{IntoParams, ToSchema};
 
 /// Absent fields stay unchanged.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -100,8 +100,9 @@ impl ChangeRequest {
     }
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 pub struct ChangeQuery {
+    /// Dry run: changes nothing, and returns the changes that would be announced.
     #[serde(default)]
     pub check: bool,
 }

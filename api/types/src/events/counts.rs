@@ -2,7 +2,8 @@
 
 use ledger::seats::Counts;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::ToSchema;
 
 /// Numbers of seats, or of places in standing sections, by state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]

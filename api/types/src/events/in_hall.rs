@@ -1,9 +1,9 @@
 //! Prices and held-back seats of an event in a hall with a plan.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::events::Amount;
+use crate::schema::ToSchema;
 
 /// The price of a category: of each ticket type in their order, or one for all.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -3,9 +3,9 @@
 use catalogue::text;
 use ledger::payments::{Attempt, AttemptKey, AttemptState};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::office::EndedReservation;
+use crate::schema::ToSchema;
 
 /// Paid orders of an event, by refund state. Refunded orders are counted as long as the cluster keeps them.
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize, Serializer};
-use utoipa::ToSchema;
 
 use crate::events::{About, Amount, CategoryPrice, HeldBack};
+use crate::schema::{IntoParams, ToSchema};
 
 /// The total of 64 seats at this price is still below 2^53, which JSON clients can represent exactly.
 pub const PRICE_MAX: u64 = 1_000_000_000_000;
@@ -163,8 +163,9 @@ pub struct CreatedAnswer {
     pub draw_commitment: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 pub struct CreateQuery {
+    /// Dry run: creates nothing, and returns the event as it would be created.
     #[serde(default)]
     pub check: bool,
 }

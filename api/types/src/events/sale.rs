@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::ToSchema;
 
 /// At least one of the two fields is needed.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

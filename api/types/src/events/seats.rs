@@ -4,13 +4,16 @@ use catalogue::seat_ids::{parse_seat_id, seat_id};
 use ledger::SeatNo;
 use serde::{Deserialize, Serialize};
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+use crate::schema::IntoParams;
+
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct SeatQuery {
-    /// Name of the only section wanted; `None` for all.
+    /// Name of the only section wanted; all by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub section: Option<String>,
     /// `local` (default) or `linearizable`.
+    #[param(pattern = "^(local|linearizable)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<String>,
 }

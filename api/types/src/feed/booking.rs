@@ -1,7 +1,8 @@
 //! A paid order as the feed reports it. Amounts are in minor units.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+
+use crate::schema::ToSchema;
 
 /// A paid order after a change. All lists are complete, except `postings`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

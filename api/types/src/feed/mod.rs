@@ -6,11 +6,11 @@ mod types;
 pub use booking::{BookingView, DocumentNumberView, ItemView, PaymentView, PostingView};
 use serde::{Deserialize, Serialize};
 pub use types::{FACT_TYPES, FactType};
-use utoipa::{IntoParams, ToSchema};
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct FactsQuery {
     /// Only facts of this event. By default, those of the whole house.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -1,0 +1,273 @@
+//! Routes of orders, online and at the box office.
+
+routes! {
+    /// Reserves seats: specific ones, general admission, or the best available.
+    reserve(): POST "/api/v1/seats/reserve", json reserve::ReserveRequest -> 201 reserve::ReserveAnswer {
+        access: BUYERS, load: Reserve, scope: Live, key: Ledger, body: SMALL,
+        sale: sale::holds::reserve,
+    }
+    /// Releases the seats of an unpaid order. Repeating it changes nothing.
+    order_cancel(id): DELETE "/api/v1/orders/{id}/hold" -> 200 orders::OrderStatusAnswer {
+        access: BUYERS, load: NeverShed, scope: Order, key: Unbound, body: SMALL,
+        sale: sale::holds::order_cancel,
+    }
+    /// Finds orders of the house in `Usher-House`, or of all the caller's houses.
+    ///
+    /// The text can be the beginnings of words in the name or email address of the buyer or of a transfer's recipient; the order's number
+    /// or id; a seat, such as `F 12` or `Stalls 3 12`; or a ticket code, typed or scanned. Orders that ended unpaid are left out.
+    orders_find(): GET "/api/v1/organizer/orders" query office::FindQuery -> 200 office::FoundOrders {
+        access: ORGANIZERS "`people`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
+        answer: handlers::office::orders_find(caller, house, query),
+    }
+    /// Reserves seats as the box office. Limits per buyer, the waiting room and the state of the sale do not apply.
+    office_reserve(): POST "/api/v1/organizer/orders", json office::OfficeRequest -> 201 orders::OrderView {
+        access: ORGANIZERS "`orders`", load: Reserve, scope: Live, key: Bound, body: SMALL,
+        answer: services::office::counter::reserve(caller, audit, key, json),
+    }
+    /// Records the payment of a reserved order, and issues its tickets. If another payment has paid the order or is paying it, the answer
+    /// is `ORDER_IN_PAYMENT`.
+    office_pay(id): POST "/api/v1/organizer/orders/{id}/pay", json office::OfficePayRequest -> 200 orders::PayAnswer {
+        access: ORGANIZERS "`orders`", load: Pay, scope: Order, key: Bound, body: SMALL,
+        response: handlers::office::office_pay(caller, audit, id, json),
+        openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
+    }
+    /// Releases the seats of an unpaid reservation of the box office. Holds of online buyers expire automatically. Repeating it changes
+    /// nothing.
+    office_release(id): DELETE "/api/v1/organizer/orders/{id}" -> 200 orders::OrderStatusAnswer {
+        access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
+        answer: services::office::release::release(caller, audit, id),
+    }
+    /// Changes the seats or types of tickets, or exchanges them for another date. Their codes change, and the buyer gets an email with the
+    /// old and the new seats.
+    order_move(id): POST "/api/v1/organizer/orders/{id}/move" query after_sale::MoveQuery, json after_sale::MoveRequest -> 200 after_sale::MoveAnswer {
+        access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::after_sale::moves::create(caller, audit, id, query, json),
+    }
+    /// The unpaid reservations of an event's box office.
+    reservations_list(id): GET "/api/v1/events/{id}/reservations" -> 200 reservations::ReservationList {
+        access: ORGANIZERS "`orders`; for customers also `people`", load: Browse, scope: Event, key: Unbound, body: SMALL,
+        answer: services::office::reservations::view::list(caller, id),
+    }
+    /// Reserves up to 64 tickets as one order. Limits per buyer, the waiting room and the state of the sale do not apply.
+    reservation_create(id): POST "/api/v1/events/{id}/reservations", json reservations::ReservationRequest -> 201 reservations::ReservationView {
+        access: ORGANIZERS "`orders`; for customers also `people`", load: Reserve, scope: Event, key: Bound, body: SMALL,
+        answer: services::office::reservations::create::create(caller, audit, key, id, json),
+    }
+    /// A reservation with its pro forma invoices, also after its payment or expiry.
+    reservation_show(id): GET "/api/v1/organizer/orders/{id}/reservation" -> 200 reservations::ReservationView {
+        access: ORGANIZERS "`orders`; for customers also `people`", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        answer: services::office::reservations::view::show(caller, id),
+    }
+    /// Extends, moves or changes an unpaid reservation, or renews an expired one. A refusal leaves it unchanged.
+    reservation_change(id): POST "/api/v1/organizer/orders/{id}/reservation", json reservations::ReservationChange -> 200 reservations::ReservationView {
+        access: ORGANIZERS "`orders`, and `people` or own sale", load: Reserve, scope: Order, key: Bound, body: SMALL,
+        answer: services::office::reservations::change::change(caller, audit, key, id, json),
+    }
+    /// Issues a pro forma invoice for an unpaid reservation. It replaces earlier ones, which stay readable, and posts nothing.
+    reservation_invoice(id): POST "/api/v1/organizer/orders/{id}/pro-forma-invoices", json reservations::ProFormaRequest -> 201 reservations::ReservationView {
+        access: ORGANIZERS "`orders`, and `people` or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        answer: services::office::reservations::documents::issue(caller, audit, key, id, json),
+    }
+    /// The confirmation of an unpaid reservation as a PDF, or one of its pro forma invoices.
+    reservation_pdf(id): GET "/api/v1/organizer/orders/{id}/reservation.pdf" query reservations::DocumentQuery -> 200 Bytes {
+        access: ORGANIZERS "`orders`, and `people` or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        response: handlers::reservations::reservation_pdf(caller, id, query),
+        openapi: [file("application/pdf")],
+    }
+    /// Gives some seats of an order to another person. The answer is the order that has them afterwards: a new one for reserved seats, with
+    /// the same deadline and prices. Paid tickets get new codes, and are sent by email.
+    order_split(id): POST "/api/v1/organizer/orders/{id}/split", json office::SplitRequest -> 200 orders::OrderView {
+        access: ORGANIZERS "`orders`; for paid tickets and for seats with names or answers also `people`, or own sale", load: NeverShed, scope: Order, key: Bound,
+        body: SMALL,
+        answer: services::office::split::create(caller, audit, key, id, json),
+    }
+    /// Changes the names on the tickets of a reserved or paid order. The tickets keep their holders and their codes.
+    order_names(id): PATCH "/api/v1/organizer/orders/{id}/names", json orders::NamesRequest -> 204 () {
+        access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound,
+        body: json(services::orders::answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+        answer: services::orders::answers::names::change(caller, audit, id, json),
+    }
+    /// Prepares tickets with changing codes for holders without a phone: from now on, `tickets.pdf` has static codes for them, and only
+    /// these are valid. Issuing a new code (`POST /api/v1/tickets/{id}/renew`) reverts this.
+    order_print(id): POST "/api/v1/organizer/orders/{id}/print", json tickets::PrintRequest -> 204 () {
+        access: ORGANIZERS "`people`, or own sale", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::tickets::print::create(caller, audit, id, json),
+    }
+    /// Proposes replacement seats for the holders of these seats: adjacent, of the same or a higher price, and wheelchair spaces for
+    /// wheelchair spaces. Changes nothing.
+    reseating(id): POST "/api/v1/events/{id}/reseating", json after_sale::ReseatingRequest -> 200 after_sale::ReseatingView {
+        access: ORGANIZERS "`orders`", load: Browse, scope: Event, key: Unbound,
+        body: json(services::office::SEATS_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::after_sale::reseating::propose(caller, id, json),
+    }
+    /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has proposed. An order whose
+    /// move is refused does not stop the others. A repeated request moves no ticket twice.
+    reseating_apply(id): POST "/api/v1/events/{id}/reseating/apply", json batches::ReseatingApplyRequest -> 200 batches::ReseatingApplyAnswer {
+        access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, key: Bound,
+        body: json(services::after_sale::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::after_sale::reseating::apply::apply(caller, audit, id, json),
+    }
+    /// Reads the guests from a CSV file, a workbook or plain text, and changes nothing. Errors in the list are part of the answer.
+    guest_list_preview(id): POST "/api/v1/events/{id}/guest-list/preview" query imports::ImportQuery, file content -> 200 imports::GuestListPreview {
+        access: ORGANIZERS "`orders`", load: Reserve, scope: Event, key: Bound, body: GUEST_LIST,
+        answer: handlers::batches::guest_list_preview(caller, client, id, query, file),
+        openapi: [upload("text/csv")],
+    }
+    /// Issues complimentary tickets to each guest. A refused order does not stop the others. A repeated request with the same
+    /// `Idempotency-Key` finishes the list, and issues no second ticket.
+    guest_list_issue(id): POST "/api/v1/events/{id}/guest-list", json batches::GuestListRequest -> 200 batches::GuestListAnswer {
+        access: ORGANIZERS "`orders`", load: Reserve, scope: Event, key: Bound,
+        body: json(services::office::guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::office::guest_list::issue(caller, audit, id, sent_key, json),
+    }
+    /// The history of an order. Notes, addresses and holders require the right `people`.
+    order_history(id): GET "/api/v1/organizer/orders/{id}/history" -> 200 office::OrderHistory {
+        access: ORGANIZERS "`orders`", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        answer: services::office::history::show(caller, id),
+    }
+    /// Adds a note to an order. It is visible to members with the right `people`, and not to the buyer.
+    order_note(id): POST "/api/v1/organizer/orders/{id}/notes", json office::NoteRequest -> 201 office::NoteView {
+        access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::office::order_file::add_note(caller, audit, id, key, json),
+    }
+    /// Deletes a note.
+    order_note_delete(id, note): DELETE "/api/v1/organizer/orders/{id}/notes/{note}" -> 204 () {
+        access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
+        answer: services::office::order_file::remove_note(caller, audit, id, note),
+    }
+    /// Sends the emails about an order to another address than that of the buyer's account, for example after a typo. The order stays with
+    /// the account.
+    order_mail_address(id): PATCH "/api/v1/organizer/orders/{id}/mail-address", json office::MailToRequest -> 200 office::MailToView {
+        access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
+        answer: services::office::order_file::set_mail_to(caller, audit, id, json),
+    }
+    /// Records that the caller has paid out the whole debt of an order. It counts in the caller's till.
+    order_payout(id): POST "/api/v1/organizer/orders/{id}/payout", json debts::PayoutRequest -> 200 orders::RefundAnswer {
+        access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::office::payout::record(caller, audit, key, id, json),
+    }
+    /// Orders for which the box office has to pay out a refund: those of the house in `Usher-House`, or of all the caller's houses.
+    list_debts(): GET "/api/v1/organizer/debts" -> 200 debts::DebtList {
+        access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
+        response: handlers::debts::list_debts(caller, house),
+    }
+    /// Box office takings for the caller's events.
+    takings(): GET "/api/v1/organizer/takings" query office::TakingsQuery -> 200 office::Takings {
+        access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
+        answer: services::office::takings::list(caller, house, query),
+    }
+    /// Closings of the house's tills, and the caller's takings since their last closing.
+    closings_list(): GET "/api/v1/organizer/closings" query office::ClosingsQuery -> 200 office::ClosingList {
+        access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
+        response: handlers::office::closings_list(caller, house, query),
+        openapi: [text("text/csv").file("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")],
+    }
+    /// Closes the caller's till. A closing cannot be changed. Later entries count in the next one.
+    till_close(): POST "/api/v1/organizer/closings", json office::ClosingRequest -> 201 office::ClosingView {
+        access: ORGANIZERS "`orders`", load: NeverShed, scope: NoEvent, key: Bound, body: SMALL,
+        answer: services::office::closings::close(caller, house, audit, key, json),
+    }
+    /// The caller's orders.
+    orders_list(): GET "/api/v1/orders" query history::ListQuery -> 200 history::OrderList {
+        access: BUYERS, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
+        answer: services::history::lists::orders(caller, query),
+    }
+    /// An order, for its buyer and the event's staff.
+    order_show(id): GET "/api/v1/orders/{id}" query orders::ShowQuery -> 200 orders::OrderView {
+        access: ORDER_READERS "`orders`", load: Poll, scope: Order, key: Unbound, body: SMALL,
+        answer: services::orders::show::show(caller, id, query),
+    }
+    /// Sets the ticket type of each seat, and thereby the price. Possible until the payment begins. Staff can do this for orders of the box
+    /// office.
+    order_ticket_types(id): POST "/api/v1/orders/{id}/ticket-types", json orders::TicketTypesRequest -> 200 orders::OrderView {
+        access: ORDER_FILES "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::orders::ticket_types::set(caller, id, json),
+    }
+    /// Applies a promo code to an order, replacing any other. If it covers fewer tickets than the order has, the others keep their price. A
+    /// voucher that is `required` for the seats cannot be replaced (`VOUCHER_NEEDED`). Staff can do this for orders of the box office.
+    order_voucher(id): POST "/api/v1/orders/{id}/voucher", json vouchers::VoucherCodeRequest -> 200 orders::OrderView {
+        access: ORDER_FILES "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::vouchers::use_code::set(caller, id, json),
+    }
+    /// Moves a held order to another account, with its seats, ticket types, promo code, answers and invoice address. The answer is the
+    /// order of the new buyer, which has another id. Credit stays with the present buyer, whose turn in a waiting room ends.
+    order_buyer(id): POST "/api/v1/orders/{id}/buyer", json reserve::BuyerChangeRequest -> 200 orders::OrderView {
+        access: BUYERS, load: Reserve, scope: Order, key: Bound, body: SMALL,
+        answer: services::reserve::change_buyer::change(caller, id, json),
+    }
+    /// The questions for an order's tickets, with their answers. The recipient of a transfer gets only their own tickets.
+    order_answers(id): GET "/api/v1/orders/{id}/answers" -> 200 orders::AnswersView {
+        access: ORDER_READERS "`people`", load: Poll, scope: Order, key: Unbound, body: SMALL,
+        answer: services::orders::answers::by_holder::show(caller, id),
+    }
+    /// Sets the answers for the tickets of an order, until the event begins. All required answers are needed before the payment.
+    ///
+    /// Staff can change the answers of all holders at any time, and can leave required ones empty.
+    order_answers_change(id): PATCH "/api/v1/orders/{id}/answers", json orders::AnswersRequest -> 200 orders::AnswersView {
+        access: ORDER_FILES "`people`, or own sale", load: NeverShed, scope: Order, key: Unbound,
+        body: json(services::orders::answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
+        answer: handlers::orders::order_answers_change(caller, audit, id, json),
+    }
+    /// Pays an order, or issues the tickets of a free one. A repeated request returns the outcome.
+    order_pay(id): POST "/api/v1/orders/{id}/pay", json orders::PayRequest -> 200 orders::PayAnswer {
+        access: BUYERS, load: Pay, scope: Order, key: Ledger, body: SMALL,
+        response: handlers::orders::pay::order_pay(caller, id, json),
+        openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
+    }
+    /// Continues a payment after the buyer has confirmed or declined it. The provider is asked for the outcome.
+    order_pay_resume(id): POST "/api/v1/orders/{id}/pay/resume", json orders::ResumeRequest -> 200 orders::PayAnswer {
+        access: BUYERS, load: Pay, scope: Order, key: Ledger, body: SMALL,
+        response: handlers::orders::pay::order_pay_resume(caller, id, json),
+        openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
+    }
+    /// Cancels a payment that waits for the buyer's confirmation. The seats stay held, and the order can be paid with another method.
+    order_pay_abandon(id): DELETE "/api/v1/orders/{id}/pay" -> 200 orders::PayAnswer {
+        access: BUYERS, load: Pay, scope: Order, key: Unbound, body: SMALL,
+        response: handlers::orders::pay::order_pay_abandon(caller, id),
+        openapi: [also(202, "The payment is being processed, or the buyer has to confirm it")],
+    }
+    /// Refunds an order, individual tickets, an amount, or credit. A repeated refund of tickets refunds nothing twice.
+    ///
+    /// Without a body, the whole order is refunded.
+    order_refund(id): POST "/api/v1/orders/{id}/refund" query orders::RefundQuery, json orders::RefundRequest -> 202 orders::RefundAnswer {
+        access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        response: handlers::orders::order_refund(caller, audit, key, id, query, optional_json),
+        openapi: [optional_body().also(200, "The result of a dry run")],
+    }
+    /// The receipt of a paid order, and its corrections.
+    order_receipts(id): GET "/api/v1/orders/{id}/receipts" -> 200 receipts::ReceiptsView {
+        access: ORDER_READERS "`orders`", load: Poll, scope: Order, key: Unbound, body: SMALL,
+        answer: services::receipts::documents::list(caller, id),
+    }
+    /// The receipt or the invoice of a paid order as a PDF, or one of its corrections.
+    order_receipt_pdf(id): GET "/api/v1/orders/{id}/receipt.pdf" query receipts::FileQuery -> 200 Bytes {
+        access: ORDER_READERS "`people`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        response: handlers::receipts::order_receipt_pdf(caller, id, query),
+        openapi: [file("application/pdf")],
+    }
+    /// The invoice for a company, or one of its corrections, as an e-invoice: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice).
+    order_receipt_xml(id): GET "/api/v1/orders/{id}/receipt.xml" query receipts::FileQuery -> 200 Bytes {
+        access: ORDER_READERS "`people`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        response: handlers::receipts::order_receipt_xml(caller, id, query),
+        openapi: [text("application/xml")],
+    }
+    /// Addresses an invoice to a company, before the payment or within 60 days after it and after the event. The box office can do this
+    /// too.
+    ///
+    /// After the payment, a new address cancels the receipt or the invoice and issues a replacement.
+    order_invoice_address(id): PATCH "/api/v1/orders/{id}/invoice-address", json receipts::Address -> 200 receipts::Address {
+        access: ORDER_FILES "`people`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
+        answer: services::receipts::address::change(caller, audit, id, json),
+    }
+    /// The caller's credit balances.
+    credit_list(): GET "/api/v1/credit" -> 200 after_sale::CreditList {
+        access: BUYERS, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
+        answer: services::after_sale::credit::list(caller),
+    }
+    /// Pays as much as possible of a held order with its buyer's credit. `price` is the remainder. The credit is restored if the order ends
+    /// unpaid, and with each refunded ticket. Staff can do this for orders of the box office.
+    order_credit(id): POST "/api/v1/orders/{id}/credit", json after_sale::CreditRequest -> 200 orders::OrderView {
+        access: ORDER_FILES "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
+        answer: services::after_sale::credit::spend(caller, audit, id, json),
+    }
+}

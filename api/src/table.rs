@@ -1,0 +1,130 @@
+//! The server's expansion of the route table (`api/routes/`): a [`Route`] for each row, with a handler that extracts the row's
+//! arguments and calls its function.
+
+use crate::route::Route;
+
+/// The names that rows and their expansions use.
+mod prelude {
+    pub(super) use api_types::*;
+    pub(super) use services::auth::Task;
+    pub(super) use services::body_rights::BodyRight::*;
+    pub(super) use services::load_class::LoadClass;
+
+    pub(super) use crate::arguments::{PathParameter, Upload};
+    pub(super) use crate::auth::access::Access::*;
+    pub(super) use crate::auth::access::*;
+    pub(super) use crate::bodies::BodyRule;
+    pub(super) use crate::route::{Handler, KeyRule, Route};
+    pub(super) use crate::scope::EventScope;
+    pub(super) use crate::{handlers, sale};
+}
+
+/// An argument of a row's function.
+#[rustfmt::skip] // one argument a line
+macro_rules! argument {
+    // The authenticated `Caller`.
+    (caller, $request:ident, $body:ident) => { crate::auth::caller(&$request.parts)? };
+    // The `AuditContext`, for changes that are written to the audit log.
+    (audit, $request:ident, $body:ident) => { $request.audit()? };
+    // The `ChosenHouse` of the header `Usher-House`.
+    (house, $request:ident, $body:ident) => { crate::auth::chosen_house(&$request.parts.headers)? };
+    // The `Client`: the apparent address of the sender.
+    (client, $request:ident, $body:ident) => { $request.client() };
+    // The `Idempotency-Key`: as a `RequestKey`, as the text of that, and as it was sent.
+    (key, $request:ident, $body:ident) => { $request.key()? };
+    (bound_key, $request:ident, $body:ident) => { $request.key()?.key };
+    (sent_key, $request:ident, $body:ident) => { $request.sent_key()? };
+    (headers, $request:ident, $body:ident) => { &$request.parts.headers };
+    (parts, $request:ident, $body:ident) => { &$request.parts };
+    // The row's types. `optional_json` is the default value if the body is empty or `null`.
+    (query, $request:ident, $body:ident) => { crate::extract::query::<RowQuery>(&$request.parts)? };
+    (json, $request:ident, $body:ident) => { $request.json::<RowJson>($body).await? };
+    (optional_json, $request:ident, $body:ident) => { $request.optional_json::<RowJson>($body).await? };
+    // The unread body, as an `Upload`.
+    (file, $request:ident, $body:ident) => { Upload::new(&$request.parts, $body) };
+    // A parameter of the path, as a `&str`.
+    ($parameter:ident, $request:ident, $body:ident) => { $request.path($parameter)? };
+}
+
+/// The response with the value that a row's function has returned.
+macro_rules! respond {
+    (answer, $value:ident, $status:literal, ()) => {
+        crate::route::empty_response($status, $value)
+    };
+    (answer, $value:ident, $status:literal, $($answer:tt)+) => {
+        crate::route::json_response::<$($answer)+>($status, $value)
+    };
+    (response, $value:ident, $($documented:tt)+) => {
+        axum::response::IntoResponse::into_response($value)
+    };
+}
+
+/// The [`Handler`](crate::route::Handler) of a row. The compiler warns of a parameter, query or body that is no argument.
+macro_rules! handler {
+    (sale, $function:path, $($documented:tt)+) => {
+        Handler::Sale(|method| axum::routing::on(method, $function))
+    };
+    ($kind:ident, $function:path, [$($argument:ident)*], [$($parameter:ident)*], [$($query:ty)?], [$($json:ty)?], $($answer:tt)+) => {
+        Handler::Generated(|_request, _body| {
+            $(type RowQuery = $query;)?
+            $(type RowJson = $json;)?
+            $(let $parameter = PathParameter(stringify!($parameter));)*
+            Box::pin(async move {
+                let value = $function(&_request.state, $(argument!($argument, _request, _body)),*).await?;
+                Ok(respond!($kind, value, $($answer)+))
+            })
+        })
+    };
+}
+
+macro_rules! routes {
+    ($(
+        $(#[doc = $doc:literal])+
+        $name:ident($($parameter:ident),*): $method:ident $path:literal
+        $(query $($query:ident)::+)? $(, json $($json:ident)::+)? $(, file content)? -> $status:literal $area:tt $(:: $answer:ident)? {
+            access: $access:ident $($right:literal)?, load: $load:ident, scope: $scope:ident, key: $key:ident,
+            body: $body:ident $(($($limit:tt)+))?,
+            $kind:ident: $($function:ident)::+ $(($($argument:ident),*))?,
+            $(openapi: $openapi:tt,)?
+        }
+    )+) => {
+        use crate::table::prelude::*;
+
+        // A constant for each row, so that the compiler names the row that fails its checks.
+        $(#[allow(non_upper_case_globals)]
+        const $name: Route = Route {
+            name: stringify!($name),
+            method: http::Method::$method,
+            path: $path,
+            class: LoadClass::$load,
+            access: $access,
+            member_right: concat!($($right)?),
+            scope: EventScope::$scope,
+            key: KeyRule::$key,
+            body: BodyRule::$body $(($($limit)+))?,
+            handler: handler!(
+                $kind, $($function)::+, [$($($argument)*)?], [$($parameter)*], [$($($query)::+)?], [$($($json)::+)?],
+                $status, $area $(::$answer)?
+            ),
+        }
+        .checked();)+
+
+        pub(super) const ROUTES: &[Route] = &[$($name),+];
+    };
+}
+
+macro_rules! areas {
+    ($($area:ident,)+) => {
+        $(mod $area;)+
+
+        pub(super) const AREAS: &[&[super::Route]] = &[$($area::ROUTES),+];
+    };
+}
+
+#[path = "../routes/mod.rs"]
+mod rows;
+
+/// All rows, in their order.
+pub(crate) fn all() -> impl Iterator<Item = &'static Route> {
+    rows::AREAS.iter().copied().flatten()
+}

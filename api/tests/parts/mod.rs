@@ -1,0 +1,9 @@
+//! Parts of the HTTP layer, tested without a server.
+
+mod broadcasts;
+mod clients;
+mod forwarded;
+mod gzip;
+mod recent_writes;
+mod rendered_events;
+mod rendered_maps;
