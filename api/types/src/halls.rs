@@ -6,19 +6,27 @@ use charts::Cause;
 use locale::format::{has_number, place_name};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+use crate::schema::{IntoParams, ToSchema};
+
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct UploadQuery {
+    /// By default, it is detected from the body.
+    #[param(pattern = "^(usher|pretix|csv|svg)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
+    /// Name for a plan that contains none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// The side of the drawing with the stage. By default, it is detected from the plan.
+    #[param(pattern = "^(top|bottom|left|right)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<String>,
+    /// Dry run: only validates the plan.
     #[serde(default)]
     pub check: bool,
+    /// Also returns the plan in Usher's own format.
     #[serde(default)]
     pub plan: bool,
 }
@@ -28,12 +36,12 @@ pub struct ChartCategory {
     /// Prices of an event refer to it.
     pub key: String,
     pub name: String,
-    /// Chairs and standing places.
+    /// Number of seats and general admission places.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub places: u64,
 }
 
-/// What was understood of a hall plan.
+/// The result of reading a hall plan.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ChartAnswer {
     /// Null if the plan was only checked.
@@ -45,7 +53,7 @@ pub struct ChartAnswer {
     pub categories: Vec<ChartCategory>,
     /// The sections of an event in this hall.
     pub sections: Vec<String>,
-    /// What was guessed or left out, as sentences for people who know the hall.
+    /// Assumptions and omissions, as English sentences.
     pub notes: Vec<String>,
     /// For each of the `notes`, an object with a `code` and its values. Later releases can add codes.
     #[serde(default)]
@@ -68,9 +76,10 @@ pub struct ChartList {
     pub charts: Vec<ChartSummary>,
 }
 
-#[derive(Clone, Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuery {
+    /// Only plans that the caller has uploaded, or uses for an event.
     #[serde(default)]
     pub own: bool,
 }
@@ -80,24 +89,24 @@ pub struct PictureAnswer {
     pub picture_id: String,
 }
 
-/// Where a seat is, as people read it in the hall.
+/// The location of a seat, by its labels in the hall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PlaceView {
     /// The part of the hall.
     #[serde(default)]
     #[schema(required = true)]
     pub block: String,
-    /// As painted in the hall.
+    /// The row's label in the hall.
     #[serde(default)]
     #[schema(required = true)]
     pub row_label: String,
-    /// As painted on the chair.
+    /// The seat's label in the hall.
     #[serde(default)]
     #[schema(required = true)]
     pub seat_label: String,
-    /// The door through which people reach the seat; null if it is not known.
+    /// The door that leads to the seat; null if it is not known.
     pub entrance: Option<String>,
-    /// `wheelchair`, `companion`, `restricted_view` and other features of the chair.
+    /// `wheelchair`, `companion`, `restricted_view` and other features of the seat.
     #[serde(default)]
     #[schema(required = true)]
     pub features: Vec<Cow<'static, str>>,
@@ -131,15 +140,17 @@ impl PlaceView {
     }
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct PlanQuery {
+    #[param(pattern = "^(usher|pretix|csv|svg)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct WayQuery {
+    /// Id of a seat of an event in this hall.
     pub seat: String,
 }

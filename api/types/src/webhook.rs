@@ -1,8 +1,9 @@
 //! Webhooks of the sandbox payment provider.
 
-use utoipa::ToSchema;
+use crate::schema::ToSchema;
 
-/// The sandbox's format, for the API's documentation: `payments::SandboxWebhook` reads it.
+/// A notification in the format of the sandbox provider.
+// Only for the OpenAPI document: `payments::SandboxWebhook` reads it.
 #[derive(ToSchema)]
 pub struct SandboxWebhookBody {
     /// The same for every repetition.

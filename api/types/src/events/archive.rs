@@ -1,7 +1,8 @@
 //! The archive of finished events: the state of one event, and the list of archived ones.
 
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+
+use crate::schema::{IntoParams, ToSchema};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -60,17 +61,16 @@ pub struct ArchivedList {
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct ArchivedQuery {
-    /// `next` of the page before
+    /// `next` of the previous page.
     #[param(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
-    /// 100 unless given
+    /// Page size; 100 by default.
     #[param(minimum = 1, maximum = 500, value_type = Option<u16>)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
-    /// words in the name or the venue
+    /// Words in the name or the venue.
     #[param(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub search: Option<String>,
