@@ -5,13 +5,11 @@
 //! Method: an allocator that counts. A growing collection first allocates the memory that it copies into, so
 //! the largest allocation of a command bounds what it can copy.
 
-mod common;
-
-use common::names::{EVENT, spread};
 use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
 use ledger::event::Layout;
 use ledger::*;
 use peak_alloc::PeakAlloc;
+use test_ledger::names::{EVENT, spread};
 
 #[global_allocator]
 static HEAP: PeakAlloc = PeakAlloc;

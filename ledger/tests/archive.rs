@@ -3,13 +3,14 @@
 //! Method: stories of one shard with two events. Random histories are in `proto/tests/sequences/archive.rs`.
 
 use ledger::archive::{MarkState, Obstacle, RestoreEvent};
-use ledger::command::{LegWant, OpenOrder, Want};
+use ledger::command::{LegWant, Want};
 use ledger::event::{EventPlan, Layout, Sale};
 use ledger::message::Message;
 use ledger::outcome::OrderPhase;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::snapshot::Part;
 use ledger::*;
+use test_ledger::commands::new_order;
 
 const SHARD: ShardId = ShardId(1);
 const OLD: EventId = EventId(1);
@@ -38,16 +39,12 @@ fn id(number: u128) -> OrderId {
 fn open(event: EventId, number: u128) -> Command {
     let (section, count) = (SectionNo(0), 2);
     let want = Want::Standing { section, count };
-    Command::OpenOrder(Box::new(OpenOrder {
-        order: id(number),
+    Command::OpenOrder(Box::new(new_order(
+        id(number),
         event,
-        buyer: BuyerId(number),
-        pass: None,
-        legs: vec![LegWant { shard: SHARD, want }],
-        instead_of: None,
-        voucher: None,
-        office: None,
-    }))
+        BuyerId(number),
+        vec![LegWant { shard: SHARD, want }],
+    )))
 }
 
 fn report(number: u128, step: PaymentStep) -> Command {

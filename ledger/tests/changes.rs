@@ -1,16 +1,15 @@
 //! Changes. Goal: they are numbered without gaps, equally whether they are buffered or not and through
 //! snapshots, and rejected or undone operations leave none.
 
-use crate::common;
-
-use common::names::EVENT;
-use common::plan::{event, seated};
-use common::world::restored;
 use ledger::change::Change;
-use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
+use ledger::command::{CloseReason, LegWant, Want};
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::*;
+use test_ledger::commands::{new_order, start_payment};
+use test_ledger::names::EVENT;
+use test_ledger::plan::{event, seated};
+use test_ledger::restored;
 
 const HERE: ShardId = ShardId(1);
 const BUYER: BuyerId = BuyerId(7);
@@ -41,16 +40,12 @@ fn open(number: u128, wants: &[(u16, &[u16])]) -> Command {
             want: Want::Seats { section, seats },
         }
     };
-    Command::OpenOrder(Box::new(OpenOrder {
-        order: OrderId::new(HERE, number),
-        event: EVENT,
-        buyer: BUYER,
-        pass: None,
-        legs: wants.iter().map(leg).collect(),
-        instead_of: None,
-        voucher: None,
-        office: None,
-    }))
+    Command::OpenOrder(Box::new(new_order(
+        OrderId::new(HERE, number),
+        EVENT,
+        BUYER,
+        wants.iter().map(leg).collect(),
+    )))
 }
 
 fn numbers(ledger: &mut Ledger) -> Vec<u8> {
@@ -66,13 +61,7 @@ fn an_order_leaves_a_change_for_every_step() {
     assert_eq!(numbers(&mut ledger), [1]);
     apply(&mut ledger, 10, open(1, &[(0, &[0, 1]), (1, &[0])])).expect("free seats");
     let id = OrderId::new(HERE, 1);
-    let pay = Command::StartPayment {
-        order: id,
-        buyer: BUYER,
-        method: "card".to_owned(),
-        instrument: None,
-        price: None,
-    };
+    let pay = start_payment(id, BUYER, "card");
     apply(&mut ledger, 20, pay).expect("held");
     for step in [PaymentStep::Authorize, PaymentStep::Capture] {
         let result = PaymentResult::Done {

@@ -1,24 +1,23 @@
 //! Orders over several shards on an unreliable network (P2). Goal: every order ends complete or without
 //! anything, whatever is lost, repeated or reordered, and whichever process stops half way.
 //!
-//! Method: random runs (`common/run.rs`), one per seed, and all short histories of one order over two shards.
+//! Method: random runs (`lossy_run.rs`), one per seed, and all short histories of one order over two shards.
 //! Safety is checked after each step, and the final state after the faults have ended.
-
-use crate::common;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use common::names::EVENT;
-use common::plan;
-use common::run::{HOLD_MS, Run};
-use common::world::{World, answer};
 use ledger::command::*;
-use ledger::message::Message;
 use ledger::outcome::OrderPhase;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::snapshot::Part;
 use ledger::*;
+use test_ledger::World;
+use test_ledger::commands::{answer, new_order, start_payment};
+use test_ledger::names::EVENT;
+use test_ledger::plan;
+
+use crate::lossy_run::{HOLD_MS, Run};
 
 #[test]
 fn an_order_over_several_shards_is_all_or_nothing_whatever_the_network_does() {
@@ -67,20 +66,11 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
             seats,
         },
     };
-    let open = OpenOrder {
-        order: id,
-        event: EVENT,
-        buyer: BuyerId(1),
-        pass: None,
-        legs: vec![leg(1), leg(2)],
-        instead_of: None,
-        voucher: None,
-        office: None,
-    };
+    let open = new_order(id, EVENT, BuyerId(1), vec![leg(1), leg(2)]);
     world
         .apply(ShardId(1), &Command::OpenOrder(Box::new(open)))
         .unwrap();
-    let opened = world.shards.clone();
+    let opened = world.clone();
     let mut legs = Vec::new();
     for leg in 0..2 {
         let section = SectionNo(u16::from(leg));
@@ -107,35 +97,22 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
 
     // Starts from the opened order, and from the moment when the API server has reported it held.
     let mut seen = BTreeSet::new();
-    let mut todo = VecDeque::from([(opened, world.now, 0), (world.shards, world.now, 0)]);
+    let mut todo = VecDeque::from([(opened, 0), (world, 0)]);
     let depth = 9;
     let mut ends: BTreeMap<bool, usize> = BTreeMap::new();
-    while let Some((shards, now, steps)) = todo.pop_front() {
-        let states: Vec<String> = shards.iter().map(state_of).collect();
-        if !seen.insert((states, now)) {
+    while let Some((world, steps)) = todo.pop_front() {
+        let states: Vec<String> = world.shards.iter().map(state_of).collect();
+        if !seen.insert((states, world.now)) {
             continue;
         }
-        *ends
-            .entry(ends_paid(
-                World {
-                    shards: shards.clone(),
-                    now,
-                    log: None,
-                },
-                id,
-            ))
-            .or_default() += 1;
+        *ends.entry(ends_paid(world.clone(), id)).or_default() += 1;
         if steps == depth {
             continue;
         }
         for action in 0..8 {
-            let mut world = World {
-                shards: shards.clone(),
-                now,
-                log: None,
-            };
+            let mut world = world.clone();
             act(&mut world, id, action);
-            todo.push_back((world.shards, world.now, steps + 1));
+            todo.push_back((world, steps + 1));
         }
     }
     assert!(
@@ -162,19 +139,8 @@ fn act(world: &mut World, id: OrderId, action: usize) {
                 ShardId(1 + action as u16 / 2),
                 ShardId(1 + action as u16 % 2),
             );
-            let Some(outbox) = world
-                .shard(from)
-                .outbox(to)
-                .filter(|outbox| !outbox.is_empty())
-            else {
+            let Some((deliver, first, _)) = world.delivery(from, to, 1) else {
                 return;
-            };
-            let first = outbox.first();
-            let messages: Vec<Message> = outbox.messages().take(1).cloned().collect();
-            let deliver = Command::Deliver {
-                from,
-                first,
-                messages,
             };
             let once = world.apply(to, &deliver);
             assert_eq!(
@@ -187,13 +153,7 @@ fn act(world: &mut World, id: OrderId, action: usize) {
                 .unwrap();
         }
         4 => {
-            let pay = Command::StartPayment {
-                order: id,
-                buyer: BuyerId(1),
-                method: "card".into(),
-                instrument: None,
-                price: None,
-            };
+            let pay = start_payment(id, BuyerId(1), "card");
             let _ = world.apply(ShardId(1), &pay);
         }
         5 | 6 => {

@@ -3,16 +3,15 @@
 //! while the order is held, after it was closed, and through snapshots of this release and of one that stored
 //! whole requests.
 
-use crate::common;
-
-use common::names::EVENT;
-use common::plan;
-use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
+use ledger::command::{CloseReason, LegWant, Want};
 use ledger::message::Message;
 use ledger::orders::SavedWant;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::snapshot::Part;
 use ledger::*;
+use test_ledger::commands::new_order;
+use test_ledger::names::EVENT;
+use test_ledger::plan;
 
 const HERE: ShardId = ShardId(1);
 const THERE: ShardId = ShardId(2);
@@ -52,16 +51,7 @@ fn best(shard: ShardId, sections: &[u16], count: u8) -> LegWant {
 }
 
 fn open(legs: Vec<LegWant>) -> Command {
-    Command::OpenOrder(Box::new(OpenOrder {
-        order: id(),
-        event: EVENT,
-        buyer: BUYER,
-        pass: None,
-        legs,
-        instead_of: None,
-        voucher: None,
-        office: None,
-    }))
+    Command::OpenOrder(Box::new(new_order(id(), EVENT, BUYER, legs)))
 }
 
 fn restored(ledger: &Ledger) -> Ledger {

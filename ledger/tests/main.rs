@@ -2,10 +2,10 @@
 
 mod archive;
 mod changes;
-mod common;
 mod cross_shard;
 mod idempotency;
 mod journal;
+mod lossy_run;
 mod model;
 mod payments;
 mod replay;

@@ -4,9 +4,6 @@
 //! held, and when all are paid. Method: an allocator that counts, and an event of 70 sections that is sold
 //! through ordinary commands to 17,500 buyers, who take four seats each.
 
-mod common;
-
-use common::names::{EVENT, spread};
 use ledger::command::{LegWant, OpenOrder, Pass, RecordScans, Scan, Want};
 use ledger::event::{DrawRules, EventPlan, Grid, Layout, QueueRules};
 use ledger::payment::{PaymentResult, PaymentStep};
@@ -14,6 +11,7 @@ use ledger::scan::{ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::*;
 use peak_alloc::PeakAlloc;
+use test_ledger::names::{EVENT, spread};
 
 #[global_allocator]
 static HEAP: PeakAlloc = PeakAlloc;

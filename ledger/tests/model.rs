@@ -2,10 +2,6 @@
 //! any commands at any times. Method: proptest generates (and shrinks) histories; the model keeps lists and
 //! searches them, so that its correctness is easy to see.
 
-use crate::common;
-
-use common::names::EVENT;
-use common::plan;
 use ledger::command::*;
 use ledger::outcome::OrderPhase;
 use ledger::payment::{PaymentResult, PaymentStep};
@@ -13,6 +9,9 @@ use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;
 use ledger::*;
 use proptest::prelude::*;
+use test_ledger::commands::start_payment;
+use test_ledger::names::EVENT;
+use test_ledger::plan;
 
 const HOME: ShardId = ShardId(1);
 const SEATS: u16 = 8;
@@ -378,13 +377,7 @@ fn command(op: &Op) -> Command {
                 why: CloseReason::Cancelled,
             }
         }
-        Op::Pay { order, buyer } => Command::StartPayment {
-            order: order_id(*order),
-            buyer: buyer_id(*buyer),
-            method: "card".into(),
-            instrument: None,
-            price: None,
-        },
+        Op::Pay { order, buyer } => start_payment(order_id(*order), buyer_id(*buyer), "card"),
         Op::Answer {
             order,
             step,

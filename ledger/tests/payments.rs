@@ -6,17 +6,15 @@
 //! about which the provider decides later; any earlier notification again; time; actions of the buyer and the organizer.
 //! Afterwards the provider answers correctly until no call is pending, and the accounts are compared.
 
-use crate::common;
-
-use common::names::{EVENT, buyer, order};
-use common::plan;
-use common::world::World;
 use ledger::command::*;
 use ledger::event::Sale;
 use ledger::outcome::OrderPhase;
 use ledger::payment::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::*;
+use test_ledger::World;
+use test_ledger::names::{EVENT, buyer, order};
+use test_ledger::plan;
 
 /// The provider's account of one payment attempt.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,15 +2,13 @@
 //! through a snapshot at any point. Method: the log of random runs over several shards and two events is
 //! replayed from the beginning, and from snapshots on the way.
 
-use crate::common;
-
-use common::plan;
-use common::run::{Run, SHARDS};
-use common::world::restored;
 use ledger::command::*;
 use ledger::event::{DrawRules, EventPlan, QueueRules, Sale};
 use ledger::seat_list::SeatList;
 use ledger::*;
+use test_ledger::{plan, restored};
+
+use crate::lossy_run::{Run, SHARDS};
 
 /// An event with a waiting room, in addition to the run's own event.
 const QUEUED: EventId = EventId(0xbeef);

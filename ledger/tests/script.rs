@@ -16,8 +16,6 @@ mod states;
 use std::fmt::Write as _;
 use std::path::Path;
 
-use common::names::{EVENT, buyer, order};
-use common::world::World;
 use ledger::command::*;
 use ledger::event::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
@@ -28,8 +26,8 @@ use ledger::seat_list::SeatList;
 use ledger::seats::TicketState;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::*;
-
-use crate::common;
+use test_ledger::World;
+use test_ledger::names::{EVENT, buyer, order};
 
 #[test]
 fn every_script_gets_the_expected_answers() {
@@ -95,7 +93,7 @@ impl Default for Story {
     fn default() -> Self {
         Self {
             world: World::new(1),
-            plan: common::plan::event(Vec::new()),
+            plan: test_ledger::plan::event(Vec::new()),
         }
     }
 }

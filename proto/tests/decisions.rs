@@ -4,14 +4,14 @@
 //! Method: a log of random commands that an earlier release recorded together with its outcomes and the digests of
 //! its two shards. This release applies the same log and must give the same outcomes and digests.
 
-mod sequences;
-
 use std::path::PathBuf;
 
 use bytes::{Buf, Bytes};
 use ledger::digest::Digest;
 use ledger::{Ledger, ShardId, Stamp, Timestamp, version};
-use sequences::{Entry, Setting, World};
+use test_ledger::Entry;
+
+use crate::sequences::Sequence;
 
 const COMMANDS: usize = 4_000;
 
@@ -58,7 +58,7 @@ impl Recorded {
         hashes.iter_mut().for_each(|hash| file.copy_to_slice(hash));
         let mut entries = Vec::new();
         while file.has_remaining() {
-            let shard = usize::from(file.get_u8());
+            let shard = ShardId(1 + u16::from(file.get_u8()));
             let at = Timestamp(file.get_u64());
             let mut entropy = [0; 32];
             file.copy_to_slice(&mut entropy);
@@ -66,12 +66,12 @@ impl Recorded {
                 let length = file.get_u32() as usize;
                 file.split_to(length)
             };
-            entries.push(Entry {
+            entries.push((
                 shard,
-                stamp: Stamp { at, entropy },
-                command: proto::decode_command(&text()).expect("a valid command"),
-                outcome: proto::decode_outcome(&text()).expect("a valid outcome"),
-            });
+                Stamp { at, entropy },
+                proto::decode_command(&text()).expect("a valid command"),
+                proto::decode_outcome(&text()).expect("a valid outcome"),
+            ));
         }
         (entries, hashes)
     }
@@ -93,10 +93,10 @@ fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
     for recorded in [VERSION_1, VERSION_3, VERSION_4, VERSION_5] {
         let (entries, expected) = recorded.read();
         let mut shards = [Ledger::new(ShardId(1)), Ledger::new(ShardId(2))];
-        for (number, entry) in entries.iter().enumerate() {
-            let outcome = shards[entry.shard].apply(entry.stamp, &entry.command);
-            let about = format!("{}, {number}: {:?}", recorded.file, entry.command);
-            assert_eq!(outcome, entry.outcome, "{about}");
+        for (number, (shard, stamp, command, expected)) in entries.iter().enumerate() {
+            let outcome = shards[usize::from(shard.0) - 1].apply(*stamp, command);
+            let about = format!("{}, {number}: {command:?}", recorded.file);
+            assert_eq!(outcome, *expected, "{about}");
         }
         assert_eq!(hashes(shards.each_ref())[..recorded.hashes], expected);
     }
@@ -107,21 +107,17 @@ fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
 fn record() {
     let recorded = VERSION_5;
     assert_eq!(recorded.version, version::NEWEST);
-    let mut world = World::new(Setting {
-        seed: 9,
-        has_small_limits: false,
-        first_version: recorded.version,
-        last_version: recorded.version,
-    });
-    world.play(COMMANDS);
-    let mut file = hashes(world.ledgers()).concat();
-    for entry in &world.log {
-        file.push(entry.shard as u8);
-        file.extend(entry.stamp.at.0.to_be_bytes());
-        file.extend(entry.stamp.entropy);
+    let mut sequence = Sequence::new(9, recorded.version);
+    sequence.play(COMMANDS);
+    let world = sequence.world;
+    let mut file = hashes([&world.shards[0], &world.shards[1]]).concat();
+    for (shard, stamp, command, outcome) in world.entries() {
+        file.push(shard.0 as u8 - 1);
+        file.extend(stamp.at.0.to_be_bytes());
+        file.extend(stamp.entropy);
         for text in [
-            proto::encode_command(&entry.command),
-            proto::encode_outcome(&entry.outcome),
+            proto::encode_command(command),
+            proto::encode_outcome(outcome),
         ] {
             file.extend((text.len() as u32).to_be_bytes());
             file.extend(text);

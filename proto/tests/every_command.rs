@@ -1,16 +1,16 @@
 //! Goal: no sequence of commands makes a ledger panic, breaks an invariant, or leaves a state that a snapshot does not restore. A
 //! panic in `apply` would stop every replica of the shard.
 //!
-//! Method: seeded sequences of all commands (`sequences/`), checked after each command. The test fails unless every kind of command
+//! Method: seeded sequences of all commands (`test_ledger::actions` and `sequences/`), checked after each command. The test fails unless every kind of command
 //! was accepted, and every small limit was reached. `USHER_PROPERTY_SECONDS` makes it go on for that long, and `USHER_PROPERTY_SEED`
 //! names the first seed.
-
-mod sequences;
 
 use std::time::Duration;
 
 use ledger::{Command, Rejection, version};
-use sequences::{Setting, World};
+use test_ledger::seeds::{self, variable};
+
+use crate::sequences::Sequence;
 
 /// A run has at least the first number of sequences, and goes on up to the second one until it has covered everything.
 const SEQUENCES: (u64, u64) = (20, 300);
@@ -52,11 +52,6 @@ const LIMITS: [(&str, Rejection); 9] = [
     ("ImportTickets", Rejection::ImportedTicketsMax),
 ];
 
-fn variable(name: &str) -> Option<u64> {
-    let value = std::env::var(name).ok()?;
-    Some(value.parse().expect("a number"))
-}
-
 #[test]
 #[expect(clippy::print_stdout, reason = "the result of a long run")]
 #[expect(clippy::disallowed_methods, reason = "only limits the length of a run")]
@@ -73,22 +68,18 @@ fn every_command_in_any_sequence_keeps_the_ledger_whole() {
         || began.elapsed() < length
     {
         let seed = first + sequences;
-        let mut world = World::new(Setting {
-            seed,
-            has_small_limits: !seed.is_multiple_of(4),
-            first_version: match seed % 5 {
-                0 => version::NEWEST - 1,
-                _ => version::NEWEST,
-            },
-            last_version: version::NEWEST,
-        });
-        world.play(400);
-        for entry in &world.log {
-            let seen = (name(&entry.command), entry.outcome.as_ref().err().copied());
+        probes::use_small_limits(!seed.is_multiple_of(4));
+        let version = version::NEWEST - u16::from(seed.is_multiple_of(5));
+        let played = seeds::run(seed, Sequence::new(seed, version), |it| it.play(400));
+        probes::use_small_limits(false);
+        let sequence = played.unwrap_or_else(|log| panic!("{log}"));
+        let log = sequence.entries();
+        for (_, _, command, outcome) in log {
+            let seen = (name(command), outcome.as_ref().err().copied());
             missing.retain(|wanted| *wanted != seen);
         }
         sequences += 1;
-        commands += world.log.len();
+        commands += log.len();
     }
     println!("{sequences} sequences with {commands} commands");
     assert!(

@@ -4,26 +4,20 @@
 //! and snapshot part. If a file does not match any more, the format has changed: revert the change, or add a
 //! new version beside `v1` and keep decoding this one.
 
-mod common;
-
 use std::path::PathBuf;
 
 use bytes::Bytes;
-use common::golden_archive::{parts_with_archive, slice};
-use common::golden_commands::{EVENT, commands, outcomes};
-use common::golden_exchanges::{parts_with_exchanges, parts_with_losses};
-use common::golden_facts::changes;
-use common::golden_journal::parts_with_journal;
-use common::golden_snapshots::{
-    parts, parts_of_version_3, parts_of_version_4, parts_with_closed_roster, parts_with_credit,
-    parts_with_first_orders, parts_with_invoices, parts_with_limits, parts_with_old_codes,
-    parts_with_other_states, parts_with_request_hash, parts_with_scans, parts_with_ticket_types,
-    parts_with_vouchers, parts_with_waiting_payment,
-};
-use common::golden_transactions::parts_with_transactions;
 use ledger::snapshot::Part;
 use ledger::{Ledger, ShardId};
 use proto::snapshot::{restore, save};
+
+use crate::examples::archive::{parts_with_archive, slice};
+use crate::examples::commands::{EVENT, commands, outcomes};
+use crate::examples::exchanges::{parts_with_exchanges, parts_with_losses};
+use crate::examples::facts::changes;
+use crate::examples::journal::parts_with_journal;
+use crate::examples::snapshots::*;
+use crate::examples::transactions::parts_with_transactions;
 
 fn path(name: &str) -> PathBuf {
     let golden = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/v1");
@@ -36,87 +30,35 @@ fn read(name: &str) -> Bytes {
     bytes.into()
 }
 
-fn part_name(index: usize) -> String {
-    format!("snapshot_{index:02}")
+/// The files of a snapshot or a slice with `count` parts.
+fn read_parts(name: &str, count: usize) -> Vec<Bytes> {
+    let parts = (0..count).map(|index| read(&format!("{name}_{index:02}")));
+    parts.collect()
 }
 
-fn request_hash_name(index: usize) -> String {
-    format!("snapshot_marks_{index:02}")
-}
-
-fn version_3_name(index: usize) -> String {
-    format!("snapshot_version_3_{index:02}")
-}
-
-fn version_4_name(index: usize) -> String {
-    format!("snapshot_version_4_{index:02}")
-}
-
-fn waiting_name(index: usize) -> String {
-    format!("snapshot_waiting_{index:02}")
-}
-
-fn ticket_types_name(index: usize) -> String {
-    format!("snapshot_ticket_types_{index:02}")
-}
-
-fn closed_roster_name(index: usize) -> String {
-    format!("snapshot_closed_roster_{index:02}")
-}
-
-fn other_states_name(index: usize) -> String {
-    format!("snapshot_other_states_{index:02}")
-}
-fn scans_name(index: usize) -> String {
-    format!("snapshot_scans_{index:02}")
-}
-
-fn old_codes_name(index: usize) -> String {
-    format!("snapshot_old_codes_{index:02}")
-}
-
-fn first_orders_name(index: usize) -> String {
-    format!("snapshot_first_orders_{index:02}")
-}
-
-fn vouchers_name(index: usize) -> String {
-    format!("snapshot_vouchers_{index:02}")
-}
-
-fn credit_name(index: usize) -> String {
-    format!("snapshot_credit_{index:02}")
-}
-
-fn invoices_name(index: usize) -> String {
-    format!("snapshot_invoices_{index:02}")
-}
-
-fn journal_name(index: usize) -> String {
-    format!("snapshot_journal_{index:02}")
-}
-
-fn archive_name(index: usize) -> String {
-    format!("snapshot_archive_{index:02}")
-}
-
-fn transactions_name(index: usize) -> String {
-    format!("snapshot_transactions_{index:02}")
-}
-
-fn losses_name(index: usize) -> String {
-    format!("snapshot_losses_{index:02}")
-}
-
-fn exchanges_name(index: usize) -> String {
-    format!("snapshot_exchanges_{index:02}")
-}
-
-fn slice_name(index: usize) -> String {
-    format!("slice_{index:02}")
-}
-
-fn limits_name(index: usize) -> String {
-    format!("snapshot_limits_{index:02}")
+/// Snapshots of later releases, by the name of their files.
+fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
+    vec![
+        ("snapshot_marks", parts_with_request_hash()),
+        ("snapshot_version_3", parts_of_version_3()),
+        ("snapshot_waiting", parts_with_waiting_payment()),
+        ("snapshot_ticket_types", parts_with_ticket_types()),
+        ("snapshot_closed_roster", parts_with_closed_roster()),
+        ("snapshot_limits", parts_with_limits()),
+        ("snapshot_version_4", parts_of_version_4()),
+        ("snapshot_other_states", parts_with_other_states()),
+        ("snapshot_scans", parts_with_scans()),
+        ("snapshot_old_codes", parts_with_old_codes()),
+        ("snapshot_first_orders", parts_with_first_orders()),
+        ("snapshot_vouchers", parts_with_vouchers()),
+        ("snapshot_credit", parts_with_credit()),
+        ("snapshot_invoices", parts_with_invoices()),
+        ("snapshot_journal", parts_with_journal()),
+        ("snapshot_archive", parts_with_archive()),
+        ("snapshot_transactions", parts_with_transactions()),
+        ("snapshot_exchanges", parts_with_exchanges()),
+        ("snapshot_losses", parts_with_losses()),
+    ]
 }
 
 fn snapshot() -> Ledger {
@@ -160,8 +102,7 @@ fn golden_facts_are_decoded_and_encoded_as_before() {
 #[test]
 fn the_golden_snapshot_is_restored_and_saved_as_before() {
     let expected = parts();
-    let names = (0..expected.len()).map(part_name);
-    let golden: Vec<Bytes> = names.map(|name| read(&name)).collect();
+    let golden = read_parts("snapshot", expected.len());
     let restored = restore(ShardId(2), &golden).expect("a valid snapshot");
     let found: Vec<_> = restored.parts().collect();
     assert_eq!(found.len(), expected.len());
@@ -170,46 +111,25 @@ fn the_golden_snapshot_is_restored_and_saved_as_before() {
     }
     assert_eq!(restored.digest(), snapshot().digest());
     for (index, (written, golden)) in save(&restored).iter().zip(&golden).enumerate() {
-        assert_eq!(written, golden, "{}", part_name(index));
+        assert_eq!(written, golden, "snapshot_{index:02}");
     }
 }
 
 #[test]
 fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
-    let check = |expected: Vec<Part>, name: fn(usize) -> String| {
-        let golden: Vec<Bytes> = (0..expected.len()).map(|at| read(&name(at))).collect();
+    for (name, expected) in later_snapshots() {
+        let golden = read_parts(name, expected.len());
         let restored = restore(ShardId(2), &golden).expect("a valid snapshot");
-        assert_eq!(restored.parts().collect::<Vec<_>>(), expected);
-        assert_eq!(save(&restored), golden);
-    };
-    check(parts_with_request_hash(), request_hash_name);
-    check(parts_of_version_3(), version_3_name);
-    check(parts_with_waiting_payment(), waiting_name);
-    check(parts_with_ticket_types(), ticket_types_name);
-    check(parts_with_closed_roster(), closed_roster_name);
-    check(parts_with_limits(), limits_name);
-    check(parts_of_version_4(), version_4_name);
-    check(parts_with_other_states(), other_states_name);
-    check(parts_with_scans(), scans_name);
-    check(parts_with_old_codes(), old_codes_name);
-    check(parts_with_first_orders(), first_orders_name);
-    check(parts_with_vouchers(), vouchers_name);
-    check(parts_with_credit(), credit_name);
-    check(parts_with_invoices(), invoices_name);
-    check(parts_with_journal(), journal_name);
-    check(parts_with_archive(), archive_name);
-    check(parts_with_transactions(), transactions_name);
-    check(parts_with_exchanges(), exchanges_name);
-    check(parts_with_losses(), losses_name);
+        assert_eq!(restored.parts().collect::<Vec<_>>(), expected, "{name}");
+        assert_eq!(save(&restored), golden, "{name}");
+    }
 }
 
 /// Archive files keep slices for as long as a cluster exists.
 #[test]
 fn the_golden_slice_is_decoded_and_encoded_as_before() {
     let expected = slice();
-    let golden: Vec<Bytes> = (0..expected.len())
-        .map(|at| read(&slice_name(at)))
-        .collect();
+    let golden = read_parts("slice", expected.len());
     let decoded = proto::archive::decode(ShardId(2), &golden).expect("a valid slice");
     assert_eq!(decoded.event_parts(EVENT).as_ref(), Some(&expected));
     assert_eq!(proto::archive::encode(expected), golden);
@@ -232,34 +152,14 @@ fn regenerate() {
         write(&format!("outcome_{name}"), &proto::encode_outcome(&outcome));
     }
     write("facts", &proto::facts::encode(&changes()));
-    for (index, bytes) in save(&snapshot()).iter().enumerate() {
-        write(&part_name(index), bytes);
-    }
-    let write_all = |parts, name: fn(usize) -> String| {
-        let ledger = Ledger::from_parts(parts).expect("valid parts");
-        for (index, bytes) in save(&ledger).iter().enumerate() {
-            write(&name(index), bytes);
+    let write_parts = |name: &str, parts: Vec<Bytes>| {
+        for (index, bytes) in parts.iter().enumerate() {
+            write(&format!("{name}_{index:02}"), bytes);
         }
     };
-    write_all(parts_with_request_hash(), request_hash_name);
-    write_all(parts_of_version_3(), version_3_name);
-    write_all(parts_with_waiting_payment(), waiting_name);
-    write_all(parts_with_ticket_types(), ticket_types_name);
-    write_all(parts_with_closed_roster(), closed_roster_name);
-    write_all(parts_with_limits(), limits_name);
-    write_all(parts_of_version_4(), version_4_name);
-    write_all(parts_with_other_states(), other_states_name);
-    write_all(parts_with_scans(), scans_name);
-    write_all(parts_with_old_codes(), old_codes_name);
-    write_all(parts_with_first_orders(), first_orders_name);
-    write_all(parts_with_vouchers(), vouchers_name);
-    write_all(parts_with_invoices(), invoices_name);
-    write_all(parts_with_journal(), journal_name);
-    write_all(parts_with_archive(), archive_name);
-    write_all(parts_with_transactions(), transactions_name);
-    write_all(parts_with_exchanges(), exchanges_name);
-    write_all(parts_with_losses(), losses_name);
-    for (index, bytes) in proto::archive::encode(slice()).iter().enumerate() {
-        write(&slice_name(index), bytes);
+    write_parts("snapshot", save(&snapshot()));
+    for (name, parts) in later_snapshots() {
+        write_parts(name, save(&Ledger::from_parts(parts).expect("valid parts")));
     }
+    write_parts("slice", proto::archive::encode(slice()));
 }

@@ -3,18 +3,16 @@
 //! Method: two shards apply thousands of random commands. A copy of each applies the same commands and is
 //! saved and restored again and again.
 
-mod common;
-
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use common::events::QUEUED;
-use common::random::Rng;
-use common::workload::Workload;
-use ledger::event::{Grid, Layout};
+use ledger::event::{DrawRules, Grid, Layout, QueueRules, Sale};
 use ledger::snapshot::{Part, RestoreError};
-use ledger::{BuyerId, Command, Ledger, SeatNo, ShardId};
+use ledger::{BuyerId, Command, Ledger, SeatNo, ShardId, Timestamp, version};
 use proto::snapshot::{SnapshotError, parts, restore, restore_from, save};
+use test_ledger::commands::install;
+use test_ledger::names::EVENT;
+use test_ledger::{Mix, Rng, World, actions, plan};
 
 fn save_and_restore(ledger: &Ledger) -> Ledger {
     let restored = restore(ledger.shard(), &save(ledger)).expect("a valid snapshot");
@@ -23,12 +21,34 @@ fn save_and_restore(ledger: &Ledger) -> Ledger {
     restored
 }
 
-/// A ledger with parts of every kind.
+/// Two shards after random commands.
+fn played(seed: u64, commands: usize) -> World {
+    let (mut world, version) = (World::seeded(2, seed, Mix::FULL), version::NEWEST);
+    world.apply_everywhere(&Command::SetVersion { version });
+    actions::play_all(&mut world, &[], commands);
+    world
+}
+
+/// A ledger with parts of many kinds.
 fn used_ledger(seed: u64) -> Ledger {
-    let mut workload = Workload::new(seed);
-    workload.run(1_200);
-    let [ledger, _] = workload.shards;
-    ledger
+    played(seed, 1_200).shards.swap_remove(0)
+}
+
+/// One shard, and an event whose waiting room is open.
+fn before_the_draw() -> World {
+    let mut event = plan::event(vec![plan::seated(1, 8, 20, 4_500)]);
+    (event.rules.sale, event.rules.opens_at) = (Sale::Scheduled, Timestamp(20_000));
+    event.rules.queue = Some(QueueRules {
+        admit_per_minute: 600,
+        draw: DrawRules::Secret {
+            secret: [7; 32],
+            public_value: Vec::new(),
+        },
+    });
+    let mut world = World::new(1);
+    let installed = world.apply(ShardId(1), &install(event));
+    installed.expect("a valid plan");
+    world
 }
 
 /// The match has no wildcard, so a new kind of part does not compile until it is tested.
@@ -97,17 +117,17 @@ fn an_empty_ledger_is_restored() {
 fn a_copy_that_is_saved_and_restored_again_and_again_gives_the_same_outcomes() {
     let mut seen = BTreeSet::new();
     for seed in 0..6 {
-        let mut workload = Workload::new(seed);
-        let mut copies = workload.shards.clone();
-        for step in 0..2_000 {
-            let (at, stamp, command) = workload.next();
-            let outcome = workload.shards[at].apply(stamp, &command);
-            let again = copies[at].apply(stamp, &command);
+        let mut shards = [1, 2].map(ShardId).map(Ledger::new);
+        let mut copies = shards.clone();
+        for (step, (shard, stamp, command, _)) in played(seed, 2_000).entries().iter().enumerate() {
+            let at = usize::from(shard.0) - 1;
+            let outcome = shards[at].apply(*stamp, command);
+            let again = copies[at].apply(*stamp, command);
             assert_eq!(again, outcome, "seed {seed}, step {step}: {command:?}");
-            assert_eq!(copies[at].next_due(), workload.shards[at].next_due());
+            assert_eq!(copies[at].next_due(), shards[at].next_due());
             if step % 61 == 0 {
                 copies = copies.map(|copy| save_and_restore(&copy));
-                for (copy, shard) in copies.iter().zip(&workload.shards) {
+                for (copy, shard) in copies.iter().zip(&shards) {
                     assert_eq!(copy.digest(), shard.digest(), "seed {seed}, step {step}");
                     seen.extend(shard.parts().map(|part| name(&part)));
                 }
@@ -144,26 +164,25 @@ fn missing_additional_and_swapped_parts_are_refused() {
 
 #[test]
 fn a_large_waiting_room_is_split_into_small_parts_with_16_bytes_per_person() {
-    let mut workload = Workload::new(5);
+    let mut world = before_the_draw();
     let people: Vec<_> = (0..60_000).map(|i| BuyerId(i << 64 | 7)).collect();
     for buyers in people.chunks(10_000) {
-        let (_, stamp, _) = workload.next();
         let buyers = buyers.to_vec();
         let join = Command::JoinQueue {
-            event: QUEUED,
+            event: EVENT,
             buyers,
         };
-        workload.shards[0]
-            .apply(stamp, &join)
+        world
+            .apply(ShardId(1), &join)
             .expect("the waiting room is not full");
     }
-    let parts = save(&workload.shards[0]);
+    let parts = save(&world.shards[0]);
     let total: usize = parts.iter().map(Bytes::len).sum();
     assert!(total < 60_000 * 17, "{total} bytes");
     assert!(parts.iter().all(|part| part.len() <= 64 << 10));
-    let restored = save_and_restore(&workload.shards[0]);
+    let restored = save_and_restore(&world.shards[0]);
     let room = restored
-        .waiting_room(QUEUED)
+        .waiting_room(EVENT)
         .expect("the shard keeps the waiting room");
     assert_eq!(room.roster(), people);
 }
@@ -172,7 +191,7 @@ fn a_large_waiting_room_is_split_into_small_parts_with_16_bytes_per_person() {
 /// of 65,535 seats, no rows, or fewer seats than blocked ones.
 #[test]
 fn a_plan_beyond_the_limits_is_refused() {
-    let ledger = Workload::new(6).shards[0].clone();
+    let ledger = before_the_draw().shards.swap_remove(0);
     for (rows, seats_per_row) in [(u16::MAX, u16::MAX), (0, 20), (1, 1)] {
         let mut parts: Vec<Part> = ledger.parts().collect();
         let Part::Event(event) = &mut parts[1] else {
@@ -201,7 +220,7 @@ fn another_shards_snapshot_is_refused() {
 #[test]
 fn a_truncated_part_never_causes_a_panic() {
     let parts = save(&used_ledger(3));
-    let mut rng = Rng(3);
+    let rng = Rng::new(3);
     for _ in 0..400 {
         let mut parts = parts.clone();
         let at = rng.below(parts.len());
@@ -216,7 +235,7 @@ fn a_truncated_part_never_causes_a_panic() {
 #[test]
 fn a_flipped_bit_never_causes_a_panic() {
     let parts = save(&used_ledger(4));
-    let mut rng = Rng(4);
+    let rng = Rng::new(4);
     let (mut refused, mut restored) = (0, 0);
     for _ in 0..3_000 {
         let mut parts = parts.clone();

@@ -13,14 +13,13 @@ use std::collections::BTreeSet;
 use ledger::Command;
 use ledger::journal::PostingKind;
 use season::Season;
+use test_ledger::seeds;
 
 const SEEDS: u64 = 1_500;
 
 /// The kinds of postings of a seed, and whether each was a reversal.
 fn run(seed: u64) -> Result<BTreeSet<(PostingKind, bool)>, String> {
-    let mut season = Season::new(seed);
-    let played = season.play();
-    played.map_err(|why| format!("seed {seed}: {why}\n{}", season.log.join("\n")))?;
+    let season = seeds::run(seed, Season::new(seed), Season::play)?;
     let postings = season.postings.iter();
     Ok(postings.map(|it| (it.kind, it.is_reversal)).collect())
 }
@@ -41,7 +40,7 @@ fn the_journal_agrees_with_provider_and_tills_and_never_changes() {
 fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
     let key_after = |total| {
         let bought = (0..).map(Season::new).find_map(|mut season| {
-            season.buy().expect("a purchase");
+            season.buy();
             (season.books.charged > 2).then_some(season)
         });
         let mut season = bought.expect("a payment by card");
@@ -54,9 +53,9 @@ fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
             failures: 0,
             carried: Vec::new(),
         };
-        assert_eq!(season.apply(report), Ok(total > 0));
-        assert_eq!(season.apply(Command::StartRefund { order }), Ok(true));
-        let due = season.ledger.payments_due(1).pop().expect("a refund");
+        assert_eq!(season.apply(report).is_ok(), total > 0);
+        assert!(season.apply(Command::StartRefund { order }).is_ok());
+        let due = season.ledger().payments_due(1).pop().expect("a refund");
         (due.attempt, due.seats, due.request)
     };
     assert_eq!([0, 1, 2].map(key_after), [(1, 0, 0), (1, 0, 1), (1, 0, 2)]);
@@ -65,15 +64,5 @@ fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
 #[test]
 #[cfg(all(debug_assertions, not(madsim)))]
 fn planted_bugs_of_the_journal_are_detected() {
-    for bug in probes::Bug::ALL
-        .iter()
-        .filter(|bug| bug.area() == "journal")
-    {
-        let search = || {
-            probes::plant_in_thread(*bug);
-            (0..SEEDS).any(|seed| run(seed).is_err())
-        };
-        let is_found = std::thread::scope(|scope| scope.spawn(search).join());
-        assert!(is_found.expect("no panic"), "{bug:?} went unnoticed");
-    }
+    seeds::assert_detected(&seeds::bugs_of("journal"), SEEDS, |seed| run(seed).is_err());
 }

@@ -1,79 +1,105 @@
 //! One order, and the checks after each of its commands.
 
 use ledger::after_sale::ReturnTerms;
-use ledger::command::OfficeOrder;
-use ledger::command::{LegWant, OpenOrder, Want};
-use ledger::credit::Account as CreditAccount;
+use ledger::command::*;
 use ledger::invoices::Invoice;
-use ledger::journal::{Account, Posting, Totals};
+use ledger::journal::{Account, Posting, PostingKind, Totals};
 use ledger::orders::Order;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::*;
+use test_ledger::commands::{CASH, account, answer, install, new_order, start_payment};
+use test_ledger::names::EVENT;
+use test_ledger::plan::{event, standing};
+use test_ledger::{Mix, Scenario, World};
 
 use super::books::Books;
-use crate::common::names::EVENT;
-use crate::common::plan::{event, standing};
-use crate::common::rng::Rng;
-use crate::common::world::{World, answer};
 
-pub const HOME: ShardId = ShardId(1);
-pub const BUYER: BuyerId = BuyerId(1);
-pub const ISSUER: IssuerId = IssuerId(1);
-pub const CASH: &str = "office:cash:7";
-
-pub type Check = Result<(), String>;
-
-macro_rules! ensure {
-    ($holds:expr, $($why:tt)*) => {
-        if !$holds {
-            return Err(format!($($why)*));
-        }
-    };
-}
-pub(super) use ensure;
+const HOME: ShardId = ShardId(1);
+const BUYER: BuyerId = BuyerId(1);
+const MIX: Mix = Mix {
+    buyers: 1,
+    ..Mix::ORDINARY
+};
 
 pub struct Season {
-    pub rng: Rng,
-    /// The order's home shard.
-    pub ledger: Ledger,
-    /// In half of the seasons it has some of the sections.
-    other: Ledger,
-    shards: [ShardId; 3],
+    pub world: World,
     pub id: OrderId,
     pub books: Books,
     /// What tills have taken, in cents.
     pub cash: u64,
     pub postings: Vec<Posting>,
-    pub log: Vec<String>,
     invoice: Invoice,
-    now: Timestamp,
+}
+
+impl Scenario for Season {
+    fn world(&self) -> &World {
+        &self.world
+    }
+
+    fn world_mut(&mut self) -> &mut World {
+        &mut self.world
+    }
+
+    /// Compares what a command does with what the ledger has stated before.
+    fn send(&mut self, _: ShardId, command: Command) -> Outcome {
+        match &command {
+            Command::ReturnTickets { tickets, .. } => self.return_as_stated(tickets, &command),
+            Command::OfficeRefund(refund) => self.refund_as_previewed(refund, &command),
+            Command::MoveTickets(moved) => {
+                if let MovedPrice::New { expected, .. } = moved.price
+                    && self.ledger().would_move(moved) == Ok(true)
+                {
+                    self.cash += expected.saturating_sub(self.order().amount());
+                }
+                self.apply(command)
+            }
+            Command::PayOut(payout) => {
+                let (amount, outcome) = (payout.amount, self.apply(command));
+                assert_eq!(outcome.is_ok(), amount > 0, "{amount} is owed");
+                outcome
+            }
+            _ => self.apply(command),
+        }
+    }
 }
 
 impl Season {
+    /// In half of the seasons, a second shard has some of the sections.
     pub fn new(seed: u64) -> Self {
-        let mut ledger = Ledger::new(HOME);
-        ledger.keep_changes(true);
+        let mut world = World::seeded(2, seed, MIX);
+        let shards = [[1, 1, 1], [1, 2, 2], [1, 1, 1], [2, 1, 2]][seed as usize % 4];
+        let section = |shard| standing(shard, 20, 1 + world.rng.below(5_000) as u64);
+        let mut plan = event(shards.map(section).to_vec());
+        plan.rules.after_sale.returns = Some(ReturnTerms {
+            kept_share: world.rng.one_of(&[0, 1_234]),
+            as_credit: world.rng.one_in(2),
+        });
+        let version = version::NEWEST;
+        world.apply_everywhere(&Command::SetVersion { version });
+        world.apply_everywhere(&install(plan.clone()));
+        world.plans.push(plan);
+        world.shard_mut(HOME).keep_changes(true);
         Self {
-            rng: Rng(seed),
-            ledger,
-            other: Ledger::new(ShardId(2)),
-            shards: [[1, 1, 1], [1, 2, 2], [1, 1, 1], [2, 1, 2]][seed as usize % 4].map(ShardId),
+            world,
             id: OrderId::new(HOME, 1),
             books: Books::default(),
             cash: 0,
             postings: Vec::new(),
-            log: Vec::new(),
             invoice: Invoice::default(),
-            now: Timestamp(10_000),
         }
     }
 
+    /// The order's home shard.
+    pub fn ledger(&self) -> &Ledger {
+        self.world.shard(HOME)
+    }
+
     pub fn order(&self) -> &Order {
-        self.ledger.order(self.id).expect("a paid order stays")
+        self.ledger().order(self.id).expect("a paid order stays")
     }
 
     /// The feed reports the postings that a command has added, and what they do to the buyer's credit.
-    fn check_facts(&self, changes: &[Change], added: &[Posting]) -> Check {
+    fn check_facts(&self, changes: &[Change], added: &[Posting]) {
         let (mut postings, mut credit) = (Vec::new(), 0);
         for change in changes {
             match change {
@@ -83,173 +109,151 @@ impl Season {
             }
         }
         let granted = -Totals::of(added).balance(Account::Credit);
-        let is_old = self.ledger.version() < version::BOOKINGS;
-        ensure!(
+        let is_old = self.ledger().version() < version::BOOKINGS;
+        assert!(
             is_old || postings == added && credit == granted,
             "the feed has {changes:?}"
         );
-        Ok(())
     }
 
     pub fn credit(&self) -> u64 {
-        self.ledger.balances().of(CreditAccount {
-            buyer: BUYER,
-            issuer: ISSUER,
-            currency: *b"EUR",
-        })
+        self.ledger().balances().of(account(BUYER))
     }
 
-    /// Installs the event, and buys four tickets by card or for cash.
-    pub fn buy(&mut self) -> Check {
-        let prices = [0; 3].map(|_| 1 + self.rng.below(5_000) as u64);
-        let mut plan = event(prices.map(|price| standing(1, 20, price)).to_vec());
-        for (section, shard) in plan.sections.iter_mut().zip(self.shards) {
-            section.shard = shard;
-        }
-        plan.rules.after_sale.returns = Some(ReturnTerms {
-            kept_share: [0, 1_234][self.rng.below(2)],
-            as_credit: self.rng.one_in(2),
-        });
-        let version = version::NEWEST;
+    /// Buys four tickets by card or for cash.
+    pub fn buy(&mut self) {
+        let (section, count) = (SectionNo(0), 4);
+        let (shard, want) = (
+            self.world.plans[0].sections[0].shard,
+            Want::Standing { section, count },
+        );
         let open = OpenOrder {
-            order: self.id,
-            event: EVENT,
-            buyer: BUYER,
-            pass: None,
-            legs: vec![self.places(0, 4)],
-            instead_of: None,
-            voucher: None,
             // So that it is held without an API server.
-            office: (self.shards[0] != HOME).then_some(OfficeOrder::until(Timestamp(600_000))),
+            office: (shard != HOME).then_some(OfficeOrder::until(Timestamp(600_000))),
+            ..new_order(self.id, EVENT, BUYER, vec![LegWant { shard, want }])
         };
-        let reference = if self.rng.one_in(3) { CASH } else { "card" };
-        let pay = Command::StartPayment {
-            order: self.id,
-            buyer: BUYER,
-            method: reference.into(),
-            instrument: None,
-            price: None,
-        };
-        let install = Command::InstallEvent(Box::new(plan));
-        let open = Command::OpenOrder(Box::new(open));
-        for command in [Command::SetVersion { version }, install, open, pay] {
-            ensure!(self.apply(command)?, "the purchase is refused");
+        let reference = self.world.rng.one_of(&[CASH, "card", "card"]);
+        let pay = start_payment(self.id, BUYER, reference);
+        for command in [Command::OpenOrder(Box::new(open)), pay] {
+            self.apply(command).expect("the purchase is accepted");
         }
-        while let Some(due) = self.ledger.payments_due(1).pop() {
+        while let Some(due) = self.ledger().payments_due(1).pop() {
             match (due.step, reference) {
                 (PaymentStep::Capture, CASH) => self.cash = due.amount,
                 (PaymentStep::Capture, _) => self.books.charged = due.amount,
                 _ => {}
             }
             let reference = reference.into();
-            self.apply(answer(&due, PaymentResult::Done { reference }))?;
+            self.attempt(HOME, answer(&due, PaymentResult::Done { reference }));
         }
-        Ok(())
     }
 
-    pub fn places(&self, section: u16, count: u8) -> LegWant {
-        let (shard, section) = (self.shards[usize::from(section)], SectionNo(section));
-        LegWant {
-            shard,
-            want: Want::Standing { section, count },
+    /// The holder of valid tickets gets what was stated.
+    fn return_as_stated(&mut self, tickets: &[TicketId], command: &Command) -> Outcome {
+        let order = self.order();
+        let is_valid =
+            |ticket: &TicketId| order.is_paid() && order.tickets().any(|it| it == *ticket);
+        let stated = self.ledger().refund_by_rules(self.id, tickets);
+        let stated = stated.filter(|_| tickets.iter().all(is_valid));
+        let (before, credit) = (self.postings.len(), self.credit());
+        let outcome = self.apply(command.clone());
+        if let Some(stated) = stated {
+            let money = Totals::of(&self.postings[before..]).net(PostingKind::Refund);
+            let got = (outcome.is_ok(), money, self.credit() - credit);
+            assert_eq!(got, (true, stated.money.into(), stated.credit));
         }
+        outcome
+    }
+
+    /// The postings are those of the preview, and a repetition adds none.
+    fn refund_as_previewed(&mut self, refund: &OfficeRefund, command: &Command) -> Outcome {
+        let (before, preview) = (self.postings.len(), self.ledger().preview_refund(refund));
+        let outcome = self.apply(command.clone());
+        assert_eq!(outcome.is_ok(), preview.is_ok(), "{preview:?}");
+        let (once, posted) = (self.postings.len(), Totals::of(&self.postings[before..]));
+        assert_eq!(posted, Totals::of(preview.iter().flatten()));
+        let _ = self.apply(command.clone());
+        assert_eq!(self.postings.len(), once, "a repetition has posted");
+        outcome
     }
 
     /// Applies a command, and delivers the messages that follow from it.
-    fn decide(&mut self, stamp: Stamp, command: &Command) -> Outcome {
-        if let Command::SetVersion { .. } | Command::InstallEvent(_) = command {
-            self.other.apply(stamp, command)?;
-        }
-        let receipt = self.ledger.apply(stamp, command)?;
-        let shards =
-            [&mut self.ledger, &mut self.other].map(|it| std::mem::replace(it, Ledger::new(HOME)));
-        let mut world = World {
-            shards: shards.into(),
-            now: stamp.at,
-            log: None,
+    fn decide(&mut self, command: &Command) -> Outcome {
+        self.world.now = self.world.now.plus_ms(1_500);
+        let receipt = self.world.apply(HOME, command)?;
+        self.world.deliver_all();
+        let Receipt::Deferred { transaction } = receipt else {
+            return Ok(receipt);
         };
-        world.deliver_all();
-        (self.other, self.ledger) = (world.shards.remove(1), world.shards.remove(0));
-        match receipt {
-            Receipt::Deferred { transaction } => self
-                .ledger
-                .outcome_of(transaction)
-                .expect("it is decided")
-                .outcome
-                .clone(),
-            receipt => Ok(receipt),
-        }
+        let decided = self.ledger().outcome_of(transaction);
+        decided.expect("it is decided").outcome.clone()
     }
 
-    /// Returns whether the command was accepted.
-    pub fn apply(&mut self, command: Command) -> Result<bool, String> {
-        self.now = self.now.plus_ms(1_500);
-        let (at, entropy) = (self.now, [7; 32]);
-        let outcome = self.decide(Stamp { at, entropy }, &command);
-        self.log.push(format!("{command:?} -> {outcome:?}"));
-        let changes: Vec<Change> = self.ledger.take_changes().collect();
-        let Some(order) = self.ledger.order(self.id).filter(|it| it.was_paid()) else {
-            return Ok(outcome.is_ok());
+    /// Decides a command, and checks the journal and the documents.
+    pub fn apply(&mut self, command: Command) -> Outcome {
+        let outcome = self.decide(&command);
+        let changes: Vec<Change> = self.world.shard_mut(HOME).take_changes().collect();
+        let Some(order) = self.ledger().order(self.id).filter(|it| it.was_paid()) else {
+            return outcome;
         };
-        let postings = self.ledger.postings(order).into_owned();
+        let postings = self.ledger().postings(order).into_owned();
         let added = postings.strip_prefix(&*self.postings);
-        let added = added.ok_or("earlier postings have changed")?;
-        ensure!(
+        let added = added.expect("earlier postings never change");
+        assert!(
             outcome.is_ok() || added.is_empty(),
             "a rejection has posted"
         );
-        self.check_facts(&changes, added)?;
+        self.check_facts(&changes, added);
         let is_by_clerk = matches!(
             command,
             Command::OfficeRefund(_) | Command::PayOut(_) | Command::MoveTickets(_)
         );
         let mut paid_out = added.iter().filter(|it| it.credit.till().is_some());
-        ensure!(
+        assert!(
             is_by_clerk || paid_out.next().is_none(),
             "no clerk has paid {added:?}"
         );
 
-        let (invoice, before) = (order.invoice().ok_or("no invoice")?, &self.invoice);
+        let (invoice, before) = (order.invoice().expect("an invoice"), &self.invoice);
         let is_kept = invoice.corrections.starts_with(&before.corrections)
             && invoice.further.starts_with(&before.further)
             && invoice.reissues.starts_with(&before.reissues)
             && (!before.issued.exists() || invoice.issued == before.issued);
-        ensure!(is_kept, "earlier documents have changed");
+        assert!(is_kept, "earlier documents have changed");
         let totals = Totals::of(&postings);
         // Less than nothing is left if a payment bounces after a part of it was refunded in another way.
         let stated: u64 = invoice.remainders(order, usize::MAX).iter().sum();
-        ensure!(
+        assert!(
             totals.invoiced().max(0) == stated.into(),
             "documents state {stated}: {totals:?}"
         );
         let taken = totals.sum(|flow| flow.debit.till().is_some());
-        ensure!(
+        assert!(
             taken == self.cash.into(),
             "tills have taken {}: {totals:?}",
             self.cash
         );
         let credit = -totals.balance(Account::Credit);
-        ensure!(credit == self.credit().into(), "credit differs: {totals:?}");
+        assert!(credit == self.credit().into(), "credit differs: {totals:?}");
         (self.postings, self.invoice) = (postings, invoice);
-        Ok(outcome.is_ok())
+        outcome
     }
 
     /// Holds whenever no call is pending.
-    pub fn check_provider(&self) -> Check {
+    pub fn check_provider(&self) {
         let posted = Totals::of(&self.postings).balance(Account::Provider);
-        ensure!(
+        assert!(
             posted == self.books.balance(),
             "{posted} posted, {:?}",
             self.books
         );
-        Ok(())
     }
 
     /// After all tickets were refunded and all debts paid, the buyer has everything but the fees.
-    pub fn check_end(&self) -> Check {
+    pub fn check_end(&self) {
         let totals = Totals::of(&self.postings);
         let open = [Account::Owed, Account::PendingRefunds].map(|it| totals.balance(it));
-        ensure!(open == [0, 0], "still due: {open:?}");
+        assert!(open == [0, 0], "still due: {open:?}");
         let is_payer = |it: Account| it.till().is_some() || it == Account::PaidOtherwise;
         let paid_out = totals.sum(|flow| is_payer(flow.credit));
         let left = self.books.balance() + i128::from(self.cash) - paid_out;
@@ -257,10 +261,9 @@ impl Season {
         let kept = fees + i128::from(self.credit());
         // A bank can take money that was refunded or kept before.
         let is_exact = self.books.disputed == 0;
-        ensure!(
+        assert!(
             left <= kept && (left == kept || !is_exact),
             "{left} left: {totals:?}"
         );
-        Ok(())
     }
 }

@@ -6,8 +6,8 @@ use ledger::outcome::Receipt;
 use ledger::seats::{Resale, TicketOffer};
 use ledger::*;
 
-use super::common::names::{buyer, order};
 use super::{Story, answer, ms};
+use test_ledger::names::{buyer, order};
 
 const ISSUER: IssuerId = IssuerId(1);
 

@@ -5,8 +5,8 @@ use ledger::outcome::{Receipt, ScanResult};
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
 use ledger::*;
 
-use super::common::names::{EVENT, order};
 use super::{Story, answer, time};
+use test_ledger::names::{EVENT, order};
 
 impl Story {
     /// What gates do.

@@ -17,13 +17,13 @@ impl Story {
             "section" => {
                 let number = |at: usize| rest[at].parse::<u32>().unwrap();
                 let mut section = match rest[1] {
-                    "seated" => common::plan::seated(
+                    "seated" => test_ledger::plan::seated(
                         number(0) as u16,
                         number(2) as u16,
                         number(3) as u16,
                         number(4).into(),
                     ),
-                    _ => common::plan::standing(number(0) as u16, number(2), number(3).into()),
+                    _ => test_ledger::plan::standing(number(0) as u16, number(2), number(3).into()),
                 };
                 // `absent 0,7`: cells without a seat. `types 60,0`: prices of further ticket types.
                 for option in rest.windows(2) {

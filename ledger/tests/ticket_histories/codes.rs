@@ -3,31 +3,12 @@
 //! A door scans every code that was ever handed out. It does so at the ledger that the crash discards, so the scans do not
 //! become part of the history.
 
-use ledger::scan::{RecordScans, Scan, ScanAction, ScanId, ScanResult};
+use ledger::scan::{Scan, ScanResult};
 use ledger::*;
+use test_ledger::commands::{at_door, entry_scan};
 
 use super::records::Records;
 use super::setting::{SEATS, STANDING_PLACES, event_of};
-
-pub fn scan(id: u64, ticket: TicketId, code: u16, at: Timestamp) -> Scan {
-    Scan {
-        id: ScanId(id),
-        ticket,
-        revision: code,
-        action: ScanAction::Entry,
-        at,
-        is_offline: false,
-    }
-}
-
-pub fn at_door(shard: ShardId, scans: Vec<Scan>) -> Command {
-    Command::RecordScans(Box::new(RecordScans {
-        event: event_of(shard),
-        door: "north".into(),
-        re_entry: false,
-        scans,
-    }))
-}
 
 pub fn check(mut ledger: Ledger, records: &Records) {
     let (shard, at) = (ledger.shard(), ledger.now());
@@ -36,13 +17,14 @@ pub fn check(mut ledger: Ledger, records: &Records) {
     let codes = tickets.flat_map(|ticket| (0..=ticket.code).map(move |code| (ticket, code)));
     // The scans of a history have small ids.
     let scans = codes.clone();
-    let scans = scans.map(|(ticket, code)| scan(u64::MAX - u64::from(code), ticket.id, code, at));
+    let scans =
+        scans.map(|(ticket, code)| entry_scan(u64::MAX - u64::from(code), ticket.id, code, at));
     let scans: Vec<Scan> = scans.collect();
     if scans.is_empty() {
         return;
     }
     let entropy = [0; 32];
-    let outcome = ledger.apply(Stamp { at, entropy }, &at_door(shard, scans));
+    let outcome = ledger.apply(Stamp { at, entropy }, &at_door(event_of(shard), scans));
     let Ok(Receipt::ScansRecorded { results }) = outcome else {
         panic!("the door got no answer: {outcome:?}");
     };

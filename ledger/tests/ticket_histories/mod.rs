@@ -14,25 +14,23 @@
 //! LEDGER_HISTORIES=1000000 cargo test -p ledger --release --test rules ticket_histories -- --nocapture
 //! ```
 
-mod after_sale;
 mod codes;
 mod history;
 mod holders;
 mod issued;
 mod money;
 mod provider;
-mod purchases;
 mod records;
 mod setting;
 mod steps;
 mod tally;
 mod worker;
 
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use history::History;
 use tally::Tally;
+use test_ledger::seeds::{self, variable};
 
 /// About 5 s in the dev profile. Fewer histories may miss the rarest kinds of steps.
 const HISTORIES_DEFAULT: u64 = 5_000;
@@ -64,21 +62,14 @@ fn a_seat_has_one_valid_code_and_no_money_is_lost_in_any_history() {
 fn run(seeds: impl Iterator<Item = u64>, has_failed: &AtomicBool) -> Result<Tally, String> {
     let mut tally = Tally::default();
     for seed in seeds.take_while(|_| !has_failed.load(Ordering::Relaxed)) {
-        let mut history = History::new(seed);
-        if catch_unwind(AssertUnwindSafe(|| history.run())).is_err() {
+        let history = seeds::run(seed, History::new(seed), History::run).map_err(|log| {
             has_failed.store(true, Ordering::Relaxed);
-            return Err(format!(
-                "{history}\nSeed {seed} has failed; the reason stands above the history. To repeat it:\n\
+            format!(
+                "{log} To repeat it:\n\
                  LEDGER_HISTORIES_FROM={seed} LEDGER_HISTORIES=1 cargo test -p ledger --test rules ticket_histories"
-            ));
-        }
+            )
+        })?;
         tally.add(&history.tally);
     }
     Ok(tally)
-}
-
-fn variable(name: &str) -> Option<u64> {
-    let value = std::env::var(name).ok()?;
-    let number = value.parse();
-    Some(number.unwrap_or_else(|_| panic!("{name} must be a number, and is {value:?}")))
 }

@@ -7,10 +7,11 @@ use ledger::event::Sale;
 use ledger::journal::{Account, Totals};
 use ledger::outcome::OrderPhase;
 use ledger::*;
+use test_ledger::commands::account;
 
 use super::history::History;
 use super::records::OrderRecord;
-use super::setting::{PEOPLE, account, event_of};
+use super::setting::{PEOPLE, event_of};
 use super::tally::Kind;
 
 impl History {
@@ -25,14 +26,16 @@ impl History {
             self.check_money(order, failed);
             self.check_tickets(order.id, failed);
         }
-        self.shards().for_each(|shard| self.check_takings(shard));
-        (0..PEOPLE as u128).for_each(|person| self.check_credit(BuyerId(person)));
+        self.world
+            .shard_ids()
+            .for_each(|shard| self.check_takings(shard));
+        (1..=PEOPLE as u128).for_each(|person| self.check_credit(BuyerId(person)));
     }
 
     /// Cents that the organizer sees as failed refunds of an order.
     fn failed_refunds(&self, order: OrderId) -> u64 {
         let shard = order.home();
-        let paused = self.ledger(shard).paused_refunds(event_of(shard));
+        let paused = self.world.shard(shard).paused_refunds(event_of(shard));
         let own = paused.filter(|(key, _)| key.order == order);
         let amounts = own.map(|(key, refund)| {
             let is_refused = self.provider.has_refused_refund(order, key.attempt);
@@ -52,7 +55,7 @@ impl History {
     }
 
     fn check_money(&self, order: &OrderRecord, failed: u64) {
-        let ledger = self.ledger(order.id.home());
+        let ledger = self.world.shard(order.id.home());
         let postings = ledger.order(order.id).map(|known| ledger.postings(known));
         let totals = Totals::of(&*postings.unwrap_or_default());
         let (on_cards, in_till) = self.provider.balances(order.id);
@@ -69,7 +72,7 @@ impl History {
 
     /// The order shows the valid tickets, and the ledger has the same holders as the records.
     fn check_tickets(&self, id: OrderId, failed: u64) {
-        let ledger = self.ledger(id.home());
+        let ledger = self.world.shard(id.home());
         let valid = self.records.valid_of(id);
         let is_cancelled = self.plan(id.home()).rules.sale == Sale::Cancelled;
         match (
@@ -91,7 +94,7 @@ impl History {
         let orders = self.records.orders.iter();
         let orders = orders.filter(|order| order.id.home() == shard);
         let earned: u64 = orders.map(|order| self.earned(order)).sum();
-        let totals = self.ledger(shard).totals(event_of(shard));
+        let totals = self.world.shard(shard).totals(event_of(shard));
         let shown = totals.map_or(0, |totals| totals.money().income());
         assert_eq!(shown, earned, "the takings of shard {shard}");
     }
@@ -104,7 +107,7 @@ impl History {
             spent += tickets.sum::<u64>() + order.credit_fees;
             created += order.money_turned_into_credit;
         }
-        let ledgers = self.ledgers.iter();
+        let ledgers = self.world.shards.iter();
         let left: u64 = ledgers
             .map(|ledger| ledger.balances().of(account(person)))
             .sum();

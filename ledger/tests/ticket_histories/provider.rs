@@ -5,12 +5,10 @@
 use ledger::OrderId;
 use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::PaymentKind;
+use test_ledger::Rng;
+use test_ledger::commands::CASH;
 
 use super::tally::{Kind, Tally};
-use crate::common::rng::Rng;
-
-/// Payment method and reference of money that the box office takes.
-pub const CASH: &str = "office:cash:1";
 
 #[derive(Default)]
 pub struct Provider {
@@ -46,7 +44,7 @@ enum State {
 }
 
 impl Provider {
-    pub fn call(&mut self, due: &PaymentDue, rng: &mut Rng, tally: &mut Tally) -> PaymentResult {
+    pub fn call(&mut self, due: &PaymentDue, rng: &Rng, tally: &mut Tally) -> PaymentResult {
         let key = (due.order, due.step, due.attempt, due.seats, due.failures);
         let amount = due.amount;
         if let Some(known) = self.calls.iter().find(|call| call.key == key) {
@@ -82,7 +80,7 @@ impl Provider {
     }
 
     /// Returns the number of the payment, which is its reference; `None` if the call is refused.
-    fn with_card(&mut self, due: &PaymentDue, rng: &mut Rng, tally: &mut Tally) -> Option<usize> {
+    fn with_card(&mut self, due: &PaymentDue, rng: &Rng, tally: &mut Tally) -> Option<usize> {
         let at = due
             .reference
             .parse()
@@ -132,7 +130,7 @@ impl Provider {
         refusal.is_none().then_some(at)
     }
 
-    fn find_or_add(&mut self, due: &PaymentDue, rng: &mut Rng) -> usize {
+    fn find_or_add(&mut self, due: &PaymentDue, rng: &Rng) -> usize {
         let (order, attempt) = (due.order, due.attempt);
         let is_same = |known: &Payment| (known.order, known.attempt) == (order, attempt);
         self.payments.iter().position(is_same).unwrap_or_else(|| {

@@ -1,38 +1,31 @@
 //! The events and people of a history. Events are tiny, so that steps compete for the same seats.
 
 use ledger::after_sale::{AfterSale, ReturnTerms, WHOLE};
-use ledger::credit::Account;
 use ledger::event::EventPlan;
 use ledger::*;
-
-use crate::common::plan::{seated, standing};
-use crate::common::rng::Rng;
+use test_ledger::plan::{seated, standing};
+use test_ledger::{Mix, Rng};
 
 pub const PEOPLE: usize = 3;
-pub const SEATED: SectionNo = SectionNo(0);
-pub const STANDING: SectionNo = SectionNo(1);
 pub const SEATS: usize = 3;
 pub const STANDING_PLACES: usize = 2;
-pub const ISSUER: IssuerId = IssuerId(1);
 pub const START: Timestamp = Timestamp(10_000);
 pub const HOLD_MS: u64 = 60_000;
+pub const MIX: Mix = Mix {
+    buyers: PEOPLE,
+    blind_leg_odds: 5,
+    durations_ms: &[1_000, HOLD_MS / 2, HOLD_MS, 2 * HOLD_MS, 3 * HOLD_MS],
+    ..Mix::ORDINARY
+};
 
 /// Each shard has one event of the same organizer, so that credit from one pays for the other.
 pub fn event_of(shard: ShardId) -> EventId {
     EventId(shard.0.into())
 }
 
-pub fn account(buyer: BuyerId) -> Account {
-    Account {
-        buyer,
-        issuer: ISSUER,
-        currency: *b"EUR",
-    }
-}
-
 /// An event with odd prices, so that shares of them have to be rounded.
-pub fn draw_event(rng: &mut Rng, shard: ShardId) -> EventPlan {
-    let mut price = || match rng.one_in(20) {
+pub fn draw_event(rng: &Rng, shard: ShardId) -> EventPlan {
+    let price = || match rng.one_in(20) {
         true => 0,
         false => 1 + 2 * rng.below(2_500) as u64,
     };
@@ -47,7 +40,7 @@ pub fn draw_event(rng: &mut Rng, shard: ShardId) -> EventPlan {
     plan
 }
 
-fn draw_rules(rng: &mut Rng) -> AfterSale {
+fn draw_rules(rng: &Rng) -> AfterSale {
     let as_credit = rng.one_in(2);
     AfterSale {
         is_personal: rng.one_in(8),
@@ -61,7 +54,7 @@ fn draw_rules(rng: &mut Rng) -> AfterSale {
     }
 }
 
-fn draw_terms(rng: &mut Rng, as_credit: bool) -> Option<ReturnTerms> {
+fn draw_terms(rng: &Rng, as_credit: bool) -> Option<ReturnTerms> {
     let kept_share = match rng.below(8) {
         0 => return None,
         1 | 2 => 0,

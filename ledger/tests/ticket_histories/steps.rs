@@ -4,34 +4,35 @@ use ledger::command::CloseReason;
 use ledger::event::Sale;
 use ledger::outcome::OrderPhase;
 use ledger::*;
+use test_ledger::actions::{events, money, orders, payments, tickets};
+use test_ledger::commands::{CASH, ISSUER, account, install, set_rules};
+use test_ledger::{Action, Scenario};
 
 use super::history::{History, index};
 use super::setting::{HOLD_MS, START, event_of};
 use super::tally::Kind;
 
-/// Returns `None` if the history has nothing that the step could apply to.
-type Step = fn(&mut History) -> Option<()>;
-
 /// Each step with its weight.
-const STEPS: &[(usize, Step)] = &[
+const STEPS: &[(usize, Action<History>)] = &[
     (6, History::buy),
-    (9, History::open),
-    (24, History::pay),
+    (9, |it| orders::open(it).map(drop)),
+    (24, |it| it.pay(it.world.order(OrderPhase::Held)?.id)),
     (40, History::call_provider),
-    (1, History::close),
-    (12, History::use_credit),
-    (8, History::send_credit),
-    (12, History::deliver),
-    (10, History::split),
-    (6, History::offer),
-    (7, History::accept),
-    (12, History::resell),
-    (7, History::return_tickets),
-    (2, History::refund),
+    (1, |it| orders::close(it)),
+    (12, |it| orders::use_credit(it)),
+    (16, |it| orders::send_credit(it)),
+    (12, History::deliver_credit),
+    (10, |it| orders::split(it)),
+    (8, |it| tickets::offer(it)),
+    (7, |it| tickets::accept(it)),
+    (10, |it| tickets::resell(it)),
+    (7, |it| tickets::give_back(it)),
+    (1, |it| tickets::refund(it)),
+    (1, |it| payments::refund_order(it)),
     (3, History::pay_out),
-    (5, History::move_tickets),
-    (2, History::give),
-    (4, History::scan),
+    (5, |it| tickets::move_tickets(it)),
+    (3, |it| tickets::give(it)),
+    (4, |it| tickets::scan(it)),
     (3, History::wait),
     (5, History::arrive_late),
     (1, History::elect_leader),
@@ -46,43 +47,67 @@ const LONG_WAIT_MS: u64 = limits::PAYMENT_UNKNOWN_TIMEOUT_MS + 1_000;
 
 impl History {
     pub fn run(&mut self) {
-        for shard in self.shards() {
-            let (version, plan) = (version::NEWEST, Box::new(self.plan(shard).clone()));
-            for command in [Command::SetVersion { version }, Command::InstallEvent(plan)] {
+        for shard in self.world.shard_ids() {
+            let (version, plan) = (version::NEWEST, self.plan(shard).clone());
+            for command in [Command::SetVersion { version }, install(plan)] {
                 self.apply(shard, command).expect("the event is valid");
             }
         }
         self.buy();
         // A crash costs more than all else, and more with each order. Most histories are short, so that a million take minutes.
-        let mut left = match self.rng.one_in(8) {
-            true => 25 + self.rng.below(16),
-            false => 10 + self.rng.below(9),
+        let mut left = match self.world.rng.one_in(8) {
+            true => 25 + self.world.rng.below(16),
+            false => 10 + self.world.rng.below(9),
         };
         while left > 0 {
-            let step = self.draw_step();
-            if step(self).is_some() {
+            let (step, sent) = (self.world.rng.weighted(STEPS), self.world.entries().len());
+            if step(self).is_some() || self.world.entries().len() > sent {
                 left -= 1;
-                self.now = self.now.plus_ms(self.rng.below(400) as u64);
+                self.world.now = self.world.now.plus_ms(self.world.rng.below(400) as u64);
             }
         }
         self.settle();
         self.check_settled();
     }
 
-    fn draw_step(&mut self) -> Step {
-        let mut drawn = self.rng.below(STEPS.iter().map(|(weight, _)| weight).sum());
-        for (weight, step) in STEPS {
-            match drawn.checked_sub(*weight) {
-                Some(rest) => drawn = rest,
-                None => return *step,
-            }
+    /// A purchase without steps in between, with all credit that the buyer has.
+    fn buy(&mut self) -> Option<()> {
+        let order = orders::open(self)?;
+        let (home, buyer, issuer) = (order.home(), self.records.order(order).buyer, Some(ISSUER));
+        if self.world.shard(home).balances().of(account(buyer)) > 0 {
+            let command = Command::UseCredit {
+                order,
+                buyer,
+                issuer,
+            };
+            self.attempt(home, command);
         }
-        unreachable!("the number is below the sum of the weights")
+        self.pay(order);
+        self.answer_calls(|of| of == order);
+        Some(())
+    }
+
+    fn pay(&mut self, order: OrderId) -> Option<()> {
+        let is_by_office = self.world.shard(order.home()).order(order)?.is_by_office();
+        let is_cash = is_by_office && self.world.rng.one_in(2);
+        payments::start(self, order, if is_cash { CASH } else { "card" })
+    }
+
+    fn deliver_credit(&mut self) -> Option<()> {
+        let is_acknowledgement_lost = self.world.rng.one_in(4);
+        events::relay(self, usize::MAX, is_acknowledgement_lost)
+    }
+
+    fn pay_out(&mut self) -> Option<()> {
+        let debt = |ledger: &Ledger| ledger.orders_with_debts(event_of(ledger.shard())).next();
+        let order = self.world.shards.iter().find_map(debt)?;
+        money::pay_out(self, order).expect("the order owes this amount");
+        Some(())
     }
 
     fn settle(&mut self) {
         self.finish_pending();
-        self.now = self.now.plus_ms(SETTLE_MS);
+        self.world.now = self.world.now.plus_ms(SETTLE_MS);
         self.tick();
         self.finish_pending();
     }
@@ -90,7 +115,7 @@ impl History {
     fn finish_pending(&mut self) {
         for _ in 0..100 {
             self.answer_calls(|_| true);
-            let step = self.end_cancelled_order().or_else(|| self.deliver());
+            let step = self.end_cancelled_order().or_else(|| self.deliver_credit());
             let step = step.or_else(|| self.pay_out());
             if step.is_none() {
                 return;
@@ -102,23 +127,24 @@ impl History {
     /// Sometimes the `Tick` is late, so that other commands meet deadlines that have passed.
     fn wait(&mut self) -> Option<()> {
         // One long wait at most: after an hour, the ledger forgets closed orders and takes a late `OpenOrder` for a new one.
-        let is_long = self.rng.one_in(6) && self.now.since_ms(START) < LONG_WAIT_MS;
-        self.now = self.now.plus_ms(match is_long {
+        let is_long = self.world.rng.one_in(6) && self.world.now.since_ms(START) < LONG_WAIT_MS;
+        self.world.now = self.world.now.plus_ms(match is_long {
             true => LONG_WAIT_MS,
-            false => self.rng.below(HOLD_MS as usize * 3 / 2) as u64,
+            false => self.world.rng.below(HOLD_MS as usize * 3 / 2) as u64,
         });
-        if !self.rng.one_in(4) {
+        if !self.world.rng.one_in(4) {
             self.tick();
         }
         Some(())
     }
 
     fn tick(&mut self) {
-        for shard in self.shards() {
+        for shard in self.world.shard_ids() {
             if self
-                .ledger(shard)
+                .world
+                .shard(shard)
                 .next_due()
-                .is_some_and(|due| due <= self.now)
+                .is_some_and(|due| due <= self.world.now)
                 && let Ok(Receipt::Ticked { swept: 1.. }) = self.send(shard, Command::Tick)
             {
                 self.tally.count(Kind::DeadlinePassed);
@@ -127,7 +153,7 @@ impl History {
     }
 
     fn arrive_late(&mut self) -> Option<()> {
-        let at = self.rng.below(self.in_transit.len());
+        let at = self.world.rng.below(self.in_transit.len());
         self.in_transit.get(at)?;
         let (shard, command) = self.in_transit.swap_remove(at);
         self.tally.count(Kind::RepeatedLate);
@@ -137,28 +163,24 @@ impl History {
 
     /// A new leader extends the holds, and makes all pending calls again.
     fn elect_leader(&mut self) -> Option<()> {
-        let shard = self.any_shard();
-        self.now = self.now.plus_ms(2_000);
+        let shard = self.world.any_shard();
+        self.world.now = self.world.now.plus_ms(2_000);
         self.tally.count(Kind::NewLeader);
         let _ = self.apply(shard, Command::ExtendHolds);
-        for due in self.ledger(shard).payments_due(usize::MAX) {
+        for due in self.world.shard(shard).payments_due(usize::MAX) {
             self.answer_call(&due);
         }
         Some(())
     }
 
     fn cancel_event(&mut self) -> Option<()> {
-        let shard = self.any_shard();
-        let plan = &mut self.plans[index(shard)];
-        if plan.rules.sale == Sale::Cancelled || self.rng.one_in(2) {
+        let shard = self.world.any_shard();
+        let plan = &mut self.world.plans[index(shard)];
+        if plan.rules.sale == Sale::Cancelled || self.world.rng.one_in(2) {
             return None;
         }
-        plan.rules.sale = Sale::Cancelled;
-        let command = Command::SetRules {
-            event: event_of(shard),
-            version: 2,
-            rules: Box::new(plan.rules.clone()),
-        };
+        (plan.version, plan.rules.sale) = (2, Sale::Cancelled);
+        let command = set_rules(plan.clone());
         self.send(shard, command).expect("the rules are valid");
         self.tally.count(Kind::EventCancelled);
         Some(())
@@ -166,7 +188,7 @@ impl History {
 
     /// Ends one order as `server/src/leader_tasks/cancelled_events.rs` does.
     fn end_cancelled_order(&mut self) -> Option<()> {
-        let mut ledgers = self.ledgers.iter();
+        let mut ledgers = self.world.shards.iter();
         let (order, buyer, phase) =
             ledgers.find_map(|ledger| ledger.orders_of_cancelled_events(1).pop())?;
         let why = CloseReason::Cancelled;

@@ -2,24 +2,24 @@
 
 use ledger::payment::{PaymentDue, PaymentResult};
 use ledger::*;
+use test_ledger::Scenario;
+use test_ledger::commands::answer;
 
-use super::history::{History, pick};
+use super::history::History;
 use super::tally::Kind;
-use crate::common::world::answer;
 
 impl History {
     /// Makes one pending call. The request or its answer may be lost, and the answer may be late.
     pub fn call_provider(&mut self) -> Option<()> {
-        let shard = self.any_shard();
-        let calls = self.ledger(shard).payments_due(usize::MAX);
-        let due = pick(&mut self.rng, calls.iter())?;
-        let fault = self.rng.below(16);
+        let due = &self.world.due_call()?;
+        let shard = due.order.home();
+        let fault = self.world.rng.below(16);
         if fault > 2 {
             self.answer_call(due);
             return Some(());
         }
         if fault > 0 {
-            let result = self.provider.call(due, &mut self.rng, &mut self.tally);
+            let result = self.provider.call(due, &self.world.rng, &mut self.tally);
             self.in_transit.push((shard, answer(due, result)));
         }
         if fault < 2
@@ -33,7 +33,7 @@ impl History {
     }
 
     pub fn answer_call(&mut self, due: &PaymentDue) {
-        let result = self.provider.call(due, &mut self.rng, &mut self.tally);
+        let result = self.provider.call(due, &self.world.rng, &mut self.tally);
         let _ = self.send(due.order.home(), answer(due, result));
     }
 
@@ -45,7 +45,7 @@ impl History {
                     .payments_due_of(1, |order, _, _| is_wanted(order))
                     .pop()
             };
-            let Some(due) = self.ledgers.iter().find_map(first) else {
+            let Some(due) = self.world.shards.iter().find_map(first) else {
                 return;
             };
             self.answer_call(&due);

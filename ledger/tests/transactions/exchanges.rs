@@ -1,15 +1,13 @@
-//! Exchanges between the event and a second date whose seats are in one shard, and the check of both their sides.
+//! A second date whose seats are in one shard, and the check of both sides of exchanges with it.
 
 use ledger::agreement::disagreements;
-use ledger::command::ExchangeTickets;
 use ledger::event::EventPlan;
 use ledger::journal::{Account, Totals};
-use ledger::office::OfficeWay;
-use ledger::quota::{Claimant, Counter};
+use ledger::quota::Counter;
 use ledger::*;
+use test_ledger::names::EVENT;
 
-use super::sale::{SHARDS, Sale};
-use crate::common::names::EVENT;
+use super::sale::SHARDS;
 
 pub const SECOND_DATE: EventId = EventId(EVENT.0 + 1);
 
@@ -20,43 +18,6 @@ pub fn second_date(first: &EventPlan) -> EventPlan {
         section.shard = SHARDS[2];
     }
     plan
-}
-
-impl Sale {
-    pub fn exchange(&mut self) -> Option<()> {
-        let (first, tickets) = self.some_tickets()?;
-        let from = first.order;
-        let value = self
-            .world
-            .shard(from.home())
-            .ticket_value(from, &tickets)
-            .ok()?;
-        let mut legs = self.group_legs(tickets.len());
-        let (event, home) = if value.event == EVENT {
-            legs.iter_mut().for_each(|leg| leg.shard = SHARDS[2]);
-            (SECOND_DATE, SHARDS[2])
-        } else {
-            self.unlimited.insert(value.buyer);
-            (
-                EVENT,
-                self.introduce(Claimant::Person(value.buyer), legs[0].shard),
-            )
-        };
-        let exchange = ExchangeTickets {
-            from,
-            value,
-            order: self.new_id(home),
-            event,
-            legs,
-            types: vec![0; tickets.len()],
-            prices: vec![[0, 999, 1_999, 2_999][self.rng.below(4)]; tickets.len()],
-            tickets,
-            clerk: BuyerId(9),
-            way: Some(OfficeWay::Cash),
-            pay_out: self.rng.one_in(2),
-        };
-        self.send(home, &Command::ExchangeTickets(Box::new(exchange)))
-    }
 }
 
 /// While no message is on its way: every exchange has both orders, its old tickets are void, and the money that has left one order

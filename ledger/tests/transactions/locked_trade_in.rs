@@ -4,8 +4,8 @@ use ledger::command::*;
 use ledger::event::Sale;
 use ledger::payments::{DisputeStatus, RecordDispute};
 use ledger::*;
-
-use crate::common::world::World;
+use test_ledger::World;
+use test_ledger::commands::set_rules;
 
 const YEAR_MS: u64 = 365 * 86_400_000;
 
@@ -20,17 +20,16 @@ pub fn disturb_and_commit(mut world: World, exchange: &ExchangeTickets) {
         );
     }
 
-    let plan = &world.shard(home).event(event).expect("installed").plan;
-    let (version, mut rules) = (plan.version + 1, Box::new(plan.rules.clone()));
-    rules.sale = Sale::Cancelled;
-    let cancel = Command::SetRules {
-        event,
-        version,
-        rules,
-    };
+    let mut plan = world
+        .shard(home)
+        .event(event)
+        .expect("installed")
+        .plan
+        .clone();
+    (plan.version, plan.rules.sale) = (plan.version + 1, Sale::Cancelled);
     let now = world.now;
     for (at, command) in [
-        (now, cancel),
+        (now, set_rules(plan)),
         (now.plus_ms(YEAR_MS), Command::Tick),
         (now, Command::ResetClock),
     ] {

@@ -15,10 +15,12 @@ use ledger::payments::{AttemptState, PaymentKind};
 use ledger::repair::{Finding, next_round};
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
+use test_ledger::commands::install;
+use test_ledger::names::EVENT;
+use test_ledger::{Scenario, seeds};
 
 use super::exchanges::SECOND_DATE;
 use super::sale::{PLACES, SHARDS, Sale};
-use crate::common::names::EVENT;
 
 const SEEDS: u64 = 150;
 const ROUNDS_MAX: usize = 60;
@@ -39,13 +41,14 @@ fn variant(value: &impl std::fmt::Debug) -> String {
 impl Repair {
     fn play(&mut self, keeps_working: bool) {
         let start = self.sale.world.shards.clone();
-        let steps = 20 + self.sale.rng.below(100);
+        let steps = 20 + self.sale.world.rng.below(100);
         self.sale.act(steps);
         let paid = self.sale.orders(OrderPhase::Paid);
+        let paid: Vec<TicketId> = paid.flat_map(|order| order.tickets()).collect();
         let mut tickets = self.sale.tickets(TicketState::Valid);
-        tickets.retain(|ticket| paid.iter().any(|it| it.tickets().any(|id| id == ticket.id)));
-        for _ in 0..1 + usize::from(self.sale.rng.one_in(4)) {
-            let at = self.sale.rng.below(SHARDS.len());
+        tickets.retain(|ticket| paid.contains(&ticket.id));
+        for _ in 0..1 + usize::from(self.sale.world.rng.one_in(4)) {
+            let at = self.sale.world.rng.below(SHARDS.len());
             self.lose(start[at].clone());
         }
         self.repair(keeps_working);
@@ -63,10 +66,10 @@ impl Repair {
     /// Replaces a shard by a copy that lacks some of its newest entries.
     fn lose(&mut self, mut copy: Ledger) {
         let shard = copy.shard();
-        let log = self.sale.world.log.iter().flatten();
+        let log = self.sale.world.entries().iter();
         let log: Vec<_> = log.filter(|entry| entry.0 == shard).collect();
-        let lag_max = [1, 4, 20, 100][self.sale.rng.below(4)];
-        let kept = log.len().saturating_sub(self.sale.rng.below(lag_max));
+        let lag_max = self.sale.world.rng.one_of(&[1, 4, 20, 100]);
+        let kept = log.len().saturating_sub(self.sale.world.rng.below(lag_max));
         for (_, stamp, command, outcome) in &log[..kept] {
             assert_eq!(copy.apply(*stamp, command), *outcome);
         }
@@ -77,7 +80,7 @@ impl Repair {
                 assert_eq!(outcome, Err(Rejection::Repairing));
             }
         }
-        let lost = &mut self.sale.world.shards[usize::from(shard.0) - 1];
+        let lost = self.sale.world.shard_mut(shard);
         if self.lost.insert(shard) {
             assert!(copy.feed_sequence() > lost.feed_sequence());
             assert!(copy.seats().marks().0 > lost.seats().marks().0);
@@ -89,7 +92,7 @@ impl Repair {
     fn repair(&mut self, keeps_working: bool) {
         let payments: Vec<_> = self.sale.payments.values().cloned().collect();
         for _ in 0..ROUNDS_MAX {
-            let ledgers: Vec<&Ledger> = self.sale.world.shards.iter().collect();
+            let ledgers = self.sale.world.ledgers();
             let round = next_round(&ledgers, &payments, |_, _| SHARDS[0]);
             if round.steps.is_empty() && !round.waits {
                 return;
@@ -98,16 +101,18 @@ impl Repair {
             for (shard, step) in round.steps {
                 self.seen.insert(variant(&step));
                 let is_last = matches!(step, RepairStep::Open { .. });
-                if keeps_working && self.sale.rng.one_in(3) {
+                if keeps_working && self.sale.world.rng.one_in(3) {
                     self.sale.act_during_repair();
                 }
                 // After a rejection or a failover, the next round begins.
-                let is_applied = self.sale.send(shard, &Command::Repair(Box::new(step)));
-                if is_applied.is_none() || !is_last && self.sale.rng.one_in(20) {
+                let is_applied = self.sale.attempt(shard, Command::Repair(Box::new(step)));
+                if is_applied.is_none() || !is_last && self.sale.world.rng.one_in(20) {
                     break;
                 }
             }
-            while (round.waits || self.sale.rng.one_in(2)) && self.sale.deliver().is_some() {}
+            while (round.waits || self.sale.world.rng.one_in(2)) && self.sale.relay_one().is_some()
+            {
+            }
         }
         panic!("the repair does not end");
     }
@@ -123,14 +128,8 @@ impl Repair {
             measure.apply(&mut plan);
             // The organizer continues the sale at once.
             (plan.version, plan.rules.sale) = (plan.version + 1, SaleState::Open);
-            let install = Command::InstallEvent(Box::new(plan));
-            assert!(
-                self.sale
-                    .world
-                    .apply_everywhere(&install)
-                    .iter()
-                    .all(Result::is_ok)
-            );
+            let outcomes = self.sale.world.apply_everywhere(&install(plan));
+            assert!(outcomes.iter().all(Result::is_ok));
         }
         self.seen.insert(variant(&finding));
         self.findings.push(finding);
@@ -179,7 +178,7 @@ impl Repair {
 
     fn check(&mut self) {
         self.sale.settle();
-        let ledgers: Vec<&Ledger> = self.sale.world.shards.iter().collect();
+        let ledgers = self.sale.world.ledgers();
         for event in [EVENT, SECOND_DATE] {
             assert_eq!(disagreements(&ledgers, event), Some(Vec::new()));
         }
@@ -226,20 +225,19 @@ fn run(seed: u64) -> Result<BTreeSet<String>, String> {
         findings: Vec::new(),
         seen: BTreeSet::new(),
     };
-    match catch_unwind(AssertUnwindSafe(|| repair.play(seed % 2 == 1))) {
-        Ok(()) => Ok(repair.seen),
-        Err(_) => Err(format!(
-            "{}{:?}\nseed {seed}, lost {:?}",
-            super::log_of(&repair.sale),
-            repair.findings,
-            repair.lost
-        )),
+    if catch_unwind(AssertUnwindSafe(|| repair.play(seed % 2 == 1))).is_ok() {
+        return Ok(repair.seen);
     }
+    let log = seeds::report(seed, &repair.sale.world);
+    Err(format!(
+        "{log}\n{:?}, lost {:?}",
+        repair.findings, repair.lost
+    ))
 }
 
 #[test]
 fn shards_agree_after_a_repair_from_copies_that_lag() {
-    let seeds = std::env::var("LEDGER_REPAIRS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    let seeds = seeds::variable("LEDGER_REPAIRS").unwrap_or(SEEDS);
     let seen = (0..seeds).flat_map(|seed| run(seed).unwrap_or_else(|log| panic!("{log}")));
     let seen: BTreeSet<String> = seen.collect();
     let expected = "Cancelled ClaimHomes Deliver EndOrder Fence Free Handle LostExchange LostPayment LostSeats Open Refund \
@@ -252,13 +250,5 @@ fn shards_agree_after_a_repair_from_copies_that_lag() {
 #[test]
 #[cfg(all(debug_assertions, not(madsim)))]
 fn planted_bugs_in_repairs_are_detected() {
-    use probes::Bug;
-    for bug in Bug::ALL.iter().filter(|bug| bug.area() == "repairs") {
-        let search = || {
-            probes::plant_in_thread(*bug);
-            (0..SEEDS).any(|seed| run(seed).is_err())
-        };
-        let is_found = std::thread::scope(|scope| scope.spawn(search).join());
-        assert!(is_found.expect("no panic"), "{bug:?} went unnoticed");
-    }
+    seeds::assert_detected(&seeds::bugs_of("repairs"), SEEDS, |seed| run(seed).is_err());
 }

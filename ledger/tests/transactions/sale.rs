@@ -13,131 +13,68 @@ use ledger::seats::{Ticket, TicketState};
 use ledger::step::Step;
 use ledger::vouchers::{Discount, Voucher, VoucherCodes};
 use ledger::*;
+use test_ledger::commands::install;
+use test_ledger::names::*;
+use test_ledger::plan::*;
+use test_ledger::{Mix, Scenario, World, restored};
 
 use super::{exchanges, locked_trade_in};
-use crate::common::names::*;
-use crate::common::plan::*;
-use crate::common::rng::Rng;
-use crate::common::world::{World, restored};
 
 pub const SHARDS: [ShardId; 3] = [ShardId(1), ShardId(2), ShardId(3)];
 /// Places of each section.
 pub const PLACES: u16 = 3;
-pub const KEPT_SHARE: u16 = 1_000;
-/// The card of all payments that name one.
-pub const CARD: Instrument = Instrument(1);
+const KEPT_SHARE: u16 = 1_000;
+/// The card of most payments.
+const CARD: Instrument = Instrument(1);
 const BUYER_MAX: u16 = 3;
 const VOUCHER_MAX: u32 = 3;
+const MIX: Mix = Mix {
+    buyers: 6,
+    first_office_buyer: 5,
+    blind_leg_odds: 2,
+    durations_ms: &[20_000, 40_000, 90_000],
+    amount: |rng| rng.one_of(&[0, 999, 1_999, 2_999]),
+    ..Mix::ORDINARY
+};
 
 pub struct Sale {
-    pub rng: Rng,
     pub world: World,
-    pub plan: EventPlan,
     pub committed: BTreeSet<&'static str>,
     /// People whom the box office has served, so that no limit binds them.
-    pub unlimited: BTreeSet<BuyerId>,
+    unlimited: BTreeSet<BuyerId>,
     /// Tickets that the organizer has refunded, whatever their state.
-    pub refunded: BTreeSet<TicketId>,
+    refunded: BTreeSet<TicketId>,
     /// Payments that the provider has authorized and not returned, by reference.
     pub payments: BTreeMap<String, ProviderPayment>,
     /// Whether entries were lost. `repair.rs` then has the checks.
     pub has_lost_entries: bool,
     pub homes: BTreeMap<Claimant, ShardId>,
-    /// Who has returned a ticket.
+    /// The holder who has returned each ticket.
     returned: BTreeMap<TicketId, BuyerId>,
 }
 
-impl Sale {
-    pub fn new(seed: u64) -> Self {
-        let mut rng = Rng(seed);
-        let mut price = || [0, 999, 1_999, 2_999][rng.below(4)];
-        let mut plan = event(vec![
-            seated(1, 1, PLACES, price()),
-            seated(2, 1, PLACES, price()),
-            standing(3, PLACES.into(), price()),
-            standing(2, PLACES.into(), price()),
-        ]);
-        let terms = Some(ReturnTerms {
-            kept_share: KEPT_SHARE,
-            as_credit: false,
-        });
-        let rules = &mut plan.rules;
-        (rules.after_sale.returns, rules.after_sale.resale) = (terms, terms);
-        (rules.buyer_seats_max, rules.hold_ms, rules.claimed_homes) = (BUYER_MAX, 60_000, true);
-        rules.release_window_ms = [0, 0, 2_000][rng.below(3)];
-        rules.vouchers = vec![Voucher {
-            number: 1,
-            name: String::new(),
-            codes: VoucherCodes::Common("CODE".into()),
-            discount: Discount::Share(5_000),
-            sections: Vec::new(),
-            seats: Vec::new(),
-            tickets_max: VOUCHER_MAX,
-            tickets_each_max: 2,
-            opens_at: None,
-            ends_at: None,
-        }];
-        let mut world = World::new(3);
-        world.now = Timestamp(10_000);
-        world.apply_everywhere(&Command::InstallEvent(Box::new(plan.clone())));
-        let second = exchanges::second_date(&plan);
-        world.apply_everywhere(&Command::InstallEvent(Box::new(second)));
-        world.log = Some(Vec::new());
-        Self {
-            rng,
-            world,
-            plan,
-            committed: BTreeSet::new(),
-            unlimited: BTreeSet::new(),
-            refunded: BTreeSet::new(),
-            payments: BTreeMap::new(),
-            has_lost_entries: false,
-            homes: BTreeMap::new(),
-            returned: BTreeMap::new(),
+impl Scenario for Sale {
+    fn world(&self) -> &World {
+        &self.world
+    }
+
+    fn world_mut(&mut self) -> &mut World {
+        &mut self.world
+    }
+
+    fn home(&mut self, plan: &EventPlan, buyer: BuyerId, first_leg: ShardId) -> ShardId {
+        match plan.event {
+            EVENT => self.introduce(Claimant::Person(buyer), first_leg),
+            _ => first_leg,
         }
     }
 
-    pub fn orders(&self, phase: OrderPhase) -> Vec<Order> {
-        let all = self.world.shards.iter().flat_map(Ledger::orders);
-        all.filter(|order| order.phase() == phase)
-            .cloned()
-            .collect()
-    }
-
-    /// All tickets with their holders.
-    pub fn tickets(&self, state: TicketState) -> Vec<Ticket> {
-        let all = self.world.shards.iter().flat_map(|ledger| {
-            ledger
-                .tickets()
-                .sorted()
-                .into_iter()
-                .filter_map(|it| ledger.tickets().get(it.id))
-        });
-        all.filter(|ticket| ticket.state == state).collect()
-    }
-
-    /// Claims a home at shard 1, and tells `shard` about it, as the API does.
-    pub fn introduce(&mut self, claimant: Claimant, shard: ShardId) -> ShardId {
-        let home = *self.homes.entry(claimant).or_insert(shard);
-        for (at, wanted) in [(SHARDS[0], shard), (shard, home)] {
-            let claims = vec![(claimant, wanted)];
-            let claimed = self.world.apply(
-                at,
-                &Command::ClaimHomes {
-                    event: EVENT,
-                    claims,
-                },
-            );
-            assert_eq!(
-                claimed,
-                Ok(Receipt::HomesClaimed { homes: vec![home] }),
-                "the first claim holds"
-            );
+    fn send(&mut self, shard: ShardId, command: Command) -> Outcome {
+        let command = &command;
+        if let Command::Acknowledge { .. } = command {
+            return self.world.apply(shard, command);
         }
-        home
-    }
-
-    pub fn send(&mut self, shard: ShardId, command: &Command) -> Option<()> {
+        self.prepare(shard, command);
         let pending: Vec<_> = self
             .world
             .shard(shard)
@@ -146,7 +83,6 @@ impl Sale {
             .collect();
         let before: Vec<TicketId> = self
             .orders(OrderPhase::Paid)
-            .iter()
             .flat_map(Order::tickets)
             .collect();
         let outcome = self.world.apply(shard, command);
@@ -172,7 +108,7 @@ impl Sale {
                 );
             }
         }
-        if self.rng.one_in(10) {
+        if self.world.rng.one_in(10) {
             *ledger = restored(ledger);
         }
         if !self.has_lost_entries {
@@ -180,55 +116,168 @@ impl Sale {
             self.check_tickets();
             self.check_agreement();
         }
-        outcome.ok().map(drop)
+        outcome
+    }
+}
+
+impl Sale {
+    pub fn new(seed: u64) -> Self {
+        let mut world = World::seeded(3, seed, MIX);
+        let price = || world.amount();
+        let mut plan = event(vec![
+            seated(1, 1, PLACES, price()),
+            seated(2, 1, PLACES, price()),
+            standing(3, PLACES.into(), price()),
+            standing(2, PLACES.into(), price()),
+        ]);
+        let terms = Some(ReturnTerms {
+            kept_share: KEPT_SHARE,
+            as_credit: false,
+        });
+        let rules = &mut plan.rules;
+        (rules.after_sale.returns, rules.after_sale.resale) = (terms, terms);
+        (rules.buyer_seats_max, rules.hold_ms, rules.claimed_homes) = (BUYER_MAX, 60_000, true);
+        rules.release_window_ms = world.rng.one_of(&[0, 0, 2_000]);
+        rules.vouchers = vec![Voucher {
+            number: 1,
+            name: String::new(),
+            codes: VoucherCodes::Common("CODE".into()),
+            discount: Discount::Share(5_000),
+            sections: Vec::new(),
+            seats: Vec::new(),
+            tickets_max: VOUCHER_MAX,
+            tickets_each_max: 2,
+            opens_at: None,
+            ends_at: None,
+        }];
+        let (version, second) = (version::NEWEST, exchanges::second_date(&plan));
+        world.apply_everywhere(&Command::SetVersion { version });
+        for plan in [plan, second] {
+            world.apply_everywhere(&install(plan.clone()));
+            world.plans.push(plan);
+        }
+        world.log = Some(Vec::new());
+        Self {
+            world,
+            committed: BTreeSet::new(),
+            unlimited: BTreeSet::new(),
+            refunded: BTreeSet::new(),
+            payments: BTreeMap::new(),
+            has_lost_entries: false,
+            homes: BTreeMap::new(),
+            returned: BTreeMap::new(),
+        }
     }
 
-    /// Delivers the next message of a random outbox. `None` if there is none.
-    pub fn deliver(&mut self) -> Option<()> {
-        let all = self.world.shards.iter().flat_map(|from| {
-            from.outboxes().filter_map(|(to, it)| {
-                Some((from.shard(), to, it.first(), it.messages().next()?.clone()))
-            })
-        });
-        let all = all.filter(|it| self.world.shard(it.1).closed_since().is_none());
-        let (from, to, first, message) = self.pick(all.collect())?;
-        if let Message::Finish {
+    pub fn orders(&self, phase: OrderPhase) -> impl Iterator<Item = &Order> {
+        self.world.orders().filter(move |it| it.phase() == phase)
+    }
+
+    /// All tickets with their holders.
+    pub fn tickets(&self, state: TicketState) -> Vec<Ticket> {
+        let all = self.world.tickets();
+        all.filter(|ticket| ticket.state == state).collect()
+    }
+
+    /// Claims a home at shard 1, and tells `shard` about it, as the API does.
+    pub fn introduce(&mut self, claimant: Claimant, shard: ShardId) -> ShardId {
+        let home = *self.homes.entry(claimant).or_insert(shard);
+        for (at, wanted) in [(SHARDS[0], shard), (shard, home)] {
+            let claims = vec![(claimant, wanted)];
+            let claimed = self.world.apply(
+                at,
+                &Command::ClaimHomes {
+                    event: EVENT,
+                    claims,
+                },
+            );
+            assert_eq!(
+                claimed,
+                Ok(Receipt::HomesClaimed { homes: vec![home] }),
+                "the first claim holds"
+            );
+        }
+        home
+    }
+
+    fn introduce_at(&mut self, person: BuyerId, tickets: &[TicketId]) {
+        for ticket in tickets {
+            self.introduce(Claimant::Person(person), ticket.shard());
+        }
+    }
+
+    /// Makes the claims that the API makes before a command, and records the exceptions that the checks have to allow after it.
+    fn prepare(&mut self, shard: ShardId, command: &Command) {
+        match command {
+            Command::OpenOrder(open) if open.office.is_some() => {
+                self.unlimited.insert(open.buyer);
+            }
+            Command::SplitOrder(split) => {
+                self.unlimited.insert(split.buyer);
+                self.introduce(Claimant::Person(split.buyer), shard);
+            }
+            Command::ChangeBuyer(change) => {
+                self.introduce(Claimant::Person(change.to), shard);
+            }
+            Command::StartPayment {
+                instrument: Some(card),
+                ..
+            } => {
+                self.introduce(Claimant::Card(*card), shard);
+            }
+            Command::AcceptTickets { tickets, buyer } => self.introduce_at(*buyer, tickets),
+            Command::GiveTickets { tickets, to, .. } => {
+                self.unlimited.insert(*to);
+                self.introduce_at(*to, tickets);
+            }
+            Command::RefundTickets { tickets, .. } => self.refunded.extend(tickets),
+            // A received ticket counts nowhere for a moment while a clerk moves it to another shard (ADR 0106).
+            Command::MoveTickets(moved) => {
+                let buyer = self
+                    .world
+                    .shard(shard)
+                    .order(moved.order)
+                    .map(|it| it.buyer);
+                let named = self
+                    .world
+                    .tickets()
+                    .filter(|it| moved.tickets.contains(&it.id));
+                let holders = named.map(|ticket| ticket.buyer);
+                self.unlimited
+                    .extend(holders.filter(|it| Some(*it) != buyer));
+            }
+            Command::ExchangeTickets(exchange) if exchange.event == EVENT => {
+                self.unlimited.insert(exchange.value.buyer);
+            }
+            Command::Deliver { from, messages, .. } => {
+                self.record_commits(*from, shard, &messages[0])
+            }
+            _ => {}
+        }
+    }
+
+    /// Records the steps that a message is about to commit.
+    fn record_commits(&mut self, from: ShardId, to: ShardId, message: &Message) {
+        let Message::Finish {
             transaction,
             committed,
-        } = &message
-        {
-            let steps = self.world.shard(to).prepared_steps().filter(|it| {
-                (it.coordinator, it.transaction) == (from, *transaction)
-                    && committed.contains(&it.index)
-            });
-            for step in steps.map(|it| &it.step) {
-                self.committed.insert(step.kind());
-                if let (Step::TradeIn(exchange), false) = (step, self.has_lost_entries) {
-                    locked_trade_in::disturb_and_commit(self.world.clone(), exchange);
-                }
+        } = message
+        else {
+            return;
+        };
+        let steps = self.world.shard(to).prepared_steps().filter(|it| {
+            (it.coordinator, it.transaction) == (from, *transaction)
+                && committed.contains(&it.index)
+        });
+        for step in steps.map(|it| &it.step) {
+            self.committed.insert(step.kind());
+            if let (Step::TradeIn(exchange), false) = (step, self.has_lost_entries) {
+                locked_trade_in::disturb_and_commit(self.world.clone(), exchange);
             }
         }
-        self.send(
-            to,
-            &Command::Deliver {
-                from,
-                first,
-                messages: vec![message],
-            },
-        )
-        .expect("no gap");
-        self.world
-            .apply(from, &Command::Acknowledge { to, through: first })
-            .expect("it was sent");
-        Some(())
     }
 
-    pub fn pick<T>(&mut self, all: Vec<T>) -> Option<T> {
-        let at = self.rng.below(all.len());
-        all.into_iter().nth(at)
-    }
-
-    fn total(&self, counter: Counter) -> u32 {
+    pub fn total(&self, counter: Counter) -> u32 {
         self.world
             .shards
             .iter()
@@ -286,11 +335,11 @@ impl Sale {
     }
 
     fn check_agreement(&self) {
-        let ledgers: Vec<&Ledger> = self.world.shards.iter().collect();
-        let Some(wrong) = disagreements(&ledgers, EVENT) else {
+        let ledgers = self.world.ledgers();
+        let Some(differences) = disagreements(&ledgers, EVENT) else {
             return;
         };
-        assert_eq!(wrong, [""; 0]);
+        assert_eq!(differences, [""; 0]);
         exchanges::check(&ledgers);
         for person in self.people().filter(|it| !self.unlimited.contains(it)) {
             assert!(
@@ -300,7 +349,6 @@ impl Sale {
         }
         for order in self
             .orders(OrderPhase::Held)
-            .iter()
             .filter(|it| self.world.now < it.until)
         {
             for (leg, part) in (0..).zip(order.legs.iter()) {

@@ -6,27 +6,31 @@ use ledger::outcome::OrderPhase;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::snapshot::Part;
 use ledger::*;
+use test_ledger::actions::{self, payments};
+use test_ledger::{Action, Scenario};
 
-use super::{Action, World, events, payments};
+use super::Sequence;
 
-pub const ACTIONS: &[(usize, Action)] = &[(3, archive), (1, report_late)];
+pub const ACTIONS: &[(usize, Action<Sequence>)] = &[(3, archive), (1, report_late)];
 
 const SHARDS: [ShardId; 2] = [ShardId(1), ShardId(2)];
 /// Commands between two attempts, so that events have a history.
 const PAUSE: usize = 90;
 
-fn archive(world: &mut World) -> Option<()> {
-    if !world.has_version(version::ARCHIVE) || world.log.len() < world.archived_at + PAUSE {
+fn archive(sequence: &mut Sequence) -> Option<()> {
+    if !sequence.has_version(version::ARCHIVE)
+        || sequence.entries().len() < sequence.archived_at + PAUSE
+    {
         return None;
     }
-    world.archived_at = world.log.len();
-    let (event, seal) = (world.plan()?.event, world.log.len() as u64);
-    if !world.rng.one_in(6) {
-        finish(world, event);
+    sequence.archived_at = sequence.entries().len();
+    let (event, seal) = (sequence.plan()?.event, sequence.entries().len() as u64);
+    if !sequence.rng.one_in(6) {
+        finish(sequence, event);
     }
-    let ignores_mail = !world.rng.one_in(6);
+    let ignores_mail = !sequence.rng.one_in(6);
     for shard in SHARDS {
-        world.attempt(
+        sequence.attempt(
             shard,
             Command::SealEvent {
                 event,
@@ -34,64 +38,66 @@ fn archive(world: &mut World) -> Option<()> {
                 ignores_mail,
             },
         );
-        others(world, 3);
+        others(sequence, 3);
     }
     let state = MarkState::Sealed;
     let is_sealed = |it: &Ledger| it.archive_mark(event) == Some(ArchiveMark { seal, state });
-    if !world.ledgers().into_iter().all(is_sealed) || world.rng.one_in(8) {
-        world.send_to_all(&Command::UnsealEvent { event, seal });
-        let late = world.send(SHARDS[0], Command::DropEvent { event, seal });
+    if !sequence.ledgers().into_iter().all(is_sealed) || sequence.rng.one_in(8) {
+        sequence.send_to_all(&Command::UnsealEvent { event, seal });
+        let late = sequence.send(SHARDS[0], Command::DropEvent { event, seal });
         assert_eq!(late, Err(Rejection::SealStale));
         return Some(());
     }
-    let slices = SHARDS.map(|shard| drop_event(world, shard, event, seal));
-    slices.iter().for_each(|slice| replay_reports(world, slice));
-    others(world, 4);
+    let slices = SHARDS.map(|shard| drop_event(sequence, shard, event, seal));
+    slices
+        .iter()
+        .for_each(|slice| replay_reports(sequence, slice));
+    others(sequence, 4);
     for slice in &slices {
-        restore(world, slice, event, seal);
+        restore(sequence, slice, event, seal);
     }
-    world.send_to_all(&Command::UnsealEvent { event, seal });
+    sequence.send_to_all(&Command::UnsealEvent { event, seal });
     for shard in SHARDS {
-        check_rehearsals(world, shard, event);
+        check_rehearsals(sequence, shard, event);
     }
     Some(())
 }
 
-fn others(world: &mut World, most: usize) {
-    let actions = super::ACTIONS.concat();
-    for _ in 0..world.rng.below(most + 1) {
-        let (_, action) = world.one_of(&actions);
-        action(world);
+fn others(sequence: &mut Sequence, most: usize) {
+    let actions = actions::all();
+    for _ in 0..sequence.rng.below(most + 1) {
+        let (_, action) = sequence.rng.one_of(&actions);
+        action(sequence);
     }
 }
 
 /// Ends most of what keeps an event from being sealed.
-fn finish(world: &mut World, event: EventId) {
+fn finish(sequence: &mut Sequence, event: EventId) {
     for shard in SHARDS {
-        let orders = world.ledger(shard).orders().into_iter();
+        let orders = sequence.shard(shard).orders().into_iter();
         let held = orders.filter(|order| {
             order.event == event && matches!(order.phase(), OrderPhase::Opening | OrderPhase::Held)
         });
         for (order, buyer) in held.map(|it| (it.id, it.buyer)).collect::<Vec<_>>() {
             let why = CloseReason::Cancelled;
-            world.attempt(shard, Command::CloseOrder { order, buyer, why });
+            sequence.attempt(shard, Command::CloseOrder { order, buyer, why });
         }
         for _ in 0..2 {
-            for due in world.ledger(shard).payments_due(10) {
+            for due in sequence.shard(shard).payments_due(10) {
                 let reference = due.reference.clone();
-                payments::answer(world, &due, PaymentResult::Done { reference });
+                payments::answer(sequence, &due, PaymentResult::Done { reference });
             }
         }
     }
-    events::deliver_all(world);
-    world.now_ms += 21_000;
-    world.send_to_all(&Command::Tick);
-    events::deliver_all(world);
+    sequence.relay_all();
+    sequence.world.now.0 += 21_000;
+    sequence.send_to_all(&Command::Tick);
+    sequence.relay_all();
 }
 
 /// Returns the slice, as it comes back from a file.
-fn drop_event(world: &mut World, shard: ShardId, event: EventId, seal: u64) -> Ledger {
-    let ledger = world.ledger(shard);
+fn drop_event(sequence: &mut Sequence, shard: ShardId, event: EventId, seal: u64) -> Ledger {
+    let ledger = sequence.shard(shard);
     let parts = ledger
         .event_parts(event)
         .expect("a sealed event is installed");
@@ -136,8 +142,8 @@ fn drop_event(world: &mut World, shard: ShardId, event: EventId, seal: u64) -> L
     }
     assert_eq!(lasting_parts(&copy), lasting_parts(ledger));
 
-    assert_eq!(world.send(shard, drop), Ok(Receipt::EventDropped));
-    assert_eq!(world.ledger(shard).event_parts(event), None);
+    assert_eq!(sequence.send(shard, drop), Ok(Receipt::EventDropped));
+    assert_eq!(sequence.shard(shard).event_parts(event), None);
     slice
 }
 
@@ -198,35 +204,35 @@ fn capture(order: OrderId, attempt: u8, drops: Option<u64>) -> Command {
 }
 
 /// No payment of a dropped order is refunded, unless the proposer has searched the archive since the drop.
-fn replay_reports(world: &mut World, slice: &Ledger) {
+fn replay_reports(sequence: &mut Sequence, slice: &Ledger) {
     let shard = slice.shard();
     for order in slice.orders().into_iter().take(2) {
-        let drops = world.ledger(shard).drops() - 1;
-        let drops = world.one_of(&[None, Some(drops)]);
-        let outcome = world.send(shard, capture(order.id, order.attempts, drops));
+        let drops = sequence.shard(shard).drops() - 1;
+        let drops = sequence.rng.one_of(&[None, Some(drops)]);
+        let outcome = sequence.send(shard, capture(order.id, order.attempts, drops));
         assert_eq!(outcome, Err(Rejection::OrderMayBeArchived));
     }
 }
 
 /// A payment of an order that never existed.
-fn report_late(world: &mut World) -> Option<()> {
-    if !world.has_version(version::ARCHIVE) {
+fn report_late(sequence: &mut Sequence) -> Option<()> {
+    if !sequence.has_version(version::ARCHIVE) {
         return None;
     }
-    let shard = world.shard();
-    let (order, drops) = (world.new_order_id(shard), world.ledger(shard).drops());
-    let outcome = world.send(shard, capture(order, 1, Some(drops)));
+    let shard = sequence.any_shard();
+    let (order, drops) = (sequence.new_order_id(shard), sequence.shard(shard).drops());
+    let outcome = sequence.send(shard, capture(order, 1, Some(drops)));
     assert!(outcome.is_ok(), "{outcome:?}");
     Some(())
 }
 
 /// Sends the slice in three pieces, with a gap and repetitions.
-fn restore(world: &mut World, slice: &Ledger, event: EventId, seal: u64) {
+fn restore(sequence: &mut Sequence, slice: &Ledger, event: EventId, seal: u64) {
     let (shard, count) = (slice.shard(), 3);
     let parts = slice.event_parts(event).expect("the slice has its event");
-    let middle = 1 + world.rng.below(parts.len());
+    let middle = 1 + sequence.rng.below(parts.len());
     let pieces = [&parts[..1], &parts[1..middle], &parts[middle..]];
-    let steps: &[(u32, u32)] = match world.rng.one_in(3) {
+    let steps: &[(u32, u32)] = match sequence.rng.one_in(3) {
         true => &[(2, 0), (0, 1), (1, 2), (0, 1), (2, 3), (1, 3)],
         false => &[(0, 1), (1, 2), (2, 3)],
     };
@@ -239,10 +245,10 @@ fn restore(world: &mut World, slice: &Ledger, event: EventId, seal: u64) {
             count,
             parts,
         };
-        let outcome = world.send(shard, Command::RestoreEvent(Box::new(piece)));
+        let outcome = sequence.send(shard, Command::RestoreEvent(Box::new(piece)));
         assert_eq!(outcome, Ok(Receipt::EventRestoring { received }));
     }
-    let ledger = world.ledger(shard);
+    let ledger = sequence.shard(shard);
     let restored = ledger.event_parts(event).expect("the event is back");
     assert_eq!(
         restored[1..],
@@ -253,16 +259,18 @@ fn restore(world: &mut World, slice: &Ledger, event: EventId, seal: u64) {
 }
 
 /// An earlier command that a slice answers by itself has the same outcome in the shard, and changes nothing there.
-fn check_rehearsals(world: &mut World, shard: ShardId, event: EventId) {
-    let picked: Vec<usize> = (0..20).map(|_| world.rng.below(world.log.len())).collect();
-    let ledger = world.ledger(shard);
+fn check_rehearsals(sequence: &mut Sequence, shard: ShardId, event: EventId) {
+    let picked: Vec<usize> = (0..20)
+        .map(|_| sequence.rng.below(sequence.entries().len()))
+        .collect();
+    let ledger = sequence.shard(shard);
     let parts = ledger.event_parts(event).expect("the event is back");
     let slice = Ledger::from_parts(parts.clone()).expect("a slice is a snapshot");
     let stamp = Stamp {
-        at: world.now(),
+        at: sequence.now,
         entropy: [0; 32],
     };
-    for command in picked.into_iter().map(|at| &world.log[at].command) {
+    for command in picked.into_iter().map(|at| &sequence.entries()[at].2) {
         // The shard can refuse these for another reason, because it remembers ended orders.
         let opens_order = matches!(
             command,

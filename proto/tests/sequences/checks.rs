@@ -3,85 +3,77 @@
 use ledger::snapshot::Part;
 use ledger::*;
 
-/// A ledger, and a replica that is restored from its snapshot before each command.
-pub struct Shard {
-    ledger: Ledger,
-    replica: Ledger,
+/// A replica that is restored from the snapshot of a ledger before each command.
+pub struct Replica {
+    pub replica: Ledger,
     /// Orders from below cluster version 5 can have refunds of cash that end without a payout.
     has_old_orders: bool,
 }
 
-impl Shard {
+impl Replica {
     pub fn new(shard: ShardId) -> Self {
-        let mut ledger = Ledger::new(shard);
-        ledger.keep_changes(true);
         Self {
-            ledger,
             replica: Ledger::new(shard),
             has_old_orders: false,
         }
     }
 
-    /// Continues from another state.
-    pub fn replace(&mut self, ledger: Ledger) {
-        (self.ledger, self.replica) = (ledger.clone(), ledger);
-        self.ledger.keep_changes(true);
-    }
-
-    pub fn ledger(&self) -> &Ledger {
-        &self.ledger
-    }
-
+    /// Compares the replica with `ledger`, which has just applied the command, and then applies it as well.
+    ///
     /// # Panics
     /// A check fails.
-    pub fn apply(&mut self, stamp: Stamp, command: &Command) -> Outcome {
-        let outcome = self.ledger.apply(stamp, command);
-        if let Err(violation) = self.ledger.check_invariants() {
+    pub fn follow(
+        &mut self,
+        ledger: &mut Ledger,
+        stamp: Stamp,
+        command: &Command,
+        outcome: &Outcome,
+    ) {
+        if let Err(violation) = ledger.check_invariants() {
             panic!("{violation}");
         }
-        self.check_seals();
-        let changes: Vec<Change> = self.ledger.take_changes().collect();
+        self.check_seals(ledger);
+        let changes: Vec<Change> = ledger.take_changes().collect();
         if let Command::DropEvent { .. } | Command::RestoreEvent(_) = command {
             // `archive.rs` compares the event before and after.
             assert_eq!(changes, [], "the archive records no facts");
         } else {
-            self.check_vouchers();
-            self.check_journal();
-            super::feed::check(&self.replica, &self.ledger, &changes);
+            self.check_vouchers(ledger);
+            self.check_journal(ledger);
+            super::feed::check(&self.replica, ledger, &changes);
         }
         if outcome.is_err() {
-            self.check_unchanged(stamp);
+            self.check_unchanged(ledger, stamp);
         }
         let decoded = proto::decode_command(&proto::encode_command(command));
         let decoded = decoded.expect("a command can be decoded");
         let replicated = self.replica.apply(stamp, &decoded);
-        assert_eq!(replicated, outcome, "a restored replica decides alike");
-        let digest = self.ledger.digest();
-        self.check_replica(digest, "replicas stay equal");
-        let parts = proto::snapshot::save(&self.ledger);
-        let restored = proto::snapshot::restore(self.ledger.shard(), &parts);
+        assert_eq!(replicated, *outcome, "a restored replica decides alike");
+        let digest = ledger.digest();
+        self.check_replica(ledger, digest, "replicas stay equal");
+        let parts = proto::snapshot::save(ledger);
+        let restored = proto::snapshot::restore(ledger.shard(), &parts);
         self.replica = restored.expect("a snapshot can be restored");
-        self.check_replica(digest, "a snapshot has the whole state");
-        outcome
+        self.check_replica(ledger, digest, "a snapshot has the whole state");
     }
 
     /// `digest` is that of the ledger.
-    fn check_replica(&self, digest: [u8; 32], property: &str) {
+    fn check_replica(&self, ledger: &Ledger, digest: [u8; 32], property: &str) {
         if self.replica.digest() == digest {
             return;
         }
-        for (found, expected) in self.replica.parts().zip(self.ledger.parts()) {
+        for (found, expected) in self.replica.parts().zip(ledger.parts()) {
             assert_eq!(found, expected, "{property}");
         }
         panic!("{property}, also in what follows from the parts of a snapshot");
     }
 
-    fn check_seals(&self) {
+    fn check_seals(&self, ledger: &Ledger) {
         for (event, _) in self.replica.sealed_events() {
-            if self.ledger.archive_mark(event) == self.replica.archive_mark(event) {
+            if ledger.archive_mark(event) == self.replica.archive_mark(event) {
                 let slice = |of: &Ledger| of.event_parts(event).map(|mut parts| parts.split_off(1));
                 assert_eq!(
-                    slice(&self.ledger),
+                    slice(ledger),
                     slice(&self.replica),
                     "a sealed slice never changes"
                 );
@@ -90,10 +82,9 @@ impl Shard {
     }
 
     /// A command never takes a voucher above its limit. The organizer can lower the limit, so this is no invariant of the state.
-    fn check_vouchers(&self) {
+    fn check_vouchers(&self, ledger: &Ledger) {
         // Shards learn of a lower limit at different times. `ledger/tests/transactions/` checks their sum.
-        for plan in self
-            .ledger
+        for plan in ledger
             .events()
             .map(|state| &state.plan)
             .filter(|plan| !plan.is_spread())
@@ -103,27 +94,27 @@ impl Shard {
                     of.count(plan.event, ledger::quota::Counter::Voucher(voucher.number))
                 };
                 let allowed = voucher.tickets_max.max(used(&self.replica));
-                assert!(used(&self.ledger) <= allowed, "{voucher:?} is overused");
+                assert!(used(ledger) <= allowed, "{voucher:?} is overused");
             }
         }
     }
 
     /// Postings and documents never change (P13), and debts are those of the journal.
-    fn check_journal(&mut self) {
+    fn check_journal(&mut self, ledger: &Ledger) {
         if self.replica.version() < version::JOURNAL {
-            self.has_old_orders = self.ledger.sizes().orders > 0;
+            self.has_old_orders = ledger.sizes().orders > 0;
             return;
         }
         for before in self.replica.orders().into_iter().filter(|it| it.was_paid()) {
-            let after = self.ledger.order(before.id).expect("a paid order stays");
-            let (earlier, postings) = (self.replica.postings(before), self.ledger.postings(after));
+            let after = ledger.order(before.id).expect("a paid order stays");
+            let (earlier, postings) = (self.replica.postings(before), ledger.postings(after));
             assert!(
                 postings.starts_with(&earlier),
                 "{earlier:?} became {postings:?}"
             );
-            let debts = self.ledger.debts_of(after).into_iter();
+            let debts = ledger.debts_of(after).into_iter();
             let owed: u64 = debts.map(|debt| debt.amount).sum();
-            let posted = self.ledger.money_of(after).owed;
+            let posted = ledger.money_of(after).owed;
             assert!(
                 posted == owed || self.has_old_orders && posted > owed,
                 "{postings:?}"
@@ -144,15 +135,15 @@ impl Shard {
     }
 
     /// Compares the ledger after a rejection with one in which only time has passed.
-    fn check_unchanged(&self, stamp: Stamp) {
+    fn check_unchanged(&self, ledger: &Ledger, stamp: Stamp) {
         let mut expected = self.replica.clone();
         let order = OrderId(0);
         let outcome = expected.apply(stamp, &Command::SendTickets { order });
         assert!(outcome.is_err());
-        for (found, expected) in content(&self.ledger).zip(content(&expected)) {
+        for (found, expected) in content(ledger).zip(content(&expected)) {
             assert_eq!(found, expected, "a rejection changes nothing");
         }
-        assert_eq!(self.ledger.sizes().payments, expected.sizes().payments);
+        assert_eq!(ledger.sizes().payments, expected.sizes().payments);
     }
 }
 

@@ -2,19 +2,21 @@
 
 use ledger::repair::next_round;
 use ledger::*;
+use test_ledger::commands::install;
+use test_ledger::{Action, Scenario};
 
-use super::{Action, World, events};
+use super::Sequence;
 
-pub const ACTIONS: &[(usize, Action)] = &[(1, keep_copy), (1, repair)];
+pub const ACTIONS: &[(usize, Action<Sequence>)] = &[(1, keep_copy), (1, repair)];
 
-fn keep_copy(world: &mut World) -> Option<()> {
-    let shard = world.shard();
-    world.copy = Some(world.ledger(shard).clone());
+fn keep_copy(sequence: &mut Sequence) -> Option<()> {
+    let shard = sequence.any_shard();
+    sequence.copy = Some(sequence.shard(shard).clone());
     Some(())
 }
 
-fn repair(world: &mut World) -> Option<()> {
-    let mut copy = world.copy.take()?;
+fn repair(sequence: &mut Sequence) -> Option<()> {
+    let mut copy = sequence.copy.take()?;
     let shard = copy.shard();
     // A repair leaves events alone that only some shards have archived, and the catalogue removes deleted ones again.
     let has_same_events = |it: &Ledger| {
@@ -22,37 +24,37 @@ fn repair(world: &mut World) -> Option<()> {
         it.archive_marks().next().is_none() && (it.shard() != shard || ids(it) == ids(&copy))
     };
     if copy.version() < version::REPAIRS
-        || !world.has_version(version::REPAIRS)
-        || !world.ledgers().into_iter().all(has_same_events)
+        || !sequence.has_version(version::REPAIRS)
+        || !sequence.ledgers().into_iter().all(has_same_events)
     {
         return None;
     }
-    let plans: Vec<_> = world
-        .ledger(shard)
+    let plans: Vec<_> = sequence
+        .shard(shard)
         .events()
         .map(|it| it.plan.clone())
         .collect();
-    copy.begin_generation(world.ledger(shard).generation() + 1);
-    world.shards[usize::from(shard.0) - 1].replace(copy);
+    copy.begin_generation(sequence.shard(shard).generation() + 1);
+    sequence.replace(copy);
     for plan in plans {
-        world.attempt(shard, Command::InstallEvent(Box::new(plan)));
+        sequence.attempt(shard, install(plan));
     }
     let mut sent = Vec::new();
     for _ in 0..100 {
-        let round = next_round(&world.ledgers(), &[], |plan, _| plan.first_shard());
+        let round = next_round(&sequence.ledgers(), &[], |plan, _| plan.first_shard());
         if round.waits {
-            events::deliver(world, shard, ShardId(3 - shard.0), 1_000);
+            sequence.deliver(shard, ShardId(3 - shard.0), 1_000);
         } else if round.steps.is_empty() {
             return Some(());
         }
         for (shard, step) in round.steps {
             sent.push((shard, Command::Repair(Box::new(step))));
-            world.attempt(shard, sent.last()?.1.clone());
+            sequence.attempt(shard, sent.last()?.1.clone());
         }
         // A proposal whose outcome was unknown is applied late.
-        if world.ledger(shard).closed_since().is_some() && world.rng.one_in(3) {
-            let (shard, command) = world.rng.pick(sent.clone())?;
-            world.attempt(shard, command);
+        if sequence.shard(shard).closed_since().is_some() && sequence.rng.one_in(3) {
+            let (shard, command) = sequence.rng.pick(sent.clone())?;
+            sequence.attempt(shard, command);
         }
     }
     panic!("the repair does not end: {:?}", sent.last());

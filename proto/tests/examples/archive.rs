@@ -4,8 +4,8 @@ use ledger::archive::{ArchiveMark, MarkState, RestoreEvent};
 use ledger::snapshot::Part;
 use ledger::{EventId, Ledger};
 
-use super::golden_commands::EVENT;
-use super::golden_snapshots::parts_with_old_codes;
+use super::commands::EVENT;
+use super::snapshots::parts_with_old_codes;
 
 pub fn slice() -> Vec<Part> {
     let ledger = Ledger::from_parts(parts_with_old_codes()).expect("valid parts");

@@ -23,7 +23,7 @@ pub fn parts_with_exchanges() -> Vec<Part> {
     let exchange = Box::new(ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out: true });
     let steps = vec![AskedStep { shard, step: Step::TradeIn(exchange.clone()), answer: None }];
     let pending = |number, command| Pending { number, command, deadline: Timestamp(16), steps: steps.clone() };
-    let mut parts = super::golden_journal::parts_with_journal();
+    let mut parts = super::journal::parts_with_journal();
     for part in &mut parts {
         match part {
             Part::Orders(orders) => orders[0].exchanges.push(ExchangeLink { order, event, places: 1, clerk, at: Timestamp(17), loss: CarriedLoss::default() }),

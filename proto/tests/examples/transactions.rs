@@ -48,7 +48,7 @@ pub fn parts_with_transactions() -> Vec<Part> {
         Message::EndListing { ticket },
     ];
     vec![
-        super::golden_archive::slice().remove(0),
+        super::archive::slice().remove(0),
         Part::Homes(vec![(event, person, shard), (event, card, shard)]),
         Part::Counts(counters.map(|counter| (event, counter, shard, 28)).into()),
         Part::LastTransaction(29),

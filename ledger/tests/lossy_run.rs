@@ -3,10 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::names::EVENT;
-use super::plan;
-use super::rng::Rng;
-use super::world::{World, answer, restored};
 use ledger::command::*;
 use ledger::message::Message;
 use ledger::orders::Order;
@@ -15,6 +11,9 @@ use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::seats::LegState;
 use ledger::*;
+use test_ledger::commands::{answer, new_order, start_payment};
+use test_ledger::names::EVENT;
+use test_ledger::{Rng, World, plan, restored};
 
 pub const SHARDS: u16 = 3;
 pub const HOLD_MS: u64 = 20_000;
@@ -71,7 +70,7 @@ impl Run {
         }
         Self {
             world,
-            rng: Rng(seed),
+            rng: Rng::new(seed),
             network: Vec::new(),
             orders: Vec::new(),
             money: BTreeMap::new(),
@@ -123,16 +122,7 @@ impl Run {
                 want,
             });
         }
-        let open = Command::OpenOrder(Box::new(OpenOrder {
-            order: id,
-            event: EVENT,
-            buyer,
-            pass: None,
-            legs,
-            instead_of: None,
-            voucher: None,
-            office: None,
-        }));
+        let open = Command::OpenOrder(Box::new(new_order(id, EVENT, buyer, legs)));
         let answer = self.world.apply(home, &open);
         if !matches!(answer, Ok(Receipt::OrderRefused(_)) | Err(_)) {
             self.orders.push((id, buyer));
@@ -192,16 +182,9 @@ impl Run {
         let Some((order, buyer)) = self.any_order() else {
             return;
         };
-        let _ = self.world.apply(
-            order.home(),
-            &Command::StartPayment {
-                order,
-                buyer,
-                method: "card".into(),
-                instrument: None,
-                price: None,
-            },
-        );
+        let _ = self
+            .world
+            .apply(order.home(), &start_payment(order, buyer, "card"));
     }
 
     pub fn close_or_refund(&mut self) {

@@ -27,7 +27,7 @@ use ledger::snapshot::*;
 use ledger::vouchers::VoucherUse;
 use ledger::*;
 
-use super::golden_commands::*;
+use super::commands::*;
 
 const NOW: u64 = 1_700_000_123_000;
 

@@ -6,7 +6,8 @@ use ledger::queue::beacon::{Beacon, test_value};
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::*;
 
-use super::{Action, World};
+use crate::commands::{install, set_rules};
+use crate::{Action, Scenario, World};
 
 pub const ACTIONS: &[(usize, Action)] = &[
     (1, create),
@@ -19,22 +20,31 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (4, wait),
     (1, reset_clock),
     (4, |world| {
-        let shard = world.shard();
+        let shard = world.any_shard();
         world.attempt(shard, Command::Tick)
     }),
-    (5, relay),
-    (3, repeat),
+    (5, |world| {
+        let (limit, is_lost) = (world.rng.one_of(&[1, 3, 100]), world.rng.one_in(4));
+        relay(world, limit, is_lost)
+    }),
+    (3, |world| {
+        let back = match world.has_version(version::NEWEST) {
+            true => world.rng.one_of(&[1, 10, usize::MAX]),
+            false => 1,
+        };
+        repeat(world, back)
+    }),
 ];
 
 const EVENTS_MAX: usize = 4;
 const PRICES: [u64; 6] = [0, 1, 999, 1_900, 5_900, 1_000_000_000_000];
 
-pub fn create(world: &mut World) -> Option<()> {
+pub fn create(world: &mut dyn Scenario) -> Option<()> {
     if world.plans.len() >= EVENTS_MAX {
         return None;
     }
-    let (first, is_spread) = (world.shard(), world.rng.one_in(2));
-    let (rows, seats_per_row) = world.one_of(&[(1, 4), (2, 6), (2, 17)]);
+    let (first, is_spread) = (world.any_shard(), world.rng.one_in(2));
+    let (rows, seats_per_row) = world.rng.one_of(&[(1, 4), (2, 6), (2, 17)]);
     let mut sections = Vec::new();
     for number in 0..3 {
         let layout = match number {
@@ -43,17 +53,21 @@ pub fn create(world: &mut World) -> Option<()> {
                 rows,
                 seats_per_row,
                 accessible: vec![SeatNo(0)],
-                absent: world.one_of(&[None, Some(SeatNo(3))]).into_iter().collect(),
+                absent: world
+                    .rng
+                    .one_of(&[None, Some(SeatNo(3))])
+                    .into_iter()
+                    .collect(),
                 ..Grid::default()
             }),
         };
-        let shard = if is_spread { world.shard() } else { first };
+        let shard = if is_spread { world.any_shard() } else { first };
         let mut section = examples::section(shard, layout, 0);
         vary_section(world, &mut section);
         sections.push(section);
     }
     let mut plan = examples::event(EventId(1 + world.plans.len() as u128), sections);
-    plan.rules.waiting_room_shard = world.shard();
+    plan.rules.waiting_room_shard = world.any_shard();
     plan.rules.queue = world.rng.one_in(4).then(|| QueueRules {
         admit_per_minute: 600,
         draw: match world.rng.one_in(4) {
@@ -71,30 +85,30 @@ pub fn create(world: &mut World) -> Option<()> {
     plan.rules.sale = Sale::Open;
     world.plans.push(plan.clone());
     let (event, shard) = (plan.event, plan.rules.waiting_room_shard);
-    world.send_to_all(&Command::InstallEvent(Box::new(plan)));
+    world.send_to_all(&install(plan));
     // A draw needs two buyers.
-    let buyers = (0..world.one_of(&[0, 2, 2])).map(BuyerId).collect();
+    let buyers = (0..world.rng.one_of(&[0, 2, 2])).map(BuyerId).collect();
     world.attempt(shard, Command::JoinQueue { event, buyers });
     Some(())
 }
 
 /// Chooses what a correction can change.
-fn vary_section(world: &mut World, section: &mut SectionPlan) {
-    section.price = world.one_of(&PRICES);
+fn vary_section(world: &World, section: &mut SectionPlan) {
+    section.price = world.rng.one_of(&PRICES);
     let types = section.type_prices.len().max(2);
     section.type_prices = vec![0; types];
-    section.type_prices[0] = world.one_of(&PRICES);
+    section.type_prices[0] = world.rng.one_of(&PRICES);
     match &mut section.layout {
-        Layout::Standing { capacity } => *capacity = world.one_of(&[1, 4, 20, 70]),
+        Layout::Standing { capacity } => *capacity = world.rng.one_of(&[1, 4, 20, 70]),
         Layout::Seated(grid) => {
             grid.blocked = (0..3).filter(|_| world.rng.one_in(3)).map(SeatNo).collect();
         }
     }
 }
 
-fn vary_rules(world: &mut World, plan: &mut EventPlan) {
+fn vary_rules(world: &World, plan: &mut EventPlan) {
     let has_features = !plan.is_spread() || world.has_version(version::TRANSACTIONS);
-    let (now, rules) = (world.now(), &mut plan.rules);
+    let (now, rules) = (world.now, &mut plan.rules);
     rules.sale = match world.rng.below(16) {
         0 => Sale::Paused,
         1 => Sale::Closed,
@@ -102,16 +116,16 @@ fn vary_rules(world: &mut World, plan: &mut EventPlan) {
         3..6 => Sale::Scheduled,
         _ => Sale::Open,
     };
-    rules.opens_at = now.plus_ms(world.one_of(&[0, 5_000, 900_000]));
-    rules.hold_ms = world.one_of(&[1_000, 60_000, 600_000]);
-    rules.order_seats_max = world.one_of(&[4, 64, 64]);
-    rules.buyer_seats_max = world.one_of(&[4, 64, u16::MAX]);
-    rules.release_window_ms = world.one_of(&[0, 0, 20_000]);
+    rules.opens_at = now.plus_ms(world.rng.one_of(&[0, 5_000, 900_000]));
+    rules.hold_ms = world.rng.one_of(&[1_000, 60_000, 600_000]);
+    rules.order_seats_max = world.rng.one_of(&[4, 64, 64]);
+    rules.buyer_seats_max = world.rng.one_of(&[4, 64, u16::MAX]);
+    rules.release_window_ms = world.rng.one_of(&[0, 0, 20_000]);
     rules.notice += u32::from(world.rng.one_in(3));
-    rules.invoice_facts = rules.invoice_facts.wrapping_add(world.one_of(&[0, 1]));
-    let mut terms = |as_credit| {
+    rules.invoice_facts = rules.invoice_facts.wrapping_add(world.rng.one_of(&[0, 1]));
+    let terms = |as_credit| {
         (!world.rng.one_in(8)).then(|| ReturnTerms {
-            kept_share: world.one_of(&[0, 1_000, 3_333, 10_000]),
+            kept_share: world.rng.one_of(&[0, 1_000, 3_333, 10_000]),
             as_credit: as_credit && world.rng.one_in(2),
         })
     };
@@ -119,7 +133,9 @@ fn vary_rules(world: &mut World, plan: &mut EventPlan) {
         returns: terms(true),
         resale: terms(false),
         is_personal: world.rng.one_in(12),
-        ends_at: world.one_of(&[Timestamp(0), Timestamp(0), now.plus_ms(600_000)]),
+        ends_at: world
+            .rng
+            .one_of(&[Timestamp(0), Timestamp(0), now.plus_ms(600_000)]),
         law: None,
     };
     if has_features {
@@ -128,12 +144,14 @@ fn vary_rules(world: &mut World, plan: &mut EventPlan) {
         match rules.vouchers.is_empty() {
             true => rules.vouchers = (1..=3).map(|number| voucher(world, number)).collect(),
             // The organizer can change the limits, also below what was used.
-            false => rules.vouchers[world.rng.below(3)].tickets_max = world.one_of(&[1, 3, 100]),
+            false => {
+                rules.vouchers[world.rng.below(3)].tickets_max = world.rng.one_of(&[1, 3, 100])
+            }
         }
     }
 }
 
-fn voucher(world: &mut World, number: u16) -> Voucher {
+fn voucher(world: &World, number: u16) -> Voucher {
     let kept = KeptSeats {
         section: SectionNo(0),
         seats: (0..3).map(SeatNo).collect(),
@@ -148,70 +166,62 @@ fn voucher(world: &mut World, number: u16) -> Voucher {
             },
             _ => VoucherCodes::Common(format!("CODE{number}")),
         },
-        discount: world.one_of(&[
+        discount: world.rng.one_of(&[
             Discount::Nothing,
             Discount::Amount(1_000),
             Discount::Share(3_333),
             Discount::Share(10_000),
             Discount::Price(500),
         ]),
-        sections: Vec::from_iter(world.one_of(&[None, None, Some(SectionNo(0))])),
+        sections: Vec::from_iter(world.rng.one_of(&[None, None, Some(SectionNo(0))])),
         seats: Vec::from_iter((number == 3).then_some(kept)),
-        tickets_max: world.one_of(&[1, 3, 100]),
-        tickets_each_max: world.one_of(&[1, 2, 64]),
-        opens_at: world.rng.one_in(2).then_some(world.now()),
-        ends_at: world.rng.one_in(5).then_some(world.now().plus_ms(60_000)),
+        tickets_max: world.rng.one_of(&[1, 3, 100]),
+        tickets_each_max: world.rng.one_of(&[1, 2, 64]),
+        opens_at: world.rng.one_in(2).then_some(world.now),
+        ends_at: world.rng.one_in(5).then_some(world.now.plus_ms(60_000)),
     }
 }
 
 /// Stores a newer plan in the catalogue. Each shard learns of it at once, or with a later change.
-fn publish(world: &mut World, mut plan: EventPlan, command: fn(EventPlan) -> Command) {
+fn publish(world: &mut dyn Scenario, mut plan: EventPlan, command: fn(EventPlan) -> Command) {
     plan.version += 1;
     world.plans[plan.event.0 as usize - 1] = plan.clone();
     match world.rng.one_in(5) {
         true => {
-            let shard = world.shard();
+            let shard = world.any_shard();
             world.attempt(shard, command(plan));
         }
         false => world.send_to_all(&command(plan)),
     }
 }
 
-fn set_rules(plan: EventPlan) -> Command {
-    Command::SetRules {
-        event: plan.event,
-        version: plan.version,
-        rules: Box::new(plan.rules),
-    }
-}
-
-fn change_rules(world: &mut World) -> Option<()> {
+fn change_rules(world: &mut dyn Scenario) -> Option<()> {
     let mut plan = world.plan()?;
     vary_rules(world, &mut plan);
     publish(world, plan, set_rules);
     Some(())
 }
 
-fn correct_sections(world: &mut World) -> Option<()> {
+fn correct_sections(world: &mut dyn Scenario) -> Option<()> {
     let mut plan = world.plan()?;
     let at = world.rng.below(plan.sections.len());
     vary_section(world, &mut plan.sections[at]);
     let has_room = plan.sections[at].type_prices.len() + 1 < ledger::limits::TICKET_TYPES_MAX;
     if has_room && world.has_version(version::TICKET_TYPES_ADDED) && world.rng.one_in(3) {
         for section in &mut plan.sections {
-            section.type_prices.push(world.one_of(&PRICES));
+            section.type_prices.push(world.rng.one_of(&PRICES));
         }
     }
-    publish(world, plan, |plan| Command::InstallEvent(Box::new(plan)));
+    publish(world, plan, install);
     Some(())
 }
 
 /// The catalogue deletes only events without orders in any shard.
-fn remove(world: &mut World) -> Option<()> {
+fn remove(world: &mut dyn Scenario) -> Option<()> {
     let mut plan = world.plan()?;
     let event = plan.event;
-    let has_orders = |shard: &ShardId| world.ledger(*shard).has_orders_of(event);
-    if let Some(used) = [ShardId(1), ShardId(2)].into_iter().find(has_orders) {
+    let has_orders = |shard: &ShardId| world.shard(*shard).has_orders_of(event);
+    if let Some(used) = world.shard_ids().find(has_orders) {
         return world.attempt(used, Command::RemoveEvent { event });
     }
     if world.plans.len() > 1 {
@@ -222,7 +232,7 @@ fn remove(world: &mut World) -> Option<()> {
     Some(())
 }
 
-fn join(world: &mut World) -> Option<()> {
+fn join(world: &mut dyn Scenario) -> Option<()> {
     let plan = world.plan()?;
     let buyers = (0..world.rng.below(4)).map(|_| BuyerId(world.rng.below(12) as u128));
     let (event, buyers) = (plan.event, buyers.collect());
@@ -230,12 +240,12 @@ fn join(world: &mut World) -> Option<()> {
     world.attempt(shard, Command::JoinQueue { event, buyers })
 }
 
-fn draw(world: &mut World) -> Option<()> {
+fn draw(world: &mut dyn Scenario) -> Option<()> {
     let plan = world.plan().filter(|plan| plan.rules.queue.is_some())?;
     let shard = plan.rules.waiting_room_shard;
     world.attempt(shard, Command::Tick);
-    let (event, _, round) = world.ledger(shard).pending_draws().pop()?;
-    world.now_ms += world.one_of(&[0, 3_000]);
+    let (event, _, round) = world.shard(shard).pending_draws().pop()?;
+    world.now = world.now.plus_ms(world.rng.one_of(&[0, 3_000]));
     let command = Command::DrawQueue {
         event,
         round,
@@ -244,19 +254,19 @@ fn draw(world: &mut World) -> Option<()> {
     world.attempt(shard, command)
 }
 
-fn raise_version(world: &mut World) -> Option<()> {
-    let (shard, version) = (world.shard(), world.setting.last_version);
+fn raise_version(world: &mut dyn Scenario) -> Option<()> {
+    let (shard, version) = (world.any_shard(), version::NEWEST);
     world.attempt(shard, Command::SetVersion { version })
 }
 
 /// Time passes, with or without an outage.
-fn wait(world: &mut World) -> Option<()> {
+fn wait(world: &mut dyn Scenario) -> Option<()> {
     let pauses = [500, 500, 4_000, 4_000, 20_000, 700_000];
-    world.now_ms += match world.rng.one_in(30) {
+    world.now = world.now.plus_ms(match world.rng.one_in(30) {
         true => CLOSED_ORDER_RETENTION_MS,
-        false => world.one_of(&pauses),
-    };
-    let shard = world.shard();
+        false => world.rng.one_of(&pauses),
+    });
+    let shard = world.any_shard();
     match world.rng.one_in(4) {
         true => world.attempt(shard, Command::ExtendHolds),
         false => world.attempt(shard, Command::Tick),
@@ -264,64 +274,32 @@ fn wait(world: &mut World) -> Option<()> {
 }
 
 /// An operator repairs a clock that was ahead.
-fn reset_clock(world: &mut World) -> Option<()> {
+fn reset_clock(world: &mut dyn Scenario) -> Option<()> {
     if !world.has_version(version::CLOCK_RESET) {
         return None;
     }
-    world.now_ms -= world.one_of(&[0, 5_000, 900_000]);
-    let shard = world.shard();
+    world.now = Timestamp(world.now.0 - world.rng.one_of(&[0, 5_000, 900_000]));
+    let shard = world.any_shard();
     world.attempt(shard, Command::ResetClock)
 }
 
-/// Delivers some messages of one outbox, also ones that were delivered before.
-fn relay(world: &mut World) -> Option<()> {
-    let (from, to) = (world.shard(), world.shard());
-    let limit = world.one_of(&[1, 3, 100]);
-    let through = deliver(world, from, to, limit)?;
-    match world.rng.one_in(4) {
-        true => Some(()),
-        false => world.attempt(from, Command::Acknowledge { to, through }),
+/// Delivers up to `limit` messages of one outbox to a shard that is not closed for a repair. If the acknowledgement is lost, they
+/// are delivered again later.
+pub fn relay(world: &mut dyn Scenario, limit: usize, is_acknowledgement_lost: bool) -> Option<()> {
+    let mut outboxes = world.outboxes();
+    outboxes.retain(|(_, to, _)| world.shard(*to).closed_since().is_none());
+    let (from, to, _) = world.rng.pick(outboxes)?;
+    let acknowledgement = world.deliver(from, to, limit)?;
+    if !is_acknowledgement_lost {
+        let outcome = world.send(from, acknowledgement);
+        outcome.expect("delivered messages were sent");
     }
+    Some(())
 }
 
-pub fn deliver(world: &mut World, from: ShardId, to: ShardId, limit: usize) -> Option<u64> {
-    let (first, messages) = world.ledger(from).outbox(to)?.from(0, limit);
-    let messages: Vec<_> = messages.cloned().collect();
-    if messages.is_empty() {
-        return None;
-    }
-    let command = Command::Deliver {
-        from,
-        first,
-        messages,
-    };
-    match world.send(to, command) {
-        Ok(Receipt::Delivered { through }) => Some(through),
-        other => panic!("messages are delivered without gaps: {other:?}"),
-    }
-}
-
-/// Delivers messages until all outboxes are empty.
-pub fn deliver_all(world: &mut World) {
-    let has_messages = |ledger: &&Ledger| ledger.sizes().messages > 0;
-    while let Some(from) = world.ledgers().iter().copied().find(has_messages) {
-        let from = from.shard();
-        for to in [ShardId(1), ShardId(2)] {
-            if let Some(through) = deliver(world, from, to, 100) {
-                world.attempt(from, Command::Acknowledge { to, through });
-            }
-        }
-    }
-}
-
-/// An earlier command arrives once more: at once, or after any time.
-fn repeat(world: &mut World) -> Option<()> {
-    let back = match world.has_version(version::NEWEST) {
-        true => world.one_of(&[1, 10, usize::MAX]),
-        false => 1,
-    };
-    let back = 1 + world.rng.below(back.min(world.log.len()));
-    let entry = &world.log[world.log.len() - back];
-    let (shard, command) = (ShardId(entry.shard as u16 + 1), entry.command.clone());
+/// One of the latest `back` commands arrives once more.
+pub fn repeat(world: &mut dyn Scenario, back: usize) -> Option<()> {
+    let latest = world.entries().iter().rev().take(back);
+    let (shard, _, command, _) = world.rng.pick(latest)?.clone();
     world.attempt(shard, command)
 }

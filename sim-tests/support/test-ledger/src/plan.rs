@@ -3,7 +3,7 @@
 use ledger::event::{EventPlan, Layout, SectionPlan};
 use ledger::{ShardId, examples};
 
-use super::names::EVENT;
+use crate::names::EVENT;
 
 pub fn seated(shard: u16, rows: u16, seats_per_row: u16, price: u64) -> SectionPlan {
     let layout = examples::seated(rows, seats_per_row);

@@ -8,8 +8,8 @@ use ledger::payments::*;
 use ledger::snapshot::Part;
 use ledger::*;
 
-use super::golden_commands::{BUYER, EVENT};
-use super::golden_snapshots::parts_with_invoices;
+use super::commands::{BUYER, EVENT};
+use super::snapshots::parts_with_invoices;
 
 /// Every kind of posting, account and dispute, debts, and invoices for another recipient.
 pub fn parts_with_journal() -> Vec<Part> {

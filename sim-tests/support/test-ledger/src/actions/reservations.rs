@@ -3,15 +3,16 @@
 use ledger::command::*;
 use ledger::event::EventPlan;
 use ledger::outcome::OrderPhase;
-use ledger::seat_list::SeatList;
 use ledger::*;
 
-use super::{World, orders, payments};
+use super::{orders, payments};
+use crate::Scenario;
+use crate::commands::new_order;
 
 const DAY_MS: u64 = 86_400_000;
 
 /// Reserves for a group or takes any held order, changes it a few times, and may pay it.
-pub fn reserve_and_change(world: &mut World) -> Option<()> {
+pub fn reserve_and_change(world: &mut dyn Scenario) -> Option<()> {
     if !world.has_version(version::RESERVATIONS) {
         return None;
     }
@@ -33,76 +34,54 @@ pub fn reserve_and_change(world: &mut World) -> Option<()> {
 }
 
 fn reserve(
-    world: &mut World,
+    world: &mut dyn Scenario,
     plan: &EventPlan,
     buyer: BuyerId,
     earlier: Option<OrderId>,
 ) -> Option<OrderId> {
-    let mut legs = Vec::new();
-    for _ in 0..world.one_of(&[1, 1, 2]) {
-        let count = world.one_of(&[2, 3, 6, 16]);
-        let LegWant { shard, want } = orders::leg(world, plan, count, earlier)?;
-        legs.extend(
-            of_group(world, want)
-                .into_iter()
-                .map(|want| LegWant { shard, want }),
-        );
+    let count = world.rng.one_of(&[2, 3, 6, 16, 24]);
+    let mut legs = world.group_legs(plan, count, earlier)?;
+    // Only the box office can have this many standing places in one leg.
+    for leg in &mut legs {
+        if let Want::Standing { count, .. } = &mut leg.want {
+            *count = world.rng.one_of(&[*count, *count, 17, 28, 64, 65]);
+        }
     }
     let seats: u16 = legs.iter().map(|leg| leg.want.count()).sum();
-    let kinds = world.one_of(&[&[0, 1, 2][..], &[1], &[0], &[0], &[0, 9]]);
+    let kinds = world
+        .rng
+        .one_of(&[&[0, 1, 2][..], &[1], &[0], &[0], &[0, 9]]);
     let count = seats + u16::from(world.rng.one_in(20));
     let office = OfficeOrder {
-        until: world.now().plus_ms(world.one_of(&[2_000, DAY_MS])),
-        types: (0..count).map(|_| world.one_of(kinds)).collect(),
-        complimentary: world.one_of(&[0, 0, 0, 0b1, 0b11, 0b110]),
+        until: world.now.plus_ms(world.rng.one_of(&[2_000, DAY_MS])),
+        types: (0..count).map(|_| world.rng.one_of(kinds)).collect(),
+        complimentary: world.rng.one_of(&[0, 0, 0, 0b1, 0b11, 0b110]),
     };
-    let home = earlier.map_or(orders::home(plan, buyer), OrderId::home);
+    let home = earlier.map_or(world.home(plan, buyer, legs[0].shard), OrderId::home);
     let open = OpenOrder {
-        order: world.new_order_id(home),
-        event: plan.event,
-        buyer,
-        pass: None,
-        legs,
         instead_of: earlier,
         voucher: world.rng.one_in(5).then(|| orders::code(world)),
         office: Some(office),
+        ..new_order(world.new_order_id(home), plan.event, buyer, legs)
     };
     orders::open_order(world, open)
 }
 
-/// Legs that only the box office can have: several in one section, or many standing places.
-fn of_group(world: &mut World, want: Want) -> Vec<Want> {
-    match want {
-        Want::Seats { section, seats } => {
-            let parts = seats.as_slice().chunks(world.one_of(&[2, 5]));
-            parts
-                .filter_map(SeatList::new)
-                .map(|seats| Want::Seats { section, seats })
-                .collect()
-        }
-        Want::Standing { section, count } => {
-            let count = world.one_of(&[count, count, 17, 28, 64, 65]);
-            vec![Want::Standing { section, count }]
-        }
-        Want::Best { .. } => vec![want],
-    }
-}
-
-pub fn extend(world: &mut World) -> Option<()> {
+pub fn extend(world: &mut dyn Scenario) -> Option<()> {
     if !world.has_version(version::RESERVATIONS) {
         return None;
     }
     let order = world.order(OrderPhase::Held)?.id;
-    let days = world.one_of(&[0, 1, 2, 46]);
-    let until = world.now().plus_ms(5_000 + days * DAY_MS);
+    let days = world.rng.one_of(&[0, 1, 2, 46]);
+    let until = world.now.plus_ms(5_000 + days * DAY_MS);
     world.attempt(order.home(), Command::ExtendOrder { order, until })
 }
 
 /// Renews an expired reservation twice, or hands it over. At most one successor is accepted.
-pub fn renew(world: &mut World) -> Option<()> {
+pub fn renew(world: &mut dyn Scenario) -> Option<()> {
     let plan = world.plan()?;
     let of_event = |ledger: &Ledger| ledger.expired_reservations_of(plan.event).next().cloned();
-    let expired = world.ledgers().into_iter().find_map(of_event)?;
+    let expired = world.shards.iter().find_map(of_event)?;
     match world.rng.one_in(3) {
         true => hand_over(world, expired.id),
         false => {
@@ -113,7 +92,7 @@ pub fn renew(world: &mut World) -> Option<()> {
 }
 
 /// Corrects and shortens a held order, and may hand it over.
-pub fn end_early(world: &mut World) -> Option<()> {
+pub fn end_early(world: &mut dyn Scenario) -> Option<()> {
     if !world.has_version(version::RESERVATIONS_RENEWED) {
         return None;
     }
@@ -125,7 +104,7 @@ pub fn end_early(world: &mut World) -> Option<()> {
         }
     };
     world.attempt(order.home(), Command::ReportCorrection { order });
-    let until = world.now().plus_ms(world.one_of(&[0, 1_500, 2 * DAY_MS]));
+    let until = world.now.plus_ms(world.rng.one_of(&[0, 1_500, 2 * DAY_MS]));
     world.attempt(order.home(), Command::ShortenOrder { order, until })?;
     match world.rng.one_in(2) {
         true => hand_over(world, order),
@@ -133,7 +112,7 @@ pub fn end_early(world: &mut World) -> Option<()> {
     }
 }
 
-fn hand_over(world: &mut World, order: OrderId) -> Option<()> {
+fn hand_over(world: &mut dyn Scenario, order: OrderId) -> Option<()> {
     let [first, second] = [1, 2].map(|number| Command::HandOverOrder {
         order,
         successor: OrderId(number),

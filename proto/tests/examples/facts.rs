@@ -12,8 +12,8 @@ use ledger::seat_list::SeatList;
 use ledger::seats::TicketOffer;
 use ledger::*;
 
-use super::golden_commands::{BUYER, EVENT};
-use super::golden_journal::postings;
+use super::commands::{BUYER, EVENT};
+use super::journal::postings;
 
 /// In the order of their numbers.
 #[rustfmt::skip] // one change a line

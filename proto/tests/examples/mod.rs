@@ -1,0 +1,9 @@
+//! The values in the golden files.
+
+pub mod archive;
+pub mod commands;
+pub mod exchanges;
+pub mod facts;
+pub mod journal;
+pub mod snapshots;
+pub mod transactions;
