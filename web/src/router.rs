@@ -59,7 +59,12 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
         }
     };
     let pages = Router::new()
-        .merge(pages::routes().merge(organizer::routes()).layer(visitor))
+        .merge(
+            pages::routes()
+                .merge(organizer::routes())
+                .into_router()
+                .layer(visitor),
+        )
         .merge(pages::foreign_forms())
         .route("/poster/{file}", get(poster::poster))
         .route(hall_drawing::ROUTE, get(hall_drawing::picture))

@@ -13,13 +13,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::houses;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{
+    Caller, Failure, Frame, Language, Refusal, Shop, Visitor, private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, ProductionTexts, VoucherTexts};
 
 /// Whether the API still accepts changes of the event.
@@ -35,33 +32,28 @@ pub fn is_changeable(shop: &Shop, event: &EventView) -> bool {
 }
 
 /// The dates of the event's production that the caller may see, the earliest first.
-pub async fn dates(
-    shop: &Shop,
-    caller: &Caller,
-    event: &EventView,
-) -> Result<Vec<EventSummary>, Refusal> {
+pub async fn dates(caller: &Caller, event: &EventView) -> Result<Vec<EventSummary>, Refusal> {
     let query = ListQuery {
         production: Some(event.production_id.clone()),
         ..ListQuery::default()
     };
-    events_of_house(shop, caller, event, query).await
+    events_of_house(caller, event, query).await
 }
 
 /// Matching events of the house that runs `event`, the earliest first.
 pub async fn events_of_house(
-    shop: &Shop,
     caller: &Caller,
     event: &EventView,
     query: ListQuery,
 ) -> Result<Vec<EventSummary>, Refusal> {
-    let caller = houses::caller_at(shop, caller, &event.event_id).await?;
+    let caller = houses::caller_at(caller, &event.event_id).await?;
     let query = ListQuery {
         limit: Some(PRODUCTION_DATES_MAX),
         order: Some("start".to_owned()),
         ..query
     };
     let call = calls::own_events().query(&query);
-    Ok(shop.api.send(&caller, call).await?.events)
+    Ok(caller.send(call).await?.events)
 }
 
 /// Date and time as the text of a link.
@@ -92,8 +84,8 @@ impl DateChoice {
         }
     }
 
-    pub async fn of(shop: &Shop, visitor: &Visitor, event: &EventView) -> Result<Self, Failure> {
-        let is_offered = dates(shop, visitor.person()?, event).await?.len() > 1;
+    pub async fn of(visitor: &Visitor, event: &EventView) -> Result<Self, Failure> {
+        let is_offered = dates(visitor.person()?, event).await?.len() > 1;
         Ok(Self {
             is_offered,
             ..Self::none(visitor.language)
@@ -160,7 +152,6 @@ impl Change {
     /// Sends the change for the event `id`, and answers as [`Self::results`].
     pub async fn apply(
         &self,
-        shop: &Shop,
         visitor: &Visitor,
         id: &str,
         back: &str,
@@ -169,24 +160,23 @@ impl Change {
         let dates = match self {
             Self::Event(request) => {
                 let call = calls::event_change(id, request);
-                shop.api.send(caller, call).await?.dates
+                caller.send(call).await?.dates
             }
             Self::NewVoucher { key, request } => {
                 let call = calls::voucher_create(id, request).key(key);
-                shop.api.send(caller, call).await?.dates
+                caller.send(call).await?.dates
             }
             Self::Voucher { number, request } => {
                 let call = calls::voucher_change(id, &number.to_string(), request);
-                shop.api.send(caller, call).await?.dates
+                caller.send(call).await?.dates
             }
         };
-        Ok(self.results(shop, visitor, id, back, dates))
+        Ok(self.results(visitor, id, back, dates))
     }
 
     /// Leads to the path `back`: directly after a change of one date, and otherwise through the results.
     pub fn results(
         &self,
-        shop: &Shop,
         visitor: &Visitor,
         id: &str,
         back: &str,
@@ -217,7 +207,7 @@ impl Change {
         let is_done = lines.iter().all(|it| it.is_done);
         let repeat = (!is_done).then(|| json!(self).to_string());
         private_html(&ResultsPage {
-            frame: visitor.frame(shop, p.results),
+            frame: visitor.frame(p.results),
             o,
             p,
             id,

@@ -7,7 +7,7 @@ use api_types::questions::Question;
 use services::orders::answers::is_text_answer;
 
 use super::form_state::FormState;
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::{AnswerTexts, HolderTexts};
 
 pub struct AnswerFields {

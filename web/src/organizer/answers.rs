@@ -5,9 +5,6 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use api_types::client::calls;
 use api_types::orders::{AnswersView, TicketAnswers};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{fill, place_name};
@@ -16,13 +13,11 @@ use services::mails::order_name;
 
 use super::answer_fields::AnswerFields;
 use super::form_state::FormState;
-use crate::shop::Shop;
 use crate::shop::event_facts::dated_name;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,
+    private_html_with, redirect,
+};
 use crate::texts::{AnswerTexts, HolderTexts, OrganizerTexts, PageTexts};
 
 #[derive(Template)]
@@ -50,22 +45,19 @@ pub struct AnswersQuery {
 }
 
 impl AnswersPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
-        let view = shop.api.send(caller, calls::order_answers(id)).await?;
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&order.event_id))
-            .await?;
+        let view = caller.send(calls::order_answers(id)).await?;
+        let order = caller.send(calls::order_show(id)).await?;
+        let event = caller.send(calls::event_show(&order.event_id)).await?;
         let questions = [&view.questions[..], &view.order_questions[..]].concat();
         let legends = (1..).zip(&view.tickets);
         let legends = legends.map(|(number, ticket)| legend(language, number, ticket));
         let mut answers = AnswerFields::new(language, &questions, legends.collect());
         let a = AnswerTexts::of(language);
         Ok(Self {
-            frame: visitor.frame(shop, a.title).about(shop, &order.event_id),
+            frame: visitor.frame(a.title).about(&visitor.shop, &order.event_id),
             o: OrganizerTexts::of(language),
             a,
             id: order.order_id,
@@ -82,36 +74,30 @@ impl AnswersPage {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<AnswersQuery>,
-) -> Result<Response, Failure> {
-    let mut page = AnswersPage::read(&shop, &visitor, &id).await?;
+) -> PageResult {
+    let mut page = AnswersPage::read(visitor, &id).await?;
     page.is_saved = query.saved;
     Ok(private_html(&page))
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut page = AnswersPage::read(&shop, &visitor, &id).await?;
+pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let mut page = AnswersPage::read(visitor, &id).await?;
     page.typed = FormState::of(&form);
     let request = page.answers.read(&mut page.typed);
     let mut changed = request.tickets.iter().chain([&request.order]);
     // A form that is sent twice changes nothing, and is no conflict.
     page.has_conflict = changed.any(|it| !it.is_empty()) && form.get("seen") != page.seen;
     if page.has_conflict {
-        return Ok((StatusCode::CONFLICT, private_html(&page)).into_response());
+        return Ok(private_html_with(StatusCode::CONFLICT, &page));
     }
     if page.typed.faults() > 0 {
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+        return Ok(invalid_form(&page));
     }
     let call = calls::order_answers_change(&id, &request);
-    shop.api.send(visitor.person()?, call).await?;
+    visitor.person()?.send(call).await?;
     let path = format!("/organizer/orders/{id}/answers?saved=true");
     Ok(redirect(&path))
 }

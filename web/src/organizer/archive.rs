@@ -3,24 +3,18 @@
 use api_types::client::calls;
 use api_types::events::{ArchiveState, ArchivedQuery, ArchivedSummary};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
 use super::ending::EndingPage;
 use super::events::when;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{
+    Frame, Language, PageResult, Params, Refusal, Visitor, private_html, private_html_with,
+    redirect,
+};
 use crate::texts::{ArchiveTexts, OrganizerTexts};
 
 /// The limit of the API.
@@ -54,11 +48,7 @@ pub struct PageQuery {
     after: String,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(params): Params<PageQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Params(params): Params<PageQuery>) -> PageResult {
     let language = visitor.language;
     let search: String = params.search.chars().take(SEARCH_CHARS_MAX).collect();
     let query = ArchivedQuery {
@@ -67,7 +57,7 @@ pub async fn show(
         search: Some(search.clone()),
     };
     let call = calls::archived_events().query(&query);
-    let list = shop.api.send(visitor.person()?, call).await?;
+    let list = visitor.person()?.send(call).await?;
     let next = |after: String| {
         format!(
             "/organizer/archive?search={}&after={after}",
@@ -78,7 +68,7 @@ pub async fn show(
     let a = ArchiveTexts::of(language);
     let events = list.events.into_iter();
     Ok(private_html(&ArchivePage {
-        frame: visitor.frame(&shop, a.title),
+        frame: visitor.frame(a.title),
         o: OrganizerTexts::of(language),
         a,
         search,
@@ -100,21 +90,16 @@ fn entry(language: Language, event: ArchivedSummary) -> Entry {
 }
 
 /// `action` is `archive` or `restore`.
-pub async fn act(
-    shop: &Shop,
-    visitor: &Visitor,
-    action: &str,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, action: &str, id: &str) -> PageResult {
     let call = match action {
         "archive" => calls::event_archive(id),
         _ => calls::event_restore(id),
     };
-    let answer = shop.api.send(visitor.person()?, call).await;
+    let answer = visitor.person()?.send(call).await;
     if let Some(obstacle) = answer.as_ref().err().and_then(Refusal::archive_obstacle) {
-        let mut page = EndingPage::read(shop, visitor, id).await?;
+        let mut page = EndingPage::read(visitor, id).await?;
         page.obstacle = Some(obstacle);
-        return Ok((StatusCode::CONFLICT, private_html(&page)).into_response());
+        return Ok(private_html_with(StatusCode::CONFLICT, &page));
     }
     let done = match answer?.status {
         ArchiveState::Live => "?done=restored",

@@ -9,8 +9,7 @@ use api_types::problem::{Code, FieldCause};
 use charts::{Cause, Counted, Fault, PointKind, TextField};
 use spreadsheets::ReadError;
 
-use crate::shop::api_client::Refusal;
-use crate::shop::texts::Language;
+use crate::shop::{Language, Refusal};
 
 const NAME_SEATS: &str = "Geben Sie jedem Platz im Zeichenprogramm einen Namen wie seat-A-12, schreiben Sie A12 darauf, oder ergänzen Sie data-row und data-seat";
 const SAVE_AS_UTF_8: &str = "Speichern Sie die Datei als UTF-8 (in Excel: CSV UTF-8)";

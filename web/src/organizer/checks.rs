@@ -5,7 +5,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{fill, price};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::OrganizerTexts;
 
 /// A price below this part of the usual one may lack digits.

@@ -4,9 +4,6 @@ use api_types::client::calls;
 use api_types::office::{ClosingRequest, ClosingView, ClosingsQuery, OpenSum};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill, number, price};
@@ -17,13 +14,11 @@ use super::closing_page::{cash_difference, method_name, summary};
 use super::form_state::FormState;
 use super::pieces::{Piece, add_up, pieces};
 use super::takings::zone;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_file, private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::render::private_file;
+use crate::shop::{
+    Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, invalid_form,
+    private_html, private_html_with, redirect,
+};
 use crate::texts::{ClosingTexts, OrganizerTexts};
 
 const LINES: usize = 50;
@@ -101,7 +96,7 @@ impl ClosingsPage {
         pieces.any(|piece| self.typed.has_any(&[&piece.field]))
     }
 
-    async fn read(shop: &Shop, visitor: &Visitor, query: &PageQuery) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, query: &PageQuery) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let c = ClosingTexts::of(language);
         let page = ClosingsQuery {
@@ -109,11 +104,8 @@ impl ClosingsPage {
             limit: Some(LINES),
             format: None,
         };
-        let mut list = shop
-            .api
-            .send(caller, calls::closings_list().query(&page))
-            .await?;
-        let zone = zone(shop, caller).await?;
+        let mut list = caller.send(calls::closings_list().query(&page)).await?;
+        let zone = zone(caller).await?;
         let mut wanted = list.open.iter();
         let wanted = wanted.position(|till| till.currency == query.currency);
         if list.open.is_empty() {
@@ -132,7 +124,7 @@ impl ClosingsPage {
         let is_full = list.closings.len() == LINES;
         let since = till.since.as_deref().and_then(text::parse_time);
         Ok(Self {
-            frame: visitor.frame(shop, c.title),
+            frame: visitor.frame(c.title),
             o: OrganizerTexts::of(language),
             c,
             sums: till
@@ -151,7 +143,7 @@ impl ClosingsPage {
             cash,
             compared: String::new(),
             seen: till.seen,
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
             message: "",
             older: if is_full && last > 1 { last } else { 0 },
             closings: list
@@ -189,27 +181,19 @@ impl Line {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = ClosingsPage::read(&shop, &visitor, &query).await?;
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let page = ClosingsPage::read(visitor, &query).await?;
     Ok(private_html(&page))
 }
 
-pub async fn close(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
     let currency = form.get("currency").to_owned();
     let (mut typed, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));
     // Enter compares, and adds up notes and coins first if their sum is missing.
     let is_piece = |field: &str| field.starts_with("piece-") && !typed.text(field).is_empty();
     let lacks_sum = typed.text("counted").is_empty() && typed.fields().any(is_piece);
     if form.get("action") == "count" || (form.get("action") == "compare" && lacks_sum) {
-        return count(&shop, &visitor, typed, currency).await;
+        return count(visitor, typed, currency).await;
     }
     let mut amount = |field: &str, is_needed: bool| {
         let value = typed.text(field);
@@ -237,7 +221,7 @@ pub async fn close(
             seen: Some(form.get("seen").to_owned()),
         };
         let call = calls::till_close(&request).key(form.get("key"));
-        match shop.api.send(visitor.person()?, call).await {
+        match visitor.person()?.send(call).await {
             Ok(closing) => {
                 let page = format!("/organizer/closings/{}", closing.number);
                 return Ok(redirect(&page));
@@ -249,23 +233,18 @@ pub async fn close(
         currency,
         before: String::new(),
     };
-    let mut page = ClosingsPage::read(&shop, &visitor, &query).await?;
+    let mut page = ClosingsPage::read(visitor, &query).await?;
     page.typed = typed;
     page.message = message;
     if let (true, Some(opening), Some(counted)) = (is_compared, opening, counted) {
         page.compare(visitor.language, i128::from(counted) - i128::from(opening));
         return Ok(private_html(&page));
     }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }
 
 /// Fills in the sum of notes and coins, and closes nothing.
-async fn count(
-    shop: &Shop,
-    visitor: &Visitor,
-    mut typed: FormState,
-    currency: String,
-) -> Result<Response, Failure> {
+async fn count(visitor: &Visitor, mut typed: FormState, currency: String) -> PageResult {
     let sum = add_up(&mut typed, ClosingTexts::of(visitor.language).no_count);
     let status = match typed.faults() {
         0 => {
@@ -278,9 +257,9 @@ async fn count(
         currency,
         before: String::new(),
     };
-    let mut page = ClosingsPage::read(shop, visitor, &query).await?;
+    let mut page = ClosingsPage::read(visitor, &query).await?;
     page.typed = typed;
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }
 
 /// What the page says about a refusal, if it is not about a field.
@@ -304,15 +283,11 @@ fn explain(
 }
 
 /// All closings for spreadsheets.
-pub async fn file(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<FileQuery>,
-) -> Result<Response, Failure> {
+pub async fn file(visitor: &Visitor, Params(query): Params<FileQuery>) -> PageResult {
     let call = calls::closings_list().query(&ClosingsQuery {
         format: Some(query.format),
         ..ClosingsQuery::default()
     });
-    let file = shop.api.open(visitor.person()?, call.request()).await?;
+    let file = visitor.person()?.open(call.request()).await?;
     Ok(private_file(file))
 }

@@ -3,20 +3,13 @@
 use api_types::client::calls;
 use api_types::office::{ClosingSum, ClosingView, ClosingsQuery};
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::Response;
+use axum::extract::Path;
 use catalogue::text;
 use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 
 use super::takings::zone;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, Language, PageResult, Params, Visitor, private_html};
 use crate::texts::{ClosingTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -110,24 +103,23 @@ impl Line {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Path(number): Path<u32>,
     Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let (caller, language) = (visitor.person()?, visitor.language);
     let call = calls::closings_list().query(&ClosingsQuery {
         before: Some(number.saturating_add(1)),
         limit: Some(1),
         format: None,
     });
-    let mut closings = shop.api.send(caller, call).await?.closings.into_iter();
+    let mut closings = caller.send(call).await?.closings.into_iter();
     let closing = closings.next().filter(|closing| closing.number == number);
     let closing = closing.ok_or(Failure::NotFound)?;
-    let zone = zone(&shop, caller).await?;
+    let zone = zone(caller).await?;
     let c = ClosingTexts::of(language);
     let title = fill(c.number, &[&number.to_string()]);
-    let (frame, is_printed) = (visitor.frame(&shop, &title), !query.print.is_empty());
+    let (frame, is_printed) = (visitor.frame(&title), !query.print.is_empty());
     Ok(private_html(&ClosingPage {
         frame: match is_printed {
             true => frame.with_script("print.js"),

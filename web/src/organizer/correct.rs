@@ -10,11 +10,7 @@ use api_types::events::{
 };
 use api_types::office::BlockingRequest;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use jiff::tz::TimeZone;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::format::{fill, number, ticket_price};
@@ -25,14 +21,12 @@ use super::form_state::FormState;
 use super::limits::count;
 use super::times::{from_field, to_field};
 use super::{amounts, held_back, ticket_types};
-use crate::shop::Shop;
 use crate::shop::categories::{letter, zones};
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{CorrectTexts, OrganizerTexts};
 
 const PER_ORDER_MAX: u64 = 64;
@@ -80,25 +74,22 @@ struct CurrentEvent {
 }
 
 impl CurrentEvent {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        require_own(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
-        let map: SeatMap = shop
-            .api
-            .send(caller, calls::seats(id).answered_with())
-            .await?;
+        require_own(caller, id).await?;
+        let event = caller.send(calls::event_show(id)).await?;
+        let map: SeatMap = caller.send(calls::seats(id).answered_with()).await?;
         let blocked = map
             .sections
             .iter()
             .flat_map(|section| section.blocked_seats());
         let blocked: BTreeSet<String> = blocked.collect();
-        let hall = shop.hall(&event);
+        let hall = visitor.shop.hall(&event);
         let held_back = hall
             .as_ref()
             .map(|loaded| held_back::of_ids(&loaded.hall, &blocked));
         Ok(Self {
-            dates: DateChoice::of(shop, visitor, &event).await?,
+            dates: DateChoice::of(visitor, &event).await?,
             event,
 
             held_back: held_back.unwrap_or_default(),
@@ -170,37 +161,25 @@ impl CurrentEvent {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let current = CurrentEvent::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let current = CurrentEvent::read(visitor, &id).await?;
     let typed = current.typed();
-    Ok(private_html(&CorrectPage::new(
-        &shop, &visitor, &current, typed,
-    )))
+    Ok(private_html(&CorrectPage::new(visitor, &current, typed)))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let current = CurrentEvent::read(&shop, &visitor, &id).await?;
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let current = CurrentEvent::read(visitor, &id).await?;
     let mut typed = FormState::of(&form);
     let language = visitor.language;
     let (o, c) = (OrganizerTexts::of(language), CorrectTexts::of(language));
-    let difference = Difference::read(&shop, o, c, language, &current, &mut typed);
-    let mut page = CorrectPage::new(&shop, &visitor, &current, typed);
+    let difference = Difference::read(&visitor.shop, o, c, language, &current, &mut typed);
+    let mut page = CorrectPage::new(visitor, &current, typed);
     if page.typed.faults() > 0 {
-        let status = StatusCode::UNPROCESSABLE_ENTITY;
-        return Ok((status, private_html(&page)).into_response());
+        return Ok(invalid_form(&page));
     }
     let is_same_version = form.get("version") == current.event.version.to_string();
     if form.get("action") == "apply" && is_same_version {
-        return difference.apply(&shop, &visitor, &id).await;
+        return difference.apply(visitor, &id).await;
     }
     page.changes = difference.words;
     page.message = match page.changes.is_empty() {
@@ -279,14 +258,14 @@ impl Difference {
         difference
     }
 
-    async fn apply(self, shop: &Shop, visitor: &Visitor, id: &str) -> Result<Response, Failure> {
+    async fn apply(self, visitor: &Visitor, id: &str) -> PageResult {
         let caller = visitor.person()?;
         let back = format!("/organizer/events/{id}/live?done=saved");
         let response = if self.request.corrections().is_empty() {
             redirect(&back)
         } else {
             let change = Change::Event(Box::new(self.request));
-            change.apply(shop, visitor, id, &back).await?
+            change.apply(visitor, id, &back).await?
         };
         let blocks = self
             .blocked
@@ -299,7 +278,7 @@ impl Difference {
         let parts: Vec<_> = blocks.chain(releases).collect();
         for (block, release) in parts {
             let call = calls::seats_change(id, &BlockingRequest { block, release });
-            shop.api.send(caller, call).await?;
+            caller.send(call).await?;
         }
         Ok(response)
     }
@@ -394,7 +373,7 @@ impl Difference {
 }
 
 impl CorrectPage {
-    fn new(shop: &Shop, visitor: &Visitor, current: &CurrentEvent, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, current: &CurrentEvent, typed: FormState) -> Self {
         let language = visitor.language;
         let c = CorrectTexts::of(language);
         let event = &current.event;
@@ -423,7 +402,7 @@ impl CorrectPage {
             }
         };
         Self {
-            frame: visitor.frame(shop, c.title),
+            frame: visitor.frame(c.title),
             o: OrganizerTexts::of(language),
             c,
             id: event.event_id.clone(),

@@ -5,11 +5,9 @@ use api_types::drafts::{DraftView, NewDraft, SavedDraft};
 use api_types::problem::Code;
 use serde_json::{Map, Value};
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::event_time;
-use crate::shop::texts::Language;
 use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{Caller, Language, Refusal};
 
 /// Attempts to change a draft that others change.
 const ATTEMPTS_MAX: usize = 4;
@@ -25,13 +23,12 @@ pub struct Draft {
 }
 
 impl Draft {
-    pub async fn read(shop: &Shop, caller: &Caller, id: &str) -> Result<Self, Refusal> {
-        let view = shop.api.send(caller, calls::draft_show(id));
+    pub async fn read(caller: &Caller, id: &str) -> Result<Self, Refusal> {
+        let view = caller.send(calls::draft_show(id));
         view.await.map(Self::of)
     }
 
     pub async fn create(
-        shop: &Shop,
         caller: &Caller,
         key: &str,
         event: &Map<String, Value>,
@@ -42,29 +39,28 @@ impl Draft {
             starts_at: None,
             opens_at: None,
         });
-        shop.api.send(caller, call.key(key)).await.map(Self::of)
+        caller.send(call.key(key)).await.map(Self::of)
     }
 
     /// Saves the fields, unless another request has done so since `revision`.
-    pub async fn save(&self, shop: &Shop, caller: &Caller, revision: u64) -> Result<Self, Refusal> {
+    pub async fn save(&self, caller: &Caller, revision: u64) -> Result<Self, Refusal> {
         let event = self.event.clone().into();
         let call = calls::draft_save(&self.id, &SavedDraft { revision, event });
-        shop.api.send(caller, call).await.map(Self::of)
+        caller.send(call).await.map(Self::of)
     }
 
     /// Changes fields of the event, whatever else is changed in the draft meanwhile.
     pub async fn change(
         mut self,
-        shop: &Shop,
         caller: &Caller,
         edit: impl Fn(&mut Map<String, Value>),
     ) -> Result<Self, Refusal> {
         let mut attempt = 1;
         loop {
             edit(&mut self.event);
-            match self.save(shop, caller, self.revision).await {
+            match self.save(caller, self.revision).await {
                 Err(refusal) if refusal.is(Code::DRAFT_CHANGED) && attempt < ATTEMPTS_MAX => {
-                    self = Self::read(shop, caller, &self.id).await?;
+                    self = Self::read(caller, &self.id).await?;
                 }
                 saved => return saved,
             }

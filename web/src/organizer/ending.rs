@@ -3,18 +3,11 @@
 use api_types::client::calls;
 use api_types::events::{ArchiveObstacle, ArchiveState, SaleState};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::{text, version};
 
 use super::event::require_own;
 use super::{events, sale};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, Id, PageResult, Visitor, private_html};
 use crate::texts::{ArchiveTexts, NavigationTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -35,30 +28,26 @@ pub struct EndingPage {
     concerned: Vec<String>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    Ok(private_html(&EndingPage::read(&shop, &visitor, &id).await?))
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    Ok(private_html(&EndingPage::read(visitor, &id).await?))
 }
 
 impl EndingPage {
-    pub async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    pub async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
-        let orders = require_own(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
-        let archive = shop.api.send(caller, calls::event_archive_show(id)).await?;
+        let orders = require_own(caller, id).await?;
+        let event = caller.send(calls::event_show(id)).await?;
+        let archive = caller.send(calls::event_archive_show(id)).await?;
         let starts_at = event.about.starts_at.as_deref().and_then(text::parse_time);
         let is_finished = match event.sale() {
             SaleState::Cancelled => true,
-            SaleState::Closed => starts_at.is_none_or(|at| at <= shop.now()),
+            SaleState::Closed => starts_at.is_none_or(|at| at <= visitor.shop.now()),
             _ => false,
         };
-        let has_archive = shop.state.backend.version() >= version::ARCHIVE;
+        let has_archive = visitor.shop.state.backend.version() >= version::ARCHIVE;
         let is_live = archive.status == ArchiveState::Live;
         let title = NavigationTexts::of(language).end;
-        let frame = visitor.frame(shop, title);
+        let frame = visitor.frame(title);
         let may_sell = frame.may("sale");
         Ok(Self {
             frame,

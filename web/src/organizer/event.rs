@@ -6,10 +6,7 @@ use api_types::client::calls;
 use api_types::events::{About, ChangeRequest, EventView, RefundsAnswer};
 use api_types::problem::{Code, FieldCause};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Redirect, Response};
-use http::StatusCode;
+use axum::response::{IntoResponse, Redirect};
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -19,12 +16,10 @@ use super::facts::{self, require};
 use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::{archive, sale, series};
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 
 #[derive(Template)]
@@ -40,20 +35,8 @@ struct EventPage {
     message: &'static str,
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct PageQuery {
-    /// What was done before: `saved` or `announced`.
-    done: String,
-}
-
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = EventPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) -> PageResult {
+    let page = EventPage::read(visitor, &id).await?;
     if !page.may_sell || page.frame.is_archived {
         return Ok(redirect(&format!("/organizer/events/{id}/live")));
     }
@@ -65,37 +48,25 @@ pub async fn show(
     Ok(private_html(&EventPage { message, ..page }))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
-        "open" | "pause" | "resume" | "close" | "cancel" => {
-            sale::act(&shop, &visitor, &form, &id).await
-        }
-        action @ ("archive" | "restore") => archive::act(&shop, &visitor, action, &id).await,
+        "open" | "pause" | "resume" | "close" | "cancel" => sale::act(visitor, &form, &id).await,
+        action @ ("archive" | "restore") => archive::act(visitor, action, &id).await,
         // The browser repeats the form there.
         "rate" => Ok(Redirect::temporary(&format!("/organizer/events/{id}/live")).into_response()),
-        "copy" | "more_dates" | "publish_copies" => series::copy(&shop, &visitor, &form, &id).await,
-        "change" => change(&shop, &visitor, &form, &id).await,
+        "copy" | "more_dates" | "publish_copies" => series::copy(visitor, &form, &id).await,
+        "change" => change(visitor, &form, &id).await,
         _ => Err(Failure::BadForm),
     }
 }
 
 /// Changes what people read about the event.
-async fn change(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
     let mut typed = FormState::of(form);
-    let before = shop.api.send(caller, calls::event_show(id)).await?;
-    let about = edited(o, &mut typed, &before, shop.now());
+    let before = caller.send(calls::event_show(id)).await?;
+    let about = edited(o, &mut typed, &before, visitor.shop.now());
     require(o, &mut typed, &["name", "venue"]);
     if typed.faults() == 0 {
         let about = About::deserialize(Value::Object(about)).map_err(|error| {
@@ -109,11 +80,7 @@ async fn change(
             all_dates: is_all(form.get("dates")),
             ..ChangeRequest::default()
         };
-        match shop
-            .api
-            .send(caller, calls::event_change(id, &change))
-            .await
-        {
+        match caller.send(calls::event_change(id, &change)).await {
             Err(refusal) if refusal.text("field") == Some("about.changing_codes") => {
                 typed.refuse("changing_codes", o.codes_printed);
             }
@@ -137,13 +104,12 @@ async fn change(
                 };
                 let back = format!("/organizer/events/{id}?done={done}");
                 let change = Change::Event(Box::new(change));
-                return Ok(change.results(shop, visitor, id, &back, changed.dates));
+                return Ok(change.results(visitor, id, &back, changed.dates));
             }
         }
     }
-    let page = EventPage::read(shop, visitor, id).await?;
-    let page = private_html(&EventPage { typed, ..page });
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response())
+    let page = EventPage::read(visitor, id).await?;
+    Ok(invalid_form(&EventPage { typed, ..page }))
 }
 
 fn shown_form(event: &EventView) -> FormState {
@@ -188,8 +154,8 @@ fn is_of_one_door(field: &str) -> bool {
 
 /// # Errors
 /// The event belongs to another organizer.
-pub async fn require_own(shop: &Shop, caller: &Caller, id: &str) -> Result<RefundsAnswer, Failure> {
-    match shop.api.send(caller, calls::event_refunds(id)).await {
+pub async fn require_own(caller: &Caller, id: &str) -> Result<RefundsAnswer, Failure> {
+    match caller.send(calls::event_refunds(id)).await {
         Ok(orders) => Ok(orders),
         Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
         Err(refusal) => Err(refusal.into()),
@@ -197,19 +163,19 @@ pub async fn require_own(shop: &Shop, caller: &Caller, id: &str) -> Result<Refun
 }
 
 impl EventPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        require_own(shop, caller, id).await?;
-        let house = of_event(shop, caller, id).await?;
+        require_own(caller, id).await?;
+        let house = of_event(caller, id).await?;
         let may_sell = may(&house, "sale");
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         let o = OrganizerTexts::of(visitor.language);
         Ok(Self {
-            dates: DateChoice::of(shop, visitor, &event).await?,
-            frame: visitor.frame(shop, o.what),
+            dates: DateChoice::of(visitor, &event).await?,
+            frame: visitor.frame(o.what),
             o,
             may_sell,
-            is_changeable: is_changeable(shop, &event),
+            is_changeable: is_changeable(&visitor.shop, &event),
             typed: shown_form(&event),
             message: "",
         })

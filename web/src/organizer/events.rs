@@ -5,9 +5,6 @@ use api_types::drafts::DraftSummary;
 use api_types::events::{CountsView, EventSummary, ListQuery, SaleState};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::{text, version};
 use http::{HeaderMap, StatusCode, header};
 use ledger::Timestamp;
@@ -16,15 +13,13 @@ use serde::Deserialize;
 
 use super::houses::{self, Choice, may};
 use super::snippet::Snippet;
-use crate::shop::Shop;
 use crate::shop::format::{Show, Time, number};
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
 use crate::shop::pages::account::{end_other, signed_out};
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
+use crate::shop::visitor::HOUSE_HEADER;
 use crate::shop::visitor::session::{self, Area, Session};
-use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Language, PageResult, Params, Visitor, private_html, private_html_with,
+};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -115,29 +110,29 @@ pub struct EventsQuery {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Params(params): Params<EventsQuery>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
+) -> PageResult {
+    let shop = &visitor.shop;
     let caller = match visitor.person() {
-        Err(Failure::SignIn { .. }) => return no_session(&shop, &visitor, &headers).await,
+        Err(Failure::SignIn { .. }) => return no_session(visitor, &headers).await,
         session => session?,
     };
-    let house = match houses::own(&shop, caller).await {
+    let house = match houses::own(caller).await {
         Ok(house) => house,
         // Somebody has removed the visitor from the chosen house.
         Err(refusal) if refusal.is(Code::HOUSE_UNKNOWN) && visitor.has_house() => {
-            return Ok(houses::chosen(&shop, ""));
+            return Ok(houses::chosen(shop, ""));
         }
         Err(refusal) if refusal.is(Code::HOUSE_UNKNOWN) => {
-            return no_session(&shop, &visitor, &headers).await;
+            return no_session(visitor, &headers).await;
         }
         Err(refusal) => return Err(refusal.into()),
     };
     let language = visitor.language;
     let o = OrganizerTexts::of(language);
-    let houses = houses::choices(&visitor, &house);
+    let houses = houses::choices(visitor, &house);
     let of_house = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
     // Somebody with one house sees all of their events, as before there were houses.
     let caller = if houses.is_empty() { caller } else { &of_house };
@@ -146,12 +141,12 @@ pub async fn show(
         after: Some(params.after.clone()).filter(|after| !after.is_empty()),
         ..ListQuery::default()
     };
-    let list = shop.api.send(caller, calls::own_events().query(&query));
+    let list = caller.send(calls::own_events().query(&query));
     let list = list.await?;
     let is_ready = shop.state.backend.version() >= version::DRAFTS;
     let can_write = is_ready && may(&house, "sale") && !house.limited;
     let drafts = match can_write && params.after.is_empty() {
-        true => shop.api.send(caller, calls::drafts_list()).await?.drafts,
+        true => caller.send(calls::drafts_list()).await?.drafts,
         false => Vec::new(),
     };
     let created = [
@@ -163,13 +158,13 @@ pub async fn show(
         messages: created
             .map(|(words, count)| fill(words, &[&number(language, count)]))
             .collect(),
-        frame: visitor.frame(&shop, o.events).with_script("copy.js"),
+        frame: visitor.frame(o.events).with_script("copy.js"),
         o,
         snippet: list
             .events
             .first()
             .filter(|_| may(&house, "sale"))
-            .map(|event| Snippet::of_events(&shop, language, &event.organizer)),
+            .map(|event| Snippet::of_events(shop, language, &event.organizer)),
         drafts: drafts
             .iter()
             .map(|draft| of_draft(language, draft))
@@ -188,54 +183,38 @@ pub async fn show(
 }
 
 /// Chooses a house, or signs out, in the shop as well.
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {
     match form.get("action") {
-        "house" => return houses::choose(&shop, &visitor, &form).await,
+        "house" => return houses::choose(visitor, &form).await,
         "sign_out" => {}
         _ => return Err(Failure::BadForm),
     }
-    shop.api.send(visitor.person()?, calls::sign_out()).await?;
-    end_other(&shop, &visitor, &headers, Area::Shop).await?;
-    Ok(signed_out(&shop))
+    visitor.person()?.send(calls::sign_out()).await?;
+    end_other(visitor, &headers, Area::Shop).await?;
+    Ok(signed_out(&visitor.shop))
 }
 
 /// For visitors without an organizer's session: those who could have one sign in, and others learn what is missing.
-async fn no_session(
-    shop: &Shop,
-    visitor: &Visitor,
-    headers: &HeaderMap,
-) -> Result<Response, Failure> {
-    let (cookies, now) = (shop.cookies(), shop.now());
-    let buyer = session::read(
-        &shop.api,
-        cookies,
-        visitor.caller(),
-        headers,
-        now,
-        Area::Shop,
-    );
+async fn no_session(visitor: &Visitor, headers: &HeaderMap) -> PageResult {
+    let (cookies, now) = (visitor.shop.cookies(), visitor.shop.now());
+    let buyer = session::read(cookies, visitor.caller(), headers, now, Area::Shop);
     let (token, renewed) = match buyer.await {
         (Session::SignedIn { token }, renewed) => (token, renewed),
         (Session::SignedOut, _) => return Err(Failure::SignIn { back: None }),
         (Session::Unavailable(refusal), _) => return Err(refusal.into()),
     };
     let buyer = visitor.caller().with_token(&token);
-    let person = shop.api.send(&buyer, calls::me_show()).await?;
+    let person = buyer.send(calls::me_show()).await?;
     if person.is_organizer() {
         return Err(Failure::SignIn { back: None });
     }
     let o = OrganizerTexts::of(visitor.language);
     let page = NoRolePage {
-        frame: visitor.frame(shop, o.only_organizers),
+        frame: visitor.frame(o.only_organizers),
         o,
         email: person.email,
     };
-    let mut response = (StatusCode::FORBIDDEN, private_html(&page)).into_response();
+    let mut response = private_html_with(StatusCode::FORBIDDEN, &page);
     for cookie in renewed {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }

@@ -4,11 +4,8 @@ use api_types::client::calls;
 use api_types::events::{EventView, ListQuery};
 use api_types::orders::OrderState;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
-use http::StatusCode;
 use ledger::Timestamp;
 use locale::format::fill;
 use serde::Deserialize;
@@ -16,12 +13,10 @@ use serde::Deserialize;
 use super::form_state::FormState;
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
-use crate::shop::Shop;
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
+};
 use crate::texts::{ExchangeTexts, MoveTexts, OrganizerTexts};
 
 /// How long after its start a date is still listed, for customers who have come on the wrong day.
@@ -61,20 +56,12 @@ pub struct PageQuery {
 
 impl ExchangePage {
     /// The form with the present date and types. `None` if one of the tickets is no longer valid.
-    async fn read(
-        shop: &Shop,
-        visitor: &Visitor,
-        id: &str,
-        query: &PageQuery,
-    ) -> Result<Option<Self>, Failure> {
+    async fn read(visitor: &Visitor, id: &str, query: &PageQuery) -> Result<Option<Self>, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
-        let line = find_one(shop, visitor, id).await?;
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&order.event_id))
-            .await?;
-        let all = order_tickets::read(shop, visitor, &order, &event).await?;
+        let line = find_one(visitor, id).await?;
+        let order = caller.send(calls::order_show(id)).await?;
+        let event = caller.send(calls::event_show(&order.event_id)).await?;
+        let all = order_tickets::read(visitor, &order, &event).await?;
         let (mut tickets, mut typed) = (Vec::new(), FormState::default());
         typed.set("event", order.event_id.clone());
         for (ticket, seat) in all.into_iter().zip(order.seat_of_each_ticket()) {
@@ -91,14 +78,14 @@ impl ExchangePage {
         }
         let x = ExchangeTexts::of(language);
         Ok(Some(Self {
-            frame: visitor.frame(shop, x.title).about(shop, &order.event_id),
+            frame: visitor.frame(x.title).about(&visitor.shop, &order.event_id),
             o: OrganizerTexts::of(language),
             x,
             back: MoveTexts::of(language).back,
             id: id.to_owned(),
             line,
             tickets,
-            dates: dates(shop, visitor, &event).await?,
+            dates: dates(visitor, &event).await?,
             event,
             typed,
         }))
@@ -161,21 +148,19 @@ fn type_field(ticket: usize) -> String {
     format!("type-{ticket}")
 }
 
-async fn dates(
-    shop: &Shop,
-    visitor: &Visitor,
-    event: &EventView,
-) -> Result<Vec<(String, String)>, Failure> {
+async fn dates(visitor: &Visitor, event: &EventView) -> Result<Vec<(String, String)>, Failure> {
     let query = ListQuery {
         production: Some(event.production_id.clone()),
-        from: Some(text::time(Timestamp(shop.now().0.saturating_sub(LATE_MS)))),
+        from: Some(text::time(Timestamp(
+            visitor.shop.now().0.saturating_sub(LATE_MS),
+        ))),
         order: Some("start".to_owned()),
         limit: Some(DATES_MAX),
         ..ListQuery::default()
     };
-    let mut others = shop
-        .api
-        .send(visitor.person()?, calls::own_events().query(&query))
+    let mut others = visitor
+        .person()?
+        .send(calls::own_events().query(&query))
         .await?
         .events;
     others.retain(|it| {
@@ -206,39 +191,30 @@ fn order_changed(id: &str) -> Response {
     redirect(&format!("/organizer/orders/{id}?done=changed"))
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = ExchangePage::read(&shop, &visitor, &id, &query).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let page = ExchangePage::read(visitor, &id, &query).await?;
     Ok(page.map_or_else(|| order_changed(&id), |page| private_html(&page)))
 }
 
 pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
+    visitor: &Visitor,
+    form: Form,
     Id(id): Id,
     Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let Some(mut page) = ExchangePage::read(&shop, &visitor, &id, &query).await? else {
+) -> PageResult {
+    let Some(mut page) = ExchangePage::read(visitor, &id, &query).await? else {
         return Ok(order_changed(&id));
     };
     let present = std::mem::replace(&mut page.typed, FormState::of(&form));
     let event = form.get("event");
     if page.dates.iter().any(|(known, _)| known == event) {
-        page.event = shop
-            .api
-            .send(visitor.person()?, calls::event_show(event))
-            .await?;
+        page.event = visitor.person()?.send(calls::event_show(event)).await?;
     } else {
         page.typed.refuse("event", page.x.no_date);
     }
     let types = page.type_numbers(&present).join(",");
     if page.typed.faults() > 0 {
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+        return Ok(invalid_form(&page));
     }
     let path = page.path("move");
     Ok(redirect(&format!(

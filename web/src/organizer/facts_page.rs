@@ -5,11 +5,8 @@ use api_types::events::{EventSummary, ListQuery};
 use api_types::halls::ChartSummary;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
-use http::StatusCode;
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -18,13 +15,10 @@ use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
 use super::form_state::FormState;
 use super::times::to_field;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor,
+    form_status, private_html_with, redirect,
+};
 use crate::texts::OrganizerTexts;
 
 /// Halls to choose from.
@@ -60,37 +54,29 @@ pub struct NewDraftQuery {
     hall: String,
 }
 
-pub async fn begin(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<NewDraftQuery>,
-) -> Result<Response, Failure> {
+pub async fn begin(visitor: &Visitor, Params(query): Params<NewDraftQuery>) -> PageResult {
     let caller = visitor.person()?;
     let mut typed = FormState::default();
     typed.set("hall", query.hall);
     // Most houses stay where they are.
-    if let Some(latest) = latest_event(&shop, caller).await? {
+    if let Some(latest) = latest_event(caller).await? {
         typed.set("venue", latest.venue);
         typed.set("town", latest.town.unwrap_or_default());
         typed.set("zone", latest.time_zone.unwrap_or_default());
     }
-    FactsPage::new(&shop, &visitor, typed).await.map(answer)
+    FactsPage::new(visitor, typed).await.map(answer)
 }
 
-pub async fn create(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn create(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
     let mut typed = FormState::of(&form);
     let mut event = Map::new();
-    read(&shop, visitor.language, &mut typed, &mut event);
-    let page = |typed| FactsPage::new(&shop, &visitor, typed);
+    read(&visitor.shop, visitor.language, &mut typed, &mut event);
+    let page = |typed| FactsPage::new(visitor, typed);
     if typed.faults() > 0 {
         return page(typed).await.map(answer);
     }
-    match Draft::create(&shop, caller, form.get("key"), &event).await {
+    match Draft::create(caller, form.get("key"), &event).await {
         Ok(draft) => Ok(go_on(&draft, form.get("action"))),
         Err(refusal) if refusal.is(Code::DRAFTS_MAX) => {
             let page = page(typed).await?;
@@ -101,62 +87,58 @@ pub async fn create(
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let draft = Draft::read(visitor.person()?, &id).await?;
     let mut typed = FormState::default();
     let (none, about) = (Map::new(), draft.about());
     let about = about.unwrap_or(&none);
     facts::show(&mut typed, draft.text("name"), draft.text("venue"), about);
     let opens_at = text::parse_time(draft.text("opens_at"));
-    if opens_at.is_some_and(|at| at > shop.now()) {
+    if opens_at.is_some_and(|at| at > visitor.shop.now()) {
         let shown = to_field(Some(draft.text("opens_at")), text_in(about, "time_zone"));
         typed.set("opens", shown);
     }
     typed.set("hall", draft.text("chart"));
     let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
     typed.set("queue", if has_queue { "lot" } else { "" });
-    let page = FactsPage::new(&shop, &visitor, typed).await?;
+    let page = FactsPage::new(visitor, typed).await?;
     Ok(answer(page.of(&draft)))
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     if form.get("action") == "delete" {
         if form.get("sure") != "1" {
             return Err(Failure::BadForm);
         }
-        match shop.api.send(caller, calls::draft_delete(&id)).await {
+        match caller.send(calls::draft_delete(&id)).await {
             Err(refusal) if !refusal.is(Code::DRAFT_UNKNOWN) => return Err(refusal.into()),
             // It was deleted before, for example by the same button.
             Ok(()) | Err(_) => return Ok(redirect("/organizer")),
         }
     }
-    let mut draft = Draft::read(&shop, caller, &id).await?;
+    let mut draft = Draft::read(caller, &id).await?;
     let mut typed = FormState::of(&form);
-    let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let revision = form.parse("revision")?;
     if typed.text("name") != draft.text("name").trim() {
         // A copy with another title is another show.
         draft.event.remove("date_of");
     }
-    read(&shop, visitor.language, &mut typed, &mut draft.event);
+    read(
+        &visitor.shop,
+        visitor.language,
+        &mut typed,
+        &mut draft.event,
+    );
     let mut is_conflict = false;
     if typed.faults() == 0 {
-        match draft.save(&shop, caller, revision).await {
+        match draft.save(caller, revision).await {
             Ok(draft) => return Ok(go_on(&draft, form.get("action"))),
             Err(refusal) if refusal.is(Code::DRAFT_CHANGED) => is_conflict = true,
             Err(refusal) => return Err(refusal.into()),
         }
     }
-    let page = FactsPage::new(&shop, &visitor, typed).await?.of(&draft);
+    let page = FactsPage::new(visitor, typed).await?.of(&draft);
     Ok(answer(FactsPage {
         is_conflict,
         // Whoever reads that there is another version can replace it.
@@ -166,13 +148,9 @@ pub async fn save(
 }
 
 impl FactsPage {
-    async fn new(shop: &Shop, visitor: &Visitor, mut typed: FormState) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, mut typed: FormState) -> Result<Self, Failure> {
         let o = OrganizerTexts::of(visitor.language);
-        let mut halls = shop
-            .api
-            .send(visitor.person()?, calls::charts_list())
-            .await?
-            .charts;
+        let mut halls = visitor.person()?.send(calls::charts_list()).await?.charts;
         let chosen = typed.get("hall").to_owned();
         let is_gone = !chosen.is_empty() && halls.iter().all(|hall| hall.chart_id != chosen);
         if is_gone {
@@ -186,12 +164,12 @@ impl FactsPage {
         let zones = jiff::tz::db().available().map(|zone| zone.to_string());
         let zones = zones.filter(|zone| zone.contains('/') && !zone.starts_with("Etc/"));
         Ok(Self {
-            frame: visitor.frame(shop, o.new_event).with_script("organizer.js"),
+            frame: visitor.frame(o.new_event).with_script("organizer.js"),
             o,
             typed,
             draft: None,
             revision: 0,
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
             picture: String::new(),
             halls,
             has_more_halls,
@@ -215,11 +193,9 @@ impl FactsPage {
 }
 
 fn answer(page: FactsPage) -> Response {
-    let status = match page.typed.faults() > 0 || page.is_conflict || !page.message.is_empty() {
-        true => StatusCode::UNPROCESSABLE_ENTITY,
-        false => StatusCode::OK,
-    };
-    (status, private_html(&page)).into_response()
+    let status =
+        form_status(page.typed.faults() > 0 || page.is_conflict || !page.message.is_empty());
+    private_html_with(status, &page)
 }
 
 fn go_on(draft: &Draft, action: &str) -> Response {
@@ -266,14 +242,11 @@ fn read(shop: &Shop, language: Language, typed: &mut FormState, event: &mut Map<
 }
 
 /// The last of the organizer's events in the order of their start.
-async fn latest_event(shop: &Shop, caller: &Caller) -> Result<Option<EventSummary>, Refusal> {
+async fn latest_event(caller: &Caller) -> Result<Option<EventSummary>, Refusal> {
     let query = ListQuery {
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
-    let mut list = shop
-        .api
-        .send(caller, calls::own_events().query(&query))
-        .await?;
+    let mut list = caller.send(calls::own_events().query(&query)).await?;
     Ok(list.events.pop())
 }

@@ -7,8 +7,7 @@ use axum::extract::Request;
 use bytes::Bytes;
 use http::header;
 
-use crate::shop::Shop;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Visitor};
 
 /// What a form may have beside its file.
 const FIELDS_BYTES_MAX: usize = 64 << 10;
@@ -27,14 +26,13 @@ pub struct FileForm {
 impl FileForm {
     /// Reads the form of a request, after the checks of [`Visitor::admit_file`]. `None` if it has more than a file of the rule's size.
     pub async fn receive(
-        shop: &Shop,
         visitor: &Visitor,
         mut request: Request,
         mut rule: BodyRule,
         event_id: &str,
     ) -> Result<Option<Self>, Failure> {
         rule.bytes_max += FIELDS_BYTES_MAX;
-        let admitted = visitor.admit_file(shop, &mut request, rule, event_id);
+        let admitted = visitor.admit_file(&mut request, rule, event_id);
         admitted.await?;
         let (parts, body) = request.into_parts();
         let body = match extract::bytes(&parts.headers, body, rule.bytes_max).await {

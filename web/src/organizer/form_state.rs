@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use http::StatusCode;
 
-use crate::shop::visitor::Form;
+use crate::shop::{Failure, Form, Refusal, form_status};
 
 /// Values by the names of their fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -71,12 +71,31 @@ impl FormState {
         names.any(|name| !self.text(name).is_empty() || self.is_wrong(name))
     }
 
+    /// Sends a change unless a field has an error. If the API refuses it, `explain` returns the field and the reason to show there.
+    /// `None` means that the form has errors, and is to be shown again.
+    ///
+    /// # Errors
+    /// A refusal that is about no field.
+    pub async fn submit<T, N: AsRef<str>>(
+        &mut self,
+        change: impl Future<Output = Result<T, Refusal>>,
+        explain: impl FnOnce(&Refusal) -> Option<(N, &'static str)>,
+    ) -> Result<Option<T>, Failure> {
+        if self.faults() > 0 {
+            return Ok(None);
+        }
+        let refusal = match change.await {
+            Ok(answer) => return Ok(Some(answer)),
+            Err(refusal) => refusal,
+        };
+        let (name, why) = explain(&refusal).ok_or(refusal)?;
+        self.refuse(name.as_ref(), why);
+        Ok(None)
+    }
+
     /// The status of a page that shows this form.
     pub fn status(&self) -> StatusCode {
-        match self.faults() {
-            0 => StatusCode::OK,
-            _ => StatusCode::UNPROCESSABLE_ENTITY,
-        }
+        form_status(self.faults() > 0)
     }
 
     /// Number of refused values.

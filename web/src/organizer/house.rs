@@ -4,9 +4,6 @@ use api_types::client::calls;
 use api_types::houses::{Face, HouseChange, HouseView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::version;
 use http::StatusCode;
 use serde::Deserialize;
@@ -14,12 +11,9 @@ use services::houses::Colour;
 
 use super::form_state::FormState;
 use super::houses::{self, may};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
+};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 /// What a browser shows while no colour was chosen.
@@ -52,11 +46,11 @@ pub struct PageQuery {
 }
 
 impl HousePage {
-    fn new(shop: &Shop, visitor: &Visitor, house: &HouseView) -> Self {
+    fn new(visitor: &Visitor, house: &HouseView) -> Self {
         let h = HouseTexts::of(visitor.language);
-        let is_ready = shop.state.backend.version() >= version::HOUSES;
+        let is_ready = visitor.shop.state.backend.version() >= version::HOUSES;
         Self {
-            frame: visitor.frame(shop, h.house),
+            frame: visitor.frame(h.house),
             o: OrganizerTexts::of(visitor.language),
             h,
             typed: typed(&house.face),
@@ -65,7 +59,7 @@ impl HousePage {
             is_ready,
             may_change: is_ready && may(house, "house"),
             is_conflict: false,
-            has_bank_details: super::reservations::are_ready(shop),
+            has_bank_details: super::reservations::are_ready(&visitor.shop),
             message: "",
         }
     }
@@ -105,25 +99,17 @@ fn typed(face: &Face) -> FormState {
     typed
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let house = houses::own(&shop, visitor.person()?).await?;
-    let page = HousePage::new(&shop, &visitor, &house);
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let house = houses::own(visitor.person()?).await?;
+    let page = HousePage::new(visitor, &house);
     let message = if query.saved { page.h.saved } else { "" };
     Ok(private_html(&HousePage { message, ..page }))
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
     let mut typed = FormState::of(&form);
-    let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let revision: u64 = form.parse("revision")?;
     let text = |field: &str| Some(typed.text(field).to_owned());
     let colour = match typed.get("own_colour") {
         "" => "",
@@ -146,13 +132,13 @@ pub async fn save(
         face,
         tax: None,
     });
-    let refusal = match shop.api.send(caller, call).await {
+    let refusal = match caller.send(call).await {
         Ok(_) if form.get("next") == "logo" => return Ok(redirect("/organizer/house/logo")),
         Ok(_) => return Ok(redirect("/organizer/house?saved=true")),
         Err(refusal) => refusal,
     };
-    let house = houses::own(&shop, caller).await?;
-    let page = HousePage::new(&shop, &visitor, &house);
+    let house = houses::own(caller).await?;
+    let page = HousePage::new(visitor, &house);
     let is_conflict = refusal.is(Code::HOUSE_CHANGED);
     if !is_conflict {
         explain(page.h, &mut typed, refusal)?;
@@ -175,7 +161,7 @@ pub async fn save(
         true => StatusCode::CONFLICT,
         false => StatusCode::UNPROCESSABLE_ENTITY,
     };
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }
 
 /// Notes at a field why the API has refused it.

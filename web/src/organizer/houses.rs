@@ -6,11 +6,9 @@ use axum::response::Response;
 use catalogue::text;
 use http::header;
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::render::redirect;
+use crate::shop::visitor::HOUSE_HEADER;
 use crate::shop::visitor::session::choose_house;
-use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::shop::{Caller, Failure, Form, PageResult, Refusal, Shop, Visitor, redirect};
 use crate::texts::HouseTexts;
 
 /// A house to choose.
@@ -21,15 +19,15 @@ pub struct Choice {
 }
 
 /// The caller's house.
-pub async fn own(shop: &Shop, caller: &Caller) -> Result<HouseView, Refusal> {
-    shop.api.send(caller, calls::house_show()).await
+pub async fn own(caller: &Caller) -> Result<HouseView, Refusal> {
+    caller.send(calls::house_show()).await
 }
 
 /// The house of an event.
-pub async fn of_event(shop: &Shop, caller: &Caller, event: &str) -> Result<HouseView, Refusal> {
+pub async fn of_event(caller: &Caller, event: &str) -> Result<HouseView, Refusal> {
     let event_id = Some(event.to_owned());
-    shop.api
-        .send(caller, calls::house_show().query(&ShowQuery { event_id }))
+    caller
+        .send(calls::house_show().query(&ShowQuery { event_id }))
         .await
 }
 
@@ -38,8 +36,8 @@ pub fn may(house: &HouseView, task: &str) -> bool {
 }
 
 /// The caller, speaking for the house of an event instead of the chosen one.
-pub async fn caller_at(shop: &Shop, caller: &Caller, event: &str) -> Result<Caller, Refusal> {
-    let house = of_event(shop, caller, event).await?;
+pub async fn caller_at(caller: &Caller, event: &str) -> Result<Caller, Refusal> {
+    let house = of_event(caller, event).await?;
     Ok(caller.clone().with_header(HOUSE_HEADER, &house.house_id))
 }
 
@@ -62,12 +60,12 @@ pub fn choices(visitor: &Visitor, house: &HouseView) -> Vec<Choice> {
 }
 
 /// Chooses the house of a form.
-pub async fn choose(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Response, Failure> {
+pub async fn choose(visitor: &Visitor, form: &Form) -> PageResult {
     let id = text::parse_id(form.get("house")).map(text::id);
     let id = id.ok_or(Failure::BadForm)?;
     let caller = visitor.person()?.clone().with_header(HOUSE_HEADER, &id);
-    own(shop, &caller).await?;
-    Ok(chosen(shop, &id))
+    own(&caller).await?;
+    Ok(chosen(&visitor.shop, &id))
 }
 
 /// Leads to the events of a house. An empty id leaves the choice to the API.

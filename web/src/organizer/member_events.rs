@@ -5,22 +5,16 @@ use api_types::events::EventSummary;
 use api_types::houses::{HouseView, MemberChange, MemberView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::fill;
 
 use super::events::when;
 use super::form_state::FormState;
 use super::houses;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form, private_html, redirect,
+};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 /// Events that the list of members names for each of them.
@@ -36,13 +30,13 @@ pub struct EventChoice {
 }
 
 impl EventChoice {
-    pub async fn read(shop: &Shop, visitor: &Visitor, house: &HouseView) -> Result<Self, Failure> {
+    pub async fn read(visitor: &Visitor, house: &HouseView) -> Result<Self, Failure> {
         let caller = visitor
             .person()?
             .clone()
             .with_header(HOUSE_HEADER, &house.house_id);
-        let mut events = shop.api.send(&caller, calls::own_events()).await?.events;
-        let now = shop.now();
+        let mut events = caller.send(calls::own_events()).await?.events;
+        let now = visitor.shop.now();
         events.sort_by_cached_key(|event| {
             let start = event.starts_at.as_deref().and_then(text::parse_time);
             start.map(|start| (start < now, start.0.abs_diff(now.0)))
@@ -94,7 +88,7 @@ impl EventChoice {
 
 /// The events that a form selects; `None` for all.
 pub fn selected(form: &Form) -> Option<Vec<String>> {
-    (form.get("scope") == "some").then(|| form.all("event").map(str::to_owned).collect())
+    (form.get("scope") == "some").then(|| form.list("event"))
 }
 
 /// Why the API has refused the events for this role; `None` for other refusals.
@@ -119,17 +113,17 @@ struct MemberEventsPage {
 }
 
 impl MemberEventsPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let (caller, h) = (visitor.person()?, HouseTexts::of(visitor.language));
-        let members = shop.api.send(caller, calls::members_list()).await?.members;
+        let members = caller.send(calls::members_list()).await?.members;
         let member = members.into_iter().find(|member| member.member_id == id);
         let member = member.ok_or(Failure::NotFound)?;
-        let house = houses::own(shop, caller).await?;
-        let mut choice = EventChoice::read(shop, visitor, &house).await?;
+        let house = houses::own(caller).await?;
+        let mut choice = EventChoice::read(visitor, &house).await?;
         choice.select_present(&member);
         let name = member.name.as_deref().or(member.email.as_deref());
         Ok(Self {
-            frame: visitor.frame(shop, h.choose_events),
+            frame: visitor.frame(h.choose_events),
             o: OrganizerTexts::of(visitor.language),
             h,
             heading: fill(h.events_of, &[name.unwrap_or(h.nameless_person)]),
@@ -140,35 +134,26 @@ impl MemberEventsPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let page = MemberEventsPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let page = MemberEventsPage::read(visitor, &id).await?;
     Ok(private_html(&page))
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut page = MemberEventsPage::read(&shop, &visitor, &id).await?;
+pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let mut page = MemberEventsPage::read(visitor, &id).await?;
     let change = MemberChange {
         role: page.member.role.clone(),
         events: selected(&form),
         all_events: form.get("scope") == "all",
-        revision: Some(form.get("revision").parse().map_err(|_| Failure::BadForm)?),
+        revision: Some(form.parse("revision")?),
     };
     let call = calls::member_change(&id, &change);
-    let why = match shop.api.send(visitor.person()?, call).await {
+    let why = match visitor.person()?.send(call).await {
         Ok(_) => return Ok(redirect("/organizer/house/people?changed=true")),
         Err(refusal) if refusal.is(Code::MEMBER_CHANGED) => page.h.meanwhile,
         Err(refusal) => fault(page.h, &refusal, &change.role).ok_or(refusal)?,
     };
     page.typed.refuse("scope", why);
     page.choice.selected = change.events;
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }

@@ -4,23 +4,17 @@ use api_types::client::calls;
 use api_types::houses::{HouseView, InvitationRequest, MemberChange, MemberList, MemberView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
 use super::form_state::FormState;
 use super::houses::{self, chosen};
 use super::member_events::{self, EventChoice};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 const PATH: &str = "/organizer/house/people";
@@ -68,16 +62,16 @@ pub struct PageQuery {
 }
 
 impl MembersPage {
-    async fn read(shop: &Shop, visitor: &Visitor) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        let house: HouseView = houses::own(shop, caller).await?;
-        let MemberList { members } = shop.api.send(caller, calls::members_list()).await?;
-        let choice = EventChoice::read(shop, visitor, &house).await?;
+        let house: HouseView = houses::own(caller).await?;
+        let MemberList { members } = caller.send(calls::members_list()).await?;
+        let choice = EventChoice::read(visitor, &house).await?;
         let h = HouseTexts::of(visitor.language);
         let mut typed = FormState::default();
         typed.set("role", "sale");
         Ok(Self {
-            frame: visitor.frame(shop, h.people),
+            frame: visitor.frame(h.people),
             o: OrganizerTexts::of(visitor.language),
             h,
             members,
@@ -105,19 +99,15 @@ impl MembersPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = MembersPage::read(&shop, &visitor).await?;
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let page = MembersPage::read(visitor).await?;
     let h = page.h;
     let done = match query {
         PageQuery { changed: true, .. } => h.changed.to_owned(),
         PageQuery { removed: true, .. } => h.removed.to_owned(),
         // Only what has happened: anybody can write an address.
         PageQuery { invited, .. } if page.has(&invited) => {
-            let text = match shop.state.config.shop.sends_mail {
+            let text = match visitor.shop.state.config.shop.sends_mail {
                 true => h.invited,
                 false => h.invited_silently,
             };
@@ -128,11 +118,7 @@ pub async fn show(
     Ok(private_html(&MembersPage { done, ..page }))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
     let (member, role) = (form.get("member"), form.get("role").to_owned());
     let changed = match form.get("action") {
@@ -143,54 +129,43 @@ pub async fn act(
                 events: member_events::selected(&form),
                 language: visitor.language,
             };
-            let invited = shop
-                .api
-                .send(caller, calls::member_invite(&invitation))
-                .await;
+            let invited = caller.send(calls::member_invite(&invitation)).await;
             invited.map(|member| {
                 let email = member.email.unwrap_or_default();
                 format!("invited={}", encode(&email))
             })
         }
         "change" => {
-            let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+            let revision: u64 = form.parse("revision")?;
             let change = MemberChange {
                 role,
                 events: None,
                 all_events: false,
                 revision: Some(revision),
             };
-            let changed = shop
-                .api
-                .send(caller, calls::member_change(member, &change))
-                .await;
+            let changed = caller.send(calls::member_change(member, &change)).await;
             changed.map(|_| "changed=true".to_owned())
         }
         "remove" => {
-            let removed = shop.api.send(caller, calls::member_remove(member)).await;
+            let removed = caller.send(calls::member_remove(member)).await;
             removed.map(|()| "removed=true".to_owned())
         }
         // Somebody who has left sees their other events.
-        "leave" => match shop.api.send(caller, calls::member_remove(member)).await {
-            Ok(()) => return Ok(chosen(&shop, "")),
+        "leave" => match caller.send(calls::member_remove(member)).await {
+            Ok(()) => return Ok(chosen(&visitor.shop, "")),
             Err(refusal) => Err(refusal),
         },
         _ => return Err(Failure::BadForm),
     };
     match changed {
         Ok(done) => Ok(redirect(&format!("{PATH}?{done}"))),
-        Err(refusal) => refused(&shop, &visitor, &form, refusal).await,
+        Err(refusal) => refused(visitor, &form, refusal).await,
     }
 }
 
 /// Shows what was typed, and why it was refused.
-async fn refused(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    refusal: Refusal,
-) -> Result<Response, Failure> {
-    let mut page = MembersPage::read(shop, visitor).await?;
+async fn refused(visitor: &Visitor, form: &Form, refusal: Refusal) -> PageResult {
+    let mut page = MembersPage::read(visitor).await?;
     let h = page.h;
     if form.get("action") == "invite" {
         page.typed = FormState::of(form);
@@ -211,6 +186,5 @@ async fn refused(
             page.typed.refuse("scope", why.ok_or(refusal)?);
         }
     }
-    let status = StatusCode::UNPROCESSABLE_ENTITY;
-    Ok((status, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }

@@ -115,156 +115,99 @@ mod voucher_form;
 mod vouchers;
 mod webhooks;
 
-use axum::Router;
-use axum::routing::get;
-
-use crate::shop::Shop;
+use crate::shop::Pages;
 pub(crate) use crate::shop::pages::seats::for_office;
 use crate::shop::pages::{files, receipts};
 
-pub fn routes() -> Router<Shop> {
-    Router::new()
+pub fn routes() -> Pages {
+    Pages::default()
         .merge(halls::routes())
         .merge(seating::routes())
         .merge(reservations::routes())
         .merge(webhooks::routes())
-        .route("/organizer", get(events::show).post(events::act))
-        .route(
-            "/organizer/new",
-            get(facts_page::begin).post(facts_page::create),
-        )
-        .route(
-            "/organizer/drafts/{id}",
-            get(facts_page::show).post(facts_page::save),
-        )
-        .route(
-            "/organizer/drafts/{id}/prices",
-            get(prices::show).post(prices::save),
-        )
-        .route(
-            "/organizer/drafts/{id}/preview",
-            get(preview::show).post(preview::publish),
-        )
-        .route(
-            "/organizer/drafts/{id}/picture",
-            get(picture::of_draft).post(picture::change_draft),
-        )
-        .route(
-            "/organizer/drafts/{id}/questions",
-            get(questions::of_draft).post(questions::change_draft),
-        )
-        .route(
-            "/organizer/events/{id}/questions",
-            get(questions::of_event).post(questions::change_event),
-        )
-        .route(
-            "/organizer/events/{id}/correct",
-            get(correct::show).post(correct::act),
-        )
-        .route(
-            "/organizer/events/{id}/production",
-            get(production::show).post(production::act),
-        )
-        .route(
-            "/organizer/events/{id}/ticket-types",
-            get(ticket_types::show).post(ticket_types::act),
-        )
-        .route(
-            "/organizer/events/{id}/vouchers",
-            get(vouchers::show).post(vouchers::act),
-        )
-        .route(
+        .page("/organizer", events::show)
+        .form(events::act)
+        .page("/organizer/new", facts_page::begin)
+        .form(facts_page::create)
+        .page("/organizer/drafts/{id}", facts_page::show)
+        .form(facts_page::save)
+        .page("/organizer/drafts/{id}/prices", prices::show)
+        .form(prices::save)
+        .page("/organizer/drafts/{id}/preview", preview::show)
+        .form(preview::publish)
+        .page("/organizer/drafts/{id}/picture", picture::show)
+        .form(picture::change)
+        .page("/organizer/drafts/{id}/questions", questions::show)
+        .form(questions::change)
+        .page("/organizer/events/{id}/questions", questions::show)
+        .form(questions::change)
+        .page("/organizer/events/{id}/correct", correct::show)
+        .form(correct::act)
+        .page("/organizer/events/{id}/production", production::show)
+        .form(production::act)
+        .page("/organizer/events/{id}/ticket-types", ticket_types::show)
+        .form(ticket_types::act)
+        .page("/organizer/events/{id}/vouchers", vouchers::show)
+        .form(vouchers::act)
+        .page(
             "/organizer/events/{id}/vouchers/{number}/codes.csv",
-            get(vouchers::codes),
+            vouchers::codes,
         )
-        .route(
-            "/organizer/events/{id}/standby",
-            get(standby::show).post(standby::act),
-        )
-        .route("/organizer/house", get(house::show).post(house::save))
-        .route(
-            "/organizer/house/logo",
-            get(picture::of_house).post(picture::change_house),
-        )
-        .route(
-            "/organizer/house/tax",
-            get(tax::of_house).post(tax::change_house),
-        )
-        .route(
-            "/organizer/house/people",
-            get(members::show).post(members::act),
-        )
-        .route(
-            "/organizer/house/people/{id}",
-            get(member_events::show).post(member_events::save),
-        )
-        .route("/organizer/orders", get(orders::show))
-        .route("/organizer/orders/{id}", get(order::show).post(order::act))
-        .route(
-            "/organizer/events/{id}/counter",
-            get(counter::show).post(counter::act),
-        )
-        .route("/organizer/orders/{id}/tickets.pdf", get(print::pdf))
-        .route("/organizer/orders/{id}/roll", get(print::roll))
-        .route(
-            "/organizer/orders/{id}/move",
-            get(for_office::show).post(for_office::act),
-        )
-        .route(
-            "/organizer/events/{id}/import",
-            get(imports::tickets::show).post(imports::tickets::act),
-        )
-        .route(
-            "/organizer/orders/{id}/exchange",
-            get(exchange::show).post(exchange::act),
-        )
-        .route("/organizer/archive", get(archive::show))
-        .route("/organizer/money", get(money::show))
-        .route("/organizer/money/file", get(money::file))
-        .route("/organizer/takings", get(takings::show))
-        .route(
-            "/organizer/closings",
-            get(closing::show).post(closing::close),
-        )
-        .route("/organizer/closings/file", get(closing::file))
-        .route("/organizer/closings/{number}", get(closing_page::show))
-        .route(
-            "/organizer/orders/{id}/receipts",
-            get(receipts::show).post(receipts::change),
-        )
-        .route(
-            "/organizer/events/{id}/doors",
-            get(doors::show).post(doors::act),
-        )
-        .route("/organizer/doors", get(doors::overview::show))
-        .route(
-            "/organizer/orders/{id}/answers",
-            get(answers::show).post(answers::save),
-        )
-        .route("/organizer/orders/{id}/receipt.pdf", get(files::receipt))
-        .route("/organizer/orders/{id}/receipt.xml", get(files::structured))
-        .route(
-            "/organizer/drafts/{id}/tax",
-            get(tax::of_draft).post(tax::change_draft),
-        )
-        .route(
-            "/organizer/events/{id}/tax",
-            get(tax::of_event).post(tax::change_event),
-        )
-        .route("/organizer/events/{id}", get(event::show).post(event::act))
-        .route(
-            "/organizer/events/{id}/end",
-            get(ending::show).post(event::act),
-        )
-        .route("/organizer/events/{id}/website", get(snippet::show))
+        .page("/organizer/events/{id}/standby", standby::show)
+        .form(standby::act)
+        .page("/organizer/house", house::show)
+        .form(house::save)
+        .page("/organizer/house/logo", picture::show)
+        .form(picture::change)
+        .page("/organizer/house/tax", tax::show)
+        .form(tax::change)
+        .page("/organizer/house/people", members::show)
+        .form(members::act)
+        .page("/organizer/house/people/{id}", member_events::show)
+        .form(member_events::save)
+        .page("/organizer/orders", orders::show)
+        .page("/organizer/orders/{id}", order::show)
+        .form(order::act)
+        .page("/organizer/events/{id}/counter", counter::show)
+        .form(counter::act)
+        .page("/organizer/orders/{id}/tickets.pdf", print::pdf)
+        .page("/organizer/orders/{id}/roll", print::roll)
+        .page("/organizer/orders/{id}/move", for_office::show)
+        .form(for_office::act)
+        .page("/organizer/events/{id}/import", imports::tickets::show)
+        .form(imports::tickets::act)
+        .page("/organizer/orders/{id}/exchange", exchange::show)
+        .form(exchange::act)
+        .page("/organizer/archive", archive::show)
+        .page("/organizer/money", money::show)
+        .page("/organizer/money/file", money::file)
+        .page("/organizer/takings", takings::show)
+        .page("/organizer/closings", closing::show)
+        .form(closing::close)
+        .page("/organizer/closings/file", closing::file)
+        .page("/organizer/closings/{number}", closing_page::show)
+        .page("/organizer/orders/{id}/receipts", receipts::show)
+        .form(receipts::change)
+        .page("/organizer/events/{id}/doors", doors::show)
+        .form(doors::act)
+        .page("/organizer/doors", doors::overview::show)
+        .page("/organizer/orders/{id}/answers", answers::show)
+        .form(answers::save)
+        .page("/organizer/orders/{id}/receipt.pdf", files::receipt)
+        .page("/organizer/orders/{id}/receipt.xml", files::structured)
+        .page("/organizer/drafts/{id}/tax", tax::show)
+        .form(tax::change)
+        .page("/organizer/events/{id}/tax", tax::show)
+        .form(tax::change)
+        .page("/organizer/events/{id}", event::show)
+        .form(event::act)
+        .page("/organizer/events/{id}/end", ending::show)
+        .form(event::act)
+        .page("/organizer/events/{id}/website", snippet::show)
         .merge(lists::routes())
         .merge(review::routes())
-        .route(
-            "/organizer/events/{id}/live",
-            get(live::show).post(live::act),
-        )
-        .route(
-            "/organizer/events/{id}/picture",
-            get(picture::of_event).post(picture::change_event),
-        )
+        .page("/organizer/events/{id}/live", live::show)
+        .form(live::act)
+        .page("/organizer/events/{id}/picture", picture::show)
+        .form(picture::change)
 }

@@ -4,9 +4,6 @@ use api_types::client::calls;
 use api_types::debts::{DebtList, DebtView};
 use api_types::statement::{AccountBalance, CurrencyStatement, StatementQuery, TaxSum};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -15,12 +12,9 @@ use serde::Deserialize;
 
 use super::closing_page::signed;
 use super::houses;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_file, private_html};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, HOUSE_HEADER, Visitor};
+use crate::shop::render::private_file;
+use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{Failure, Frame, Language, PageResult, Params, Visitor, private_html};
 use crate::texts::{MoneyTexts, OrganizerTexts};
 
 /// The chooser offers so many months before the shown one, and as many after it up to the present one.
@@ -79,32 +73,28 @@ pub struct PageQuery {
     format: Option<String>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
     let (caller, language) = (visitor.person()?, visitor.language);
     let call = calls::show_statement().query(&StatementQuery {
         month: query.month,
         format: None,
     });
-    let statement = shop.api.send(caller, call).await?;
+    let statement = caller.send(call).await?;
     let zone = &statement.time_zone;
-    let house = houses::own(&shop, caller).await?;
+    let house = houses::own(caller).await?;
     // Without the header, the list has the debts of all houses of the member.
     let member = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
-    let list = shop.api.send(&member, calls::list_debts()).await?;
+    let list = member.send(calls::list_debts()).await?;
     let debts = Debts::new(language, zone, list);
     let shown = format!("{}-01", statement.month).parse::<Date>();
     let shown = shown.map_err(|_| Failure::Internal)?;
-    let today = LocalTime::new(shop.now(), zone).civil_date();
+    let today = LocalTime::new(visitor.shop.now(), zone).civil_date();
     let (o, m) = (OrganizerTexts::of(language), MoneyTexts::of(language));
     let has_several = statement.currencies.len() > 1;
     let currencies = statement.currencies.iter();
     let tables = currencies.flat_map(|books| tables(language, books, has_several));
     Ok(private_html(&MoneyPage {
-        frame: visitor.frame(&shop, o.money),
+        frame: visitor.frame(o.money),
         o,
         m,
         more: fill(m.more, &[zone]),
@@ -117,12 +107,11 @@ pub async fn show(
 
 /// The statement for spreadsheets, for browsers, which have a cookie instead of a token.
 pub async fn file(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Params(PageQuery { month, format }): Params<PageQuery>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let call = calls::show_statement().query(&StatementQuery { month, format });
-    let file = shop.api.open(visitor.person()?, call.request()).await?;
+    let file = visitor.person()?.open(call.request()).await?;
     Ok(private_file(file))
 }
 

@@ -6,11 +6,7 @@ use api_types::orders::{NamesRequest, OrderState, OrderView};
 use api_types::problem::Code;
 use api_types::tickets::PrintRequest;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::LocalTime;
 use serde::Deserialize;
 
@@ -23,15 +19,14 @@ use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
 use super::reservations::{ReservationPanel, to_successor};
 use super::{refund, reserve_again, split};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
+use crate::shop::pages::credit;
 use crate::shop::pages::receipts::{self, ReceiptLine};
 use crate::shop::pages::ticket_past::TicketPast;
-use crate::shop::pages::{Id, Params, credit};
-use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::fill;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
+};
 use crate::texts::{
     AnswerTexts, ExchangeTexts, OfficeTexts, OrganizerTexts, PastTexts, ReceiptTexts, RefundTexts,
 };
@@ -104,27 +99,25 @@ pub struct PageQuery {
 }
 
 impl OrderPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
         let f = OfficeTexts::of(language);
-        let line = find_one(shop, visitor, id).await?;
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&order.event_id))
-            .await?;
-        let history = shop.api.send(caller, calls::order_history(id)).await?;
-        let may_see_people = may(&of_event(shop, caller, &order.event_id).await?, "people");
-        let may_print = may_see_people || gets_tickets(shop, visitor, &order).await?;
+        let line = find_one(visitor, id).await?;
+        let order = caller.send(calls::order_show(id)).await?;
+        let event = caller.send(calls::event_show(&order.event_id)).await?;
+        let history = caller.send(calls::order_history(id)).await?;
+        let may_see_people = may(&of_event(caller, &order.event_id).await?, "people");
+        let may_print = may_see_people || gets_tickets(visitor, &order).await?;
         let zone = event.about.time_zone.as_deref();
         let own = format!("/organizer/orders/{id}");
         let receipts = match order.state() {
             OrderState::Expired | OrderState::Failed => Vec::new(),
-            _ => receipts::lines(shop, caller, (language, zone), id, &own).await?,
+            _ => receipts::lines(caller, (language, zone), id, &own).await?,
         };
         let mut tickets = match order.state() {
             OrderState::Paid | OrderState::Pending => {
-                order_tickets::read(shop, visitor, &order, &event).await?
+                order_tickets::read(visitor, &order, &event).await?
             }
             _ => Vec::new(),
         };
@@ -137,7 +130,7 @@ impl OrderPage {
             typed.set(&name_field(at), ticket.name.clone());
         }
         let reservation = match history.by_office {
-            true => ReservationPanel::read(shop, visitor, &event, id, may_see_people).await?,
+            true => ReservationPanel::read(visitor, &event, id, may_see_people).await?,
             false => None,
         };
         let until = order.held_until.as_deref().and_then(text::parse_time);
@@ -147,7 +140,7 @@ impl OrderPage {
         });
         Ok(Self {
             frame: visitor
-                .frame(shop, &line.who)
+                .frame(&line.who)
                 .about(shop, &order.event_id)
                 .with_script("select-all.js"),
             o: OrganizerTexts::of(language),
@@ -240,71 +233,57 @@ impl OrderPage {
     }
 }
 
-async fn gets_tickets(shop: &Shop, visitor: &Visitor, order: &OrderView) -> Result<bool, Failure> {
+async fn gets_tickets(visitor: &Visitor, order: &OrderView) -> Result<bool, Failure> {
     let Some(ticket) = order.ticket_ids.first() else {
         return Ok(false);
     };
-    match shop
-        .api
-        .send(visitor.person()?, calls::ticket_show(ticket))
-        .await
-    {
+    match visitor.person()?.send(calls::ticket_show(ticket)).await {
         Ok(_) => Ok(true),
         Err(refusal) if refusal.is(Code::TICKET_UNKNOWN) => Ok(false),
         Err(refusal) => Err(refusal.into()),
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let mut page = match OrderPage::read(&shop, &visitor, &id).await {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let mut page = match OrderPage::read(visitor, &id).await {
         Ok(page) => page,
-        Err(failure) => return to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => return to_successor(visitor, &id, failure).await,
     };
     if let Some(ticket) = text::parse_ticket(&query.history) {
         let place = (visitor.language, Some(page.zone.as_str()));
-        let past = TicketPast::read(&shop, visitor.person()?, ticket, place).await?;
+        let past = TicketPast::read(visitor.person()?, ticket, place).await?;
         page.past = Some(past);
     }
     if !query.freed.is_empty() {
-        let event = shop
-            .api
-            .send(visitor.person()?, calls::event_show(&page.event))
+        let event = visitor
+            .person()?
+            .send(calls::event_show(&page.event))
             .await?;
-        let words = reserve_again::freed(&shop, &visitor, &event, &query.freed);
+        let words = reserve_again::freed(visitor, &event, &query.freed);
         page.freed = (query.freed, words);
     }
     page.report(&query.done);
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let own = format!("/organizer/orders/{id}");
     let action = form.get("action");
-    let ticket_ids: Vec<String> = form.all("ticket").map(str::to_owned).collect();
+    let ticket_ids = form.list("ticket");
     match action {
         "print" | "move" | "exchange" | "refund" | "split" if ticket_ids.is_empty() => {
             return Ok(redirect(&format!("{own}?done=choose#tickets")));
         }
-        "split" => return split::act(&shop, &visitor, &form, &id).await,
-        "note" | "address" | "names" => return write(&shop, &visitor, &form, &id).await,
+        "split" => return split::act(visitor, &form, &id).await,
+        "note" | "address" | "names" => return write(visitor, &form, &id).await,
         "delete_note" => {
-            shop.api
-                .send(caller, calls::order_note_delete(&id, form.get("note")))
+            caller
+                .send(calls::order_note_delete(&id, form.get("note")))
                 .await?;
         }
         "release" => {
-            shop.api.send(caller, calls::office_release(&id)).await?;
+            caller.send(calls::office_release(&id)).await?;
             // An order that ended unpaid has no page.
             return Ok(redirect("/organizer/orders?done=released"));
         }
@@ -313,41 +292,39 @@ pub async fn act(
                 method: action.to_owned(),
                 price: None,
             };
-            shop.api
-                .send(caller, calls::office_pay(&id, &payment))
-                .await?;
+            caller.send(calls::office_pay(&id, &payment)).await?;
         }
         "mail" => {
-            shop.api.send(caller, calls::order_mail(&id)).await?;
+            caller.send(calls::order_mail(&id)).await?;
         }
         "print" => {
             let call = calls::order_print(&id, &PrintRequest { ticket_ids });
-            shop.api.send(caller, call).await?;
+            caller.send(call).await?;
         }
         "move" | "exchange" => {
             let tickets = encode(&ticket_ids.join(","));
             return Ok(redirect(&format!("{own}/{action}?tickets={tickets}")));
         }
         "refund" | "refund_all" | "refund_amount" | "pay_out_credit" | "withdraw_credit" => {
-            return refund::act(&shop, &visitor, &form, &id).await;
+            return refund::act(visitor, &form, &id).await;
         }
-        "payout" => return order_money::pay_out(&shop, &visitor, &form, &id).await,
-        "close_debt" => return order_money::close_debt(&shop, &visitor, &form, &id).await,
-        "reserve_again" => return reserve_again::act(&shop, &visitor, &form, &id).await,
+        "payout" => return order_money::pay_out(visitor, &form, &id).await,
+        "close_debt" => return order_money::close_debt(visitor, &form, &id).await,
+        "reserve_again" => return reserve_again::act(visitor, &form, &id).await,
         _ => return Err(Failure::BadForm),
     }
     Ok(redirect(&format!("{own}?done={action}")))
 }
 
 /// Saves a note, names or another address. What cannot be saved stays in the form.
-async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<Response, Failure> {
+async fn write(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
     let action = form.get("action");
     let saved = match action {
         "note" => {
             let text = form.get("note").to_owned();
             let call = calls::order_note(id, &NoteRequest { text }).key(form.get("key"));
-            shop.api.send(caller, call).await.map(drop)
+            caller.send(call).await.map(drop)
         }
         "names" => {
             let names = (0..form.all("was").count()).map(|at| form.get(&name_field(at)).trim());
@@ -358,9 +335,7 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
             let request = NamesRequest {
                 names: changed.collect(),
             };
-            shop.api
-                .send(caller, calls::order_names(id, &request))
-                .await
+            caller.send(calls::order_names(id, &request)).await
         }
         _ => {
             let request = MailToRequest {
@@ -368,13 +343,13 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
                 language: visitor.language,
             };
             let call = calls::order_mail_address(id, &request);
-            shop.api.send(caller, call).await.map(drop)
+            caller.send(call).await.map(drop)
         }
     };
     let Err(refusal) = saved else {
         return Ok(redirect(&format!("/organizer/orders/{id}?done={action}")));
     };
-    let mut page = OrderPage::read(shop, visitor, id).await?;
+    let mut page = OrderPage::read(visitor, id).await?;
     for (field, value) in &form.0 {
         page.typed.set(field, value.replace("\r\n", "\n"));
     }
@@ -387,7 +362,7 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
         _ => return Err(refusal.into()),
     };
     page.typed.refuse(field, why);
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }
 
 /// The field for the name on a ticket, as the API calls it.

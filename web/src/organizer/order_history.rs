@@ -7,7 +7,7 @@ use catalogue::text;
 use locale::Message;
 use locale::format::{LocalTime, fill, price};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::{HistoryTexts, OfficeTexts};
 
 pub struct Day {

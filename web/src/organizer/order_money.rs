@@ -5,14 +5,11 @@ use api_types::debts::PayoutRequest;
 use api_types::office::OrderHistory;
 use api_types::orders::{DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest};
 use api_types::problem::Code;
-use axum::response::Response;
 use locale::Message;
 use locale::format::price;
 
-use crate::shop::Shop;
-use crate::shop::render::redirect;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{Form, Language, PageResult, Visitor, redirect};
 use crate::texts::RefundTexts;
 
 /// Texts that do not apply are empty.
@@ -98,22 +95,17 @@ pub fn disputes(language: Language, order: &OrderView) -> Vec<String> {
 }
 
 /// Records the payout of the debts that the page has shown.
-pub async fn pay_out(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn pay_out(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let request = PayoutRequest {
         amount: ExpectedPrice {
-            amount: form.get("owed").parse().map_err(|_| Failure::BadForm)?,
+            amount: form.parse("owed")?,
             currency: None,
         },
         method: Some(form.get("method").to_owned()).filter(|method| !method.is_empty()),
         despite_dispute: form.get("despite_dispute") == "1",
     };
     let call = calls::order_payout(id, &request).key(form.get("key"));
-    let done = match shop.api.send(visitor.person()?, call).await {
+    let done = match visitor.person()?.send(call).await {
         Ok(_) => "payout",
         Err(refusal) if refusal.is(Code::PRICE_CHANGED) => "debt_changed",
         Err(refusal) => return Err(refusal.into()),
@@ -122,24 +114,17 @@ pub async fn pay_out(
 }
 
 /// Ends the debts that the page has shown without a payout, because the customer has the money already.
-pub async fn close_debt(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn close_debt(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let (caller, own) = (visitor.person()?, format!("/organizer/orders/{id}"));
-    let shown: u64 = form.get("owed").parse().map_err(|_| Failure::BadForm)?;
+    let shown: u64 = form.parse("owed")?;
     // Nothing is owed after a second click.
-    if ![0, shown].contains(&owed(&shop.api.send(caller, calls::order_show(id)).await?)) {
+    if ![0, shown].contains(&owed(&caller.send(calls::order_show(id)).await?)) {
         return Ok(redirect(&format!("{own}?done=debt_changed")));
     }
     let request = RefundRequest {
         paid_otherwise: true,
         ..RefundRequest::default()
     };
-    shop.api
-        .send(caller, calls::order_refund(id, &request))
-        .await?;
+    caller.send(calls::order_refund(id, &request)).await?;
     Ok(redirect(&format!("{own}?done=debt_closed")))
 }

@@ -7,10 +7,8 @@ use api_types::events::EventView;
 use api_types::orders::{AnswersView, OrderView, TicketAnswers};
 use api_types::problem::Code;
 
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::categories::{Plate, letter_of};
-use crate::shop::visitor::Visitor;
+use crate::shop::{Refusal, Visitor};
 use crate::texts::PageTexts;
 
 /// Characters of row and seat that fit a plate in the largest type, as in `F 12`.
@@ -60,13 +58,12 @@ fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
 
 /// The valid tickets of a paid order, or the seats of a reserved one.
 pub async fn read(
-    shop: &Shop,
     visitor: &Visitor,
     order: &OrderView,
     event: &EventView,
 ) -> Result<Vec<TicketLine>, Refusal> {
     let call = calls::order_answers(&order.order_id);
-    let answers = match shop.api.send(visitor.caller(), call).await {
+    let answers = match visitor.caller().send(call).await {
         // The caller has read the order, so their role does not include names and answers.
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => AnswersView {
             tickets: without_answers(visitor, order),

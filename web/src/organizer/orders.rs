@@ -5,21 +5,15 @@ use api_types::office::{FindQuery, FoundOrder, FoundOrders};
 use api_types::orders::OrderState;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use serde::Deserialize;
 use services::mails::order_name;
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{event_time, ticket_price};
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{
+    Caller, Failure, Frame, Language, PageResult, Params, Refusal, Visitor, private_html, redirect,
+};
 use crate::texts::{OfficeTexts, OrganizerTexts, PageTexts};
 
 #[derive(Template)]
@@ -61,27 +55,27 @@ pub struct SearchQuery {
     open: bool,
 }
 
-pub async fn find(shop: &Shop, caller: &Caller, text: &str) -> Result<FoundOrders, Refusal> {
+pub async fn find(caller: &Caller, text: &str) -> Result<FoundOrders, Refusal> {
     let text = Some(text.to_owned());
-    shop.api
-        .send(caller, calls::orders_find().query(&FindQuery { text }))
+    caller
+        .send(calls::orders_find().query(&FindQuery { text }))
         .await
 }
 
 /// The order with an id. A role that reads orders and does not find people gets it without its buyer.
-pub async fn find_one(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Line, Failure> {
-    let found = find(shop, visitor.person()?, id).await?;
+pub async fn find_one(visitor: &Visitor, id: &str) -> Result<Line, Failure> {
+    let found = find(visitor.person()?, id).await?;
     let order = match found.orders.into_iter().next() {
         Some(order) => order,
-        None => without_buyer(shop, visitor, id).await?,
+        None => without_buyer(visitor, id).await?,
     };
     Ok(Line::new(visitor.language, order))
 }
 
-async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<FoundOrder, Failure> {
+async fn without_buyer(visitor: &Visitor, id: &str) -> Result<FoundOrder, Failure> {
     let (caller, t) = (visitor.person()?, PageTexts::of(visitor.language));
     let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
-    let order = shop.api.send(caller, calls::order_show(id)).await?;
+    let order = caller.send(calls::order_show(id)).await?;
     // The search leaves these out, or shows them only to a role that can renew them.
     if matches!(
         order.state(),
@@ -89,10 +83,7 @@ async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Found
     ) {
         return Err(Failure::NotFound);
     }
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
+    let event = caller.send(calls::event_show(&order.event_id)).await?;
     let seats = order.seats.iter().map(|seat| match seat.place() {
         Some(place) => t.chair_name(place),
         None => format!("{} × {}", seat.ticket_count(), seat.section()),
@@ -117,17 +108,13 @@ async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Found
     })
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(search): Params<SearchQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Params(search): Params<SearchQuery>) -> PageResult {
     let caller = visitor.person()?;
     let f = OfficeTexts::of(visitor.language);
     let text = search.text.trim().to_owned();
     let found = match text.as_str() {
-        "" => Some(shop.api.send(caller, calls::orders_find()).await?),
-        text => match find(&shop, caller, text).await {
+        "" => Some(caller.send(calls::orders_find()).await?),
+        text => match find(caller, text).await {
             Ok(found) => Some(found),
             // Too few letters yet.
             Err(refusal) if refusal.is(Code::QUERY_INVALID) => None,
@@ -142,7 +129,7 @@ pub async fn show(
         return Ok(redirect(&format!("/organizer/orders/{}", order.order_id)));
     }
     Ok(private_html(&OrdersPage {
-        frame: visitor.frame(&shop, f.orders).with_script("office.js"),
+        frame: visitor.frame(f.orders).with_script("office.js"),
         o: OrganizerTexts::of(visitor.language),
         f,
         text,

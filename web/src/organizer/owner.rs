@@ -5,19 +5,17 @@ use api_types::events::{About, ChangeRequest, EventView};
 use api_types::houses::{Face, HouseChange, HouseView};
 use api_types::questions::Question;
 use api_types::receipts::Tax;
+use axum::extract::FromRequestParts;
 use axum::response::Response;
+use http::request::Parts;
 use serde_json::{Map, Value, json};
 
 use super::all_dates::{Change, DateChoice, is_all};
 use super::draft::{Draft, put};
 use super::event::require_own;
 use super::houses;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
-use crate::shop::render::redirect;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::Id;
+use crate::shop::{Caller, Failure, Frame, Language, Refusal, Visitor, redirect};
 
 pub enum Owner {
     Draft(Box<Draft>),
@@ -45,23 +43,35 @@ impl Detail {
     }
 }
 
+/// Reads the owner that the route names: `/organizer/drafts/{id}/…`, `/organizer/events/{id}/…` or `/organizer/house/…`.
+impl FromRequestParts<()> for Owner {
+    type Rejection = Failure;
+
+    async fn from_request_parts(parts: &mut Parts, (): &()) -> Result<Self, Failure> {
+        let id = Id::from_request_parts(parts, &()).await;
+        let visitor = Visitor::of(&parts.extensions)?;
+        match parts.uri.path().split('/').nth(2) {
+            Some("drafts") => {
+                let Id(id) = id?;
+                let draft = Draft::read(visitor.person()?, &id).await?;
+                Ok(Self::Draft(Box::new(draft)))
+            }
+            Some("events") => {
+                let (Id(id), caller) = (id?, visitor.person()?);
+                require_own(caller, &id).await?;
+                let event = caller.send(calls::event_show(&id)).await?;
+                Ok(Self::Event(Box::new(event)))
+            }
+            Some("house") => {
+                let house = houses::own(visitor.person()?).await?;
+                Ok(Self::House(Box::new(house)))
+            }
+            _ => Err(Failure::NotFound),
+        }
+    }
+}
+
 impl Owner {
-    pub async fn draft(shop: &Shop, caller: &Caller, id: &str) -> Result<Self, Failure> {
-        let draft = Draft::read(shop, caller, id).await?;
-        Ok(Self::Draft(Box::new(draft)))
-    }
-
-    pub async fn event(shop: &Shop, caller: &Caller, id: &str) -> Result<Self, Failure> {
-        require_own(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
-        Ok(Self::Event(Box::new(event)))
-    }
-
-    pub async fn house(shop: &Shop, caller: &Caller) -> Result<Self, Failure> {
-        let house = houses::own(shop, caller).await?;
-        Ok(Self::House(Box::new(house)))
-    }
-
     /// Name and date of a draft. Empty for events and houses, which the navigation names.
     pub fn heading(&self, language: Language) -> String {
         match self {
@@ -87,9 +97,9 @@ impl Owner {
         }
     }
 
-    pub async fn date_choice(&self, shop: &Shop, visitor: &Visitor) -> Result<DateChoice, Failure> {
+    pub async fn date_choice(&self, visitor: &Visitor) -> Result<DateChoice, Failure> {
         match self {
-            Self::Event(event) => DateChoice::of(shop, visitor, event).await,
+            Self::Event(event) => DateChoice::of(visitor, event).await,
             _ => Ok(DateChoice::none(visitor.language)),
         }
     }
@@ -97,14 +107,13 @@ impl Owner {
     /// Stores a detail for the `dates` of a [`DateChoice`], and leads to the path `back`.
     pub async fn save(
         self,
-        shop: &Shop,
         visitor: &Visitor,
         detail: Detail,
         dates: &str,
         back: &str,
     ) -> Result<Response, Refusal> {
         let Self::Event(event) = &self else {
-            self.set(shop, visitor.caller(), detail).await?;
+            self.set(visitor.caller(), detail).await?;
             return Ok(redirect(back));
         };
         let change = Change::Event(Box::new(ChangeRequest {
@@ -112,17 +121,17 @@ impl Owner {
             all_dates: is_all(dates),
             ..ChangeRequest::default()
         }));
-        change.apply(shop, visitor, &event.event_id, back).await
+        change.apply(visitor, &event.event_id, back).await
     }
 
     /// Stores a detail. A house has no questions.
-    pub async fn set(self, shop: &Shop, caller: &Caller, detail: Detail) -> Result<(), Refusal> {
+    pub async fn set(self, caller: &Caller, detail: Detail) -> Result<(), Refusal> {
         let about = detail.into_about();
         match self {
             Self::Draft(draft) => {
                 let about = json!(about);
                 draft
-                    .change(shop, caller, |event| merge_about(event, &about))
+                    .change(caller, |event| merge_about(event, &about))
                     .await?;
             }
             Self::Event(event) => {
@@ -130,8 +139,8 @@ impl Owner {
                     about: Some(about),
                     ..ChangeRequest::default()
                 };
-                shop.api
-                    .send(caller, calls::event_change(&event.event_id, &change))
+                caller
+                    .send(calls::event_change(&event.event_id, &change))
                     .await?;
             }
             Self::House(house) => {
@@ -143,7 +152,7 @@ impl Owner {
                     },
                     tax: about.tax,
                 };
-                shop.api.send(caller, calls::house_change(&change)).await?;
+                caller.send(calls::house_change(&change)).await?;
             }
         }
         Ok(())

@@ -5,20 +5,13 @@ use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
+use axum::extract::Request;
 
 use super::all_dates::DateChoice;
 use super::draft::text_in;
 use super::file::FileForm;
 use super::owner::{Detail, Owner};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, PageResult, Visitor, invalid_form, private_html};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -42,7 +35,7 @@ struct PicturePage {
 }
 
 impl PicturePage {
-    async fn new(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, owner: &Owner) -> Result<Self, Failure> {
         let o = OrganizerTexts::of(visitor.language);
         let picture = match owner {
             Owner::Draft(draft) => draft.about().map(|about| text_in(about, "picture")),
@@ -57,8 +50,8 @@ impl PicturePage {
             Owner::Draft(_) | Owner::Event(_) => (o.picture, o.picture_more, o.picture_done),
         };
         Ok(Self {
-            dates: owner.date_choice(shop, visitor).await?,
-            frame: visitor.frame(shop, title),
+            dates: owner.date_choice(visitor).await?,
+            frame: visitor.frame(title),
             o,
             title,
             lead,
@@ -71,82 +64,17 @@ impl PicturePage {
     }
 }
 
-pub async fn of_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    Ok(private_html(
-        &PicturePage::new(&shop, &visitor, &owner).await?,
-    ))
-}
-
-pub async fn of_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    Ok(private_html(
-        &PicturePage::new(&shop, &visitor, &owner).await?,
-    ))
-}
-
-pub async fn of_house(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    let owner = Owner::house(&shop, visitor.person()?).await?;
-    Ok(private_html(
-        &PicturePage::new(&shop, &visitor, &owner).await?,
-    ))
-}
-
-pub async fn change_house(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    request: Request,
-) -> Result<Response, Failure> {
-    let owner = Owner::house(&shop, visitor.person()?).await?;
-    change(&shop, &visitor, owner, request).await
-}
-
-pub async fn change_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, owner, request).await
-}
-
-pub async fn change_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, owner, request).await
+pub async fn show(visitor: &Visitor, owner: Owner) -> PageResult {
+    Ok(private_html(&PicturePage::new(visitor, &owner).await?))
 }
 
 /// Stores the file of the form, or removes the picture.
-async fn change(
-    shop: &Shop,
-    visitor: &Visitor,
-    owner: Owner,
-    request: Request,
-) -> Result<Response, Failure> {
+pub async fn change(visitor: &Visitor, owner: Owner, request: Request) -> PageResult {
     let caller = visitor.person()?;
-    let page = PicturePage::new(shop, visitor, &owner).await?;
+    let page = PicturePage::new(visitor, &owner).await?;
     let o = page.o;
-    let refused = |wrong| {
-        let page = PicturePage { wrong, ..page };
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
-    };
-    let Some(form) = FileForm::receive(shop, visitor, request, BodyRule::PICTURE, "").await? else {
+    let refused = |wrong| Ok(invalid_form(&PicturePage { wrong, ..page }));
+    let Some(form) = FileForm::receive(visitor, request, BodyRule::PICTURE, "").await? else {
         return refused(o.too_large);
     };
     let dates = form.get("dates").to_owned();
@@ -156,7 +84,7 @@ async fn change(
         let Some((_, file)) = form.file else {
             return refused(o.no_file);
         };
-        match shop.api.send(caller, calls::picture_create(file)).await {
+        match caller.send(calls::picture_create(file)).await {
             Ok(stored) => stored.picture_id,
             Err(refusal) if refusal.is(Code::PICTURE_INVALID) => return refused(o.no_picture),
             Err(refusal) if refusal.status == 413 => return refused(o.too_large),
@@ -167,6 +95,6 @@ async fn change(
     // Shows the picture as it is stored.
     let back = visitor.path.split('?').next().unwrap_or("/");
     Ok(owner
-        .save(shop, visitor, Detail::Picture(picture), &dates, back)
+        .save(visitor, Detail::Picture(picture), &dates, back)
         .await?)
 }

@@ -4,7 +4,7 @@ use locale::format::{decimals, price};
 
 use super::amounts;
 use super::form_state::FormState;
-use crate::shop::texts::Language;
+use crate::shop::Language;
 
 /// Notes and coins of currencies with cents, in minor units.
 const VALUES: [u64; 14] = [

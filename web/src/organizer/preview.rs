@@ -7,9 +7,7 @@ use api_types::drafts::PublishRequest;
 use api_types::events::{CreateQuery, EventView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{fill, price};
@@ -17,14 +15,12 @@ use locale::format::{fill, price};
 use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, number};
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
 use crate::shop::pages::event::EventPage;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form,
+    private_html_with, redirect,
+};
 use crate::texts::OrganizerTexts;
 
 /// The buyers' page, with a strip above it and without its button.
@@ -65,26 +61,17 @@ struct NotReadyPage {
     reason: Localized,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
-    preview(&shop, &visitor, &draft, "").await
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let draft = Draft::read(visitor.person()?, &id).await?;
+    preview(visitor, &draft, "").await
 }
 
-pub async fn publish(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn publish(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
-    let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let revision = form.parse("revision")?;
     let call = calls::draft_publish(&id, &PublishRequest { revision });
-    let refusal = match shop.api.send(caller, call).await {
+    let refusal = match caller.send(call).await {
         Ok(event) => {
             return Ok(redirect(&format!(
                 "/organizer/events/{}/live",
@@ -100,27 +87,22 @@ pub async fn publish(
         _ if is_about_content(&refusal) => None,
         _ => return Err(refusal.into()),
     };
-    let draft = Draft::read(&shop, caller, &id).await?;
+    let draft = Draft::read(caller, &id).await?;
     match message {
-        Some(message) => preview(&shop, &visitor, &draft, message).await,
-        None => Ok(not_ready(&shop, &visitor, &draft, &refusal)),
+        Some(message) => preview(visitor, &draft, message).await,
+        None => Ok(not_ready(visitor, &draft, &refusal)),
     }
 }
 
-async fn preview(
-    shop: &Shop,
-    visitor: &Visitor,
-    draft: &Draft,
-    message: &'static str,
-) -> Result<Response, Failure> {
-    let event = match check(shop, visitor.person()?, draft).await {
+async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> PageResult {
+    let event = match check(visitor.person()?, draft).await {
         Ok(event) => event,
         Err(refusal) if is_about_content(&refusal) => {
-            return Ok(not_ready(shop, visitor, draft, &refusal));
+            return Ok(not_ready(visitor, draft, &refusal));
         }
         Err(refusal) => return Err(refusal.into()),
     };
-    let (language, now) = (visitor.language, shop.now());
+    let (language, now) = (visitor.language, visitor.shop.now());
     let o = OrganizerTexts::of(language);
     let sections = event.sections.iter();
     let sums = sections.map(|section| section.price.saturating_mul(section.counts.available));
@@ -135,7 +117,7 @@ async fn preview(
         }
     };
     let page = PreviewPage {
-        page: EventPage::of(shop, visitor, &event),
+        page: EventPage::of(visitor, &event),
         o,
         draft: draft.path(""),
         revision: draft.revision,
@@ -154,14 +136,14 @@ async fn preview(
         true => StatusCode::OK,
         false => StatusCode::CONFLICT,
     };
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }
 
 /// The event that the draft would become.
-async fn check(shop: &Shop, caller: &Caller, draft: &Draft) -> Result<EventView, Refusal> {
+async fn check(caller: &Caller, draft: &Draft) -> Result<EventView, Refusal> {
     let call = calls::event_create_from_draft(&draft.event).query(&CreateQuery { check: true });
     let call = call.key(&draft.publish_key).answered_with();
-    shop.api.send(&draft.publisher(caller), call).await
+    draft.publisher(caller).send(call).await
 }
 
 /// Whether a refusal names a field of the event.
@@ -169,7 +151,7 @@ pub fn is_about_content(refusal: &Refusal) -> bool {
     matches!(refusal.status, 400 | 422) && refusal.text("field").is_some()
 }
 
-fn not_ready(shop: &Shop, visitor: &Visitor, draft: &Draft, refusal: &Refusal) -> Response {
+fn not_ready(visitor: &Visitor, draft: &Draft, refusal: &Refusal) -> Response {
     let o = OrganizerTexts::of(visitor.language);
     let field = refusal.text("field").unwrap_or_default();
     let of_prices = [
@@ -183,11 +165,11 @@ fn not_ready(shop: &Shop, visitor: &Visitor, draft: &Draft, refusal: &Refusal) -
     ];
     let is_of_prices = of_prices.iter().any(|start| field.starts_with(start));
     let page = NotReadyPage {
-        frame: visitor.frame(shop, o.preview),
+        frame: visitor.frame(o.preview),
         o,
         name: draft.heading(visitor.language),
         page: draft.path(if is_of_prices { "/prices" } else { "" }),
         reason: event_refusal(visitor.language, refusal),
     };
-    (StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response()
+    invalid_form(&page)
 }

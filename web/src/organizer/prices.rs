@@ -6,12 +6,8 @@ use std::collections::BTreeSet;
 
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::{DocumentId, text};
 use charts::Hall;
-use http::StatusCode;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::CURRENCIES;
 use locale::format::fill;
@@ -22,14 +18,12 @@ use super::draft::{Draft, put, text_in};
 use super::facts::text_of;
 use super::form_state::FormState;
 use super::{amounts, held_back, limits};
-use crate::shop::Shop;
 use crate::shop::categories::letter;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{CorrectTexts, OrganizerTexts};
 
 /// The API's limit.
@@ -143,35 +137,28 @@ async fn pin_hall(shop: &Shop, draft: &Draft) -> Result<Option<DocumentPin>, Fai
     loaded.map_err(|problem| Failure::Refused(problem.code().into()))
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
-    let _plan = pin_hall(&shop, &draft).await?;
-    let Some(places) = Places::of(&shop, &draft) else {
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let shop = &visitor.shop;
+    let draft = Draft::read(visitor.person()?, &id).await?;
+    let _plan = pin_hall(shop, &draft).await?;
+    let Some(places) = Places::of(shop, &draft) else {
         return Ok(redirect(&draft.path("")));
     };
     let mut typed = fill_form(visitor.language, &draft, &places);
-    held_back::show(&shop, &draft, &mut typed);
-    let page = PricesPage::new(&shop, &visitor, &draft, &places, typed);
+    held_back::show(shop, &draft, &mut typed);
+    let page = PricesPage::new(visitor, &draft, &places, typed);
     Ok(private_html(&page))
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let shop = &visitor.shop;
     let caller = visitor.person()?;
-    let mut draft = Draft::read(&shop, caller, &id).await?;
-    let _plan = pin_hall(&shop, &draft).await?;
-    let Some(places) = Places::of(&shop, &draft) else {
+    let mut draft = Draft::read(caller, &id).await?;
+    let _plan = pin_hall(shop, &draft).await?;
+    let Some(places) = Places::of(shop, &draft) else {
         return Ok(redirect(&draft.path("")));
     };
-    let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let revision = form.parse("revision")?;
     let mut typed = FormState::of(&form);
     let action = form.get("action");
     let o = OrganizerTexts::of(visitor.language);
@@ -180,9 +167,9 @@ pub async fn save(
     if revision == draft.revision {
         read(o, &mut typed, &mut draft.event, &places);
         let c = CorrectTexts::of(visitor.language);
-        held_back::change(&shop, c, &mut typed, &mut draft);
+        held_back::change(shop, c, &mut typed, &mut draft);
         if typed.faults() == 0 {
-            match draft.save(&shop, caller, revision).await {
+            match draft.save(caller, revision).await {
                 Ok(draft) => {
                     return Ok(redirect(&match action {
                         "later" => "/organizer".to_owned(),
@@ -199,23 +186,16 @@ pub async fn save(
     } else {
         is_conflict = true;
     }
-    let page = PricesPage::new(&shop, &visitor, &draft, &places, typed);
+    let page = PricesPage::new(visitor, &draft, &places, typed);
     let page = PricesPage {
         is_conflict,
         ..page
     };
-    let status = StatusCode::UNPROCESSABLE_ENTITY;
-    Ok((status, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }
 
 impl PricesPage {
-    fn new(
-        shop: &Shop,
-        visitor: &Visitor,
-        draft: &Draft,
-        places: &Places,
-        typed: FormState,
-    ) -> Self {
+    fn new(visitor: &Visitor, draft: &Draft, places: &Places, typed: FormState) -> Self {
         let language = visitor.language;
         let o = OrganizerTexts::of(language);
         let types = columns(&typed, draft);
@@ -269,7 +249,7 @@ impl PricesPage {
             currencies.push(known);
         }
         Self {
-            frame: visitor.frame(shop, o.prices).with_script("organizer.js"),
+            frame: visitor.frame(o.prices).with_script("organizer.js"),
             o,
             c: CorrectTexts::of(language),
             draft: draft.path(""),

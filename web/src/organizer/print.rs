@@ -5,20 +5,12 @@ use api_types::client::calls;
 use api_types::orders::SeatView;
 use api_types::tickets::TicketView;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::{HeaderValue, header};
 use services::mails::order_name;
 
-use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::ticket_price;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, Id, PageResult, Visitor, download, private_html};
 use crate::texts::{CounterTexts, OfficeTexts, PageTexts};
 
 #[derive(Template)]
@@ -41,38 +33,22 @@ struct Printed {
     short_code: String,
 }
 
-pub async fn pdf(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let file = shop
-        .api
-        .send(visitor.person()?, calls::order_tickets_pdf(&id))
+pub async fn pdf(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let file = visitor
+        .person()?
+        .send(calls::order_tickets_pdf(&id))
         .await?;
-    let headers = [
-        (header::CONTENT_TYPE, "application/pdf"),
-        (
-            header::CONTENT_DISPOSITION,
-            "inline; filename=\"tickets.pdf\"",
-        ),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
-    let headers = headers.map(|(name, value)| (name, HeaderValue::from_static(value)));
-    Ok((headers, file).into_response())
+    Ok(download(
+        "application/pdf",
+        "inline; filename=\"tickets.pdf\"",
+        file,
+    ))
 }
 
-pub async fn roll(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn roll(visitor: &Visitor, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
-    let order = shop.api.send(caller, calls::order_show(&id)).await?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
+    let order = caller.send(calls::order_show(&id)).await?;
+    let event = caller.send(calls::event_show(&order.event_id)).await?;
     let t = PageTexts::of(visitor.language);
     let f = OfficeTexts::of(visitor.language);
     let number = order_name(text::parse_order(&id).ok_or(Failure::NotFound)?);
@@ -80,12 +56,12 @@ pub async fn roll(
     let mut seats: Vec<&SeatView> = order.seat_of_each_ticket().collect();
     let mut tickets = Vec::new();
     for id in &order.ticket_ids {
-        let ticket = shop.api.send(caller, calls::ticket_show(id)).await?;
+        let ticket = caller.send(calls::ticket_show(id)).await?;
         // A code that changes is worthless on paper.
         let is_on_phone = ticket.changing_code.is_some();
         let code = match is_on_phone {
             true => Vec::new().into(),
-            false => shop.api.send(caller, calls::ticket_qr(id)).await?,
+            false => caller.send(calls::ticket_qr(id)).await?,
         };
         tickets.push(Printed {
             price: take_seat(&mut seats, &ticket)
@@ -107,7 +83,7 @@ pub async fn roll(
     }
     let k = CounterTexts::of(visitor.language);
     Ok(private_html(&RollPage {
-        frame: visitor.frame(&shop, k.print_roll).with_script("print.js"),
+        frame: visitor.frame(k.print_roll).with_script("print.js"),
         k,
         facts: EventFacts::of(visitor.language, &event),
         order: format!("{} {number}", f.order),

@@ -5,9 +5,7 @@ use api_types::events::{About, ChangeRequest, EventSummary, EventView, ListQuery
 use api_types::houses::HouseView;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
 use locale::format::fill;
 
@@ -16,13 +14,10 @@ use super::event::require_own;
 use super::events::{Sold, state};
 use super::form_state::FormState;
 use super::{houses, series, ticket_types};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Refusal, Visitor, private_html,
+    private_html_with, redirect,
+};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 
 #[derive(Template)]
@@ -71,45 +66,33 @@ fn path(id: &str) -> String {
 
 /// An event that the visitor has the right to change, and its house.
 pub async fn event_to_change(
-    shop: &Shop,
     visitor: &Visitor,
     id: &str,
 ) -> Result<(EventView, HouseView), Failure> {
     let caller = visitor.person()?;
-    require_own(shop, caller, id).await?;
-    let house = houses::of_event(shop, caller, id).await?;
+    require_own(caller, id).await?;
+    let house = houses::of_event(caller, id).await?;
     if !houses::may(&house, "sale") {
         return Err(Refusal::from(Code::ROLE_MISSING).into());
     }
-    Ok((shop.api.send(caller, calls::event_show(id)).await?, house))
+    Ok((caller.send(calls::event_show(id)).await?, house))
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    Ok(private_html(
-        &ProductionPage::read(&shop, &visitor, &id).await?,
-    ))
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    Ok(private_html(&ProductionPage::read(visitor, &id).await?))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     visitor.person()?;
     let change = match form.get("action") {
         "copy" | "more_dates" | "publish_copies" => {
-            return series::copy(&shop, &visitor, &form, &id).await;
+            return series::copy(visitor, &form, &id).await;
         }
-        "join" => return join(&shop, &visitor, &form, &id).await,
+        "join" => return join(visitor, &form, &id).await,
         "leave" => Change::Event(Box::new(date_of(""))),
         "repeat" => serde_json::from_str(form.get("change")).map_err(|_| Failure::BadForm)?,
         "align" => {
-            let page = ProductionPage::read(&shop, &visitor, &id).await?;
+            let page = ProductionPage::read(visitor, &id).await?;
             if form.get("settings").is_empty() {
                 let why = page.p.choose_one;
                 return Ok(page.refuse("settings", why));
@@ -118,7 +101,7 @@ pub async fn act(
         }
         _ => return Err(Failure::BadForm),
     };
-    Ok(change.apply(&shop, &visitor, &id, &path(&id)).await?)
+    Ok(change.apply(visitor, &id, &path(&id)).await?)
 }
 
 fn date_of(event: &str) -> ChangeRequest {
@@ -128,20 +111,20 @@ fn date_of(event: &str) -> ChangeRequest {
     }
 }
 
-async fn join(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<Response, Failure> {
-    let page = ProductionPage::read(shop, visitor, id).await?;
+async fn join(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let page = ProductionPage::read(visitor, id).await?;
     let p = page.p;
     if form.get("event").is_empty() {
         return Ok(page.refuse("event", p.choose_one));
     }
     for other in form.all("event") {
         let call = calls::event_change(other, &date_of(id));
-        if let Err(refusal) = shop.api.send(visitor.person()?, call).await {
+        if let Err(refusal) = visitor.person()?.send(call).await {
             if !refusal.is_any(&[Code::FIELD_INVALID, Code::TRANSITION_ILLEGAL]) {
                 return Err(refusal.into());
             }
             // The list now has the events that have joined before this one.
-            let page = ProductionPage::read(shop, visitor, id).await?;
+            let page = ProductionPage::read(visitor, id).await?;
             return Ok(page.refuse("event", p.not_joined));
         }
     }
@@ -173,21 +156,22 @@ fn settings(event: &EventView, form: &Form) -> ChangeRequest {
 }
 
 impl ProductionPage {
-    pub async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    pub async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
-        let (event, house) = event_to_change(shop, visitor, id).await?;
-        let dates = all_dates::dates(shop, caller, &event).await?;
+        let (event, house) = event_to_change(visitor, id).await?;
+        let dates = all_dates::dates(caller, &event).await?;
         let upcoming = ListQuery {
             from: Some(text::time(shop.now())),
             ..ListQuery::default()
         };
-        let mut candidates = all_dates::events_of_house(shop, caller, &event, upcoming).await?;
+        let mut candidates = all_dates::events_of_house(caller, &event, upcoming).await?;
         candidates.retain(|it| it.production_id != event.production_id);
         candidates.sort_by_key(|it| it.name != event.name);
         let line = |event| DateLine::of(language, event);
         let p = ProductionTexts::of(language);
         Ok(Self {
-            frame: visitor.frame(shop, p.title),
+            frame: visitor.frame(p.title),
             o: OrganizerTexts::of(language),
             p,
             dates: dates.into_iter().map(line).collect(),
@@ -202,7 +186,7 @@ impl ProductionPage {
     /// Shows the page again with a form as it was sent.
     pub fn with_form(self, typed: FormState) -> Response {
         let status = typed.status();
-        (status, private_html(&Self { typed, ..self })).into_response()
+        private_html_with(status, &Self { typed, ..self })
     }
 
     fn refuse(self, field: &str, why: &str) -> Response {

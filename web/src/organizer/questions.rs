@@ -4,20 +4,12 @@ use std::collections::BTreeSet;
 
 use api_types::questions::Question;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use locale::format::fill;
 
 use super::all_dates::DateChoice;
 use super::form_state::FormState;
 use super::owner::{Detail, Owner};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html};
 use crate::texts::{OrganizerTexts, QuestionTexts};
 
 /// Beside the question for the name. The API's limit is ten together.
@@ -70,7 +62,6 @@ impl Line {
 impl QuestionsPage {
     /// `more`: empty lines behind the used ones.
     async fn new(
-        shop: &Shop,
         visitor: &Visitor,
         owner: &Owner,
         typed: FormState,
@@ -83,8 +74,8 @@ impl QuestionsPage {
         });
         let count = used.map_or(0, |last| last + 1) + more;
         Ok(Self {
-            dates: owner.date_choice(shop, visitor).await?,
-            frame: visitor.frame(shop, q.title),
+            dates: owner.date_choice(visitor).await?,
+            frame: visitor.frame(q.title),
             o: OrganizerTexts::of(visitor.language),
             q,
             typed,
@@ -201,85 +192,33 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
     (questions, lines)
 }
 
-pub async fn of_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    show(&shop, &visitor, &owner).await
-}
-
-pub async fn of_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    show(&shop, &visitor, &owner).await
-}
-
-async fn show(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Result<Response, Failure> {
-    let page = QuestionsPage::new(shop, visitor, owner, fields(owner), 1).await?;
+pub async fn show(visitor: &Visitor, owner: Owner) -> PageResult {
+    let page = QuestionsPage::new(visitor, &owner, fields(&owner), 1).await?;
     Ok(private_html(&page))
 }
 
-pub async fn change_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, &form, owner).await
-}
-
-pub async fn change_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, &form, owner).await
-}
-
-async fn change(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    owner: Owner,
-) -> Result<Response, Failure> {
+pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
     let q = QuestionTexts::of(visitor.language);
-    let mut typed = FormState::of(form);
+    let mut typed = FormState::of(&form);
     if form.get("action") == "more" {
-        let page = QuestionsPage::new(shop, visitor, &owner, typed, 1).await?;
+        let page = QuestionsPage::new(visitor, &owner, typed, 1).await?;
         return Ok(private_html(&page));
     }
     let (questions, lines) = read(q, &mut typed);
-    let page = QuestionsPage::new(shop, visitor, &owner, typed, 0).await?;
-    let refused = |page: QuestionsPage| {
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    let mut page = QuestionsPage::new(visitor, &owner, typed, 0).await?;
+    let back = owner.after_saving(&page.back, &page.frame);
+    let change = owner.save(
+        visitor,
+        Detail::Questions(questions),
+        form.get("dates"),
+        &back,
+    );
+    let explain = |refusal: &Refusal| {
+        // The field's name contains the index of the question.
+        let rest = refusal.text("field")?.strip_prefix("about.questions[")?;
+        let at: usize = rest.split_once(']')?.0.parse().ok()?;
+        Some((Line::new((*lines.get(at)?)?).text, q.no_text))
     };
-    if page.typed.faults() > 0 {
-        return refused(page);
-    }
-
-    let saved = owner.after_saving(&page.back, &page.frame);
-    let (detail, dates) = (Detail::Questions(questions), form.get("dates"));
-    let refusal = match owner.save(shop, visitor, detail, dates, &saved).await {
-        Ok(response) => return Ok(response),
-        Err(refusal) => refusal,
-    };
-    // The API says which question it means.
-    let field = refusal.text("field").unwrap_or_default();
-    let at = field.strip_prefix("about.questions[");
-    let at = at.and_then(|rest| rest.split_once(']')?.0.parse::<usize>().ok());
-    let line = at.and_then(|at| *lines.get(at)?).map(Line::new);
-    let Some(line) = line else {
-        return Err(refusal.into());
-    };
-    let mut page = page;
-    page.typed.refuse(&line.text, q.no_text);
-    refused(page)
+    let saved = page.typed.submit(change, explain).await?;
+    Ok(saved.unwrap_or_else(|| invalid_form(&page)))
 }

@@ -8,7 +8,6 @@ use api_types::orders::{
 };
 use api_types::problem::Code;
 use askama::Template;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::price;
 
@@ -17,14 +16,13 @@ use super::form_state::FormState;
 use super::order_history::{payment_methods, transferred_to};
 use super::order_money::{disputes, instruction};
 use super::orders::find_one;
-use crate::shop::Shop;
 use crate::shop::categories::{Plate, letter_of};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::credit;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{
+    Failure, Form, Frame, Language, PageResult, Visitor, private_html_with, redirect,
+};
 use crate::texts::{ExchangeTexts, OfficeTexts, OrganizerTexts, PageTexts, RefundTexts};
 
 #[derive(Template)]
@@ -203,17 +201,13 @@ impl Draft<'_> {
     }
 
     /// The summary, or the reason for which the amount is refused.
-    async fn check(
-        &self,
-        shop: &Shop,
-        visitor: &Visitor,
-    ) -> Result<Result<Summary, String>, Failure> {
+    async fn check(&self, visitor: &Visitor) -> Result<Result<Summary, String>, Failure> {
         let (language, m) = (visitor.language, RefundTexts::of(visitor.language));
         let Some(request) = self.request() else {
             return Ok(Err(m.no_amount.to_owned()));
         };
         let call = calls::order_refund(self.id, &request).query(&RefundQuery { check: true });
-        match shop.api.send(visitor.person()?, call).await {
+        match visitor.person()?.send(call).await {
             Ok(answer) => Ok(Ok(self.summary(language, &answer.parts))),
             Err(refusal) if refusal.is(Code::AMOUNT_TOO_HIGH) => {
                 let max = refusal.count("max").unwrap_or(0);
@@ -246,14 +240,9 @@ fn is_paid_out(part: &RefundPart) -> bool {
 }
 
 /// Shows what would be refunded, and refunds it once the clerk has confirmed the same amount.
-pub async fn act(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
-    let order = shop.api.send(caller, calls::order_show(id)).await?;
+    let order = caller.send(calls::order_show(id)).await?;
     let (action, typed) = (form.get("action"), form.get("amount").trim());
     let tickets = order.ticket_ids.iter().zip(order.seat_of_each_ticket());
     let is_chosen = |id: &str| action == "refund_all" || form.all("ticket").any(|it| it == id);
@@ -270,16 +259,16 @@ pub async fn act(
     let is_confirmed =
         form.get("sure") == "1" && form.get("check").is_empty() && typed == form.get("checked");
     let Some(mut request) = draft.request().filter(|_| is_confirmed) else {
-        return ask(shop, visitor, &draft, typed).await;
+        return ask(visitor, &draft, typed).await;
     };
     if draft.scope == Scope::Tickets {
         // After a first click they are no longer in the order. The same request gets the same answer.
-        request.ticket_ids = Some(form.all("ticket").map(str::to_owned).collect());
+        request.ticket_ids = Some(form.list("ticket"));
     }
     let is_later = form.get("later") == "1";
     request.pay_out = is_later.then_some(false);
     let call = calls::order_refund(id, &request).key(form.get("key"));
-    let parts = shop.api.send(caller, call).await?.parts;
+    let parts = caller.send(call).await?.parts;
     let shown: Option<u64> = form.get("due").parse().ok();
     let done = match draft.scope {
         Scope::Credit(CreditAction::Withdraw) => "withdrawn",
@@ -292,29 +281,24 @@ pub async fn act(
 }
 
 /// By the ticket's history, which every role that refunds may read.
-async fn has_entered(shop: &Shop, visitor: &Visitor, ticket: &str) -> Result<bool, Failure> {
-    let past = shop
-        .api
-        .send(visitor.person()?, calls::ticket_history(ticket))
+async fn has_entered(visitor: &Visitor, ticket: &str) -> Result<bool, Failure> {
+    let past = visitor
+        .person()?
+        .send(calls::ticket_history(ticket))
         .await?;
     Ok(past.history.iter().any(|entry| entry.kind == "entered"))
 }
 
-async fn ask(
-    shop: &Shop,
-    visitor: &Visitor,
-    draft: &Draft<'_>,
-    amount: &str,
-) -> Result<Response, Failure> {
+async fn ask(visitor: &Visitor, draft: &Draft<'_>, amount: &str) -> PageResult {
     let (caller, language, id) = (visitor.person()?, visitor.language, draft.id);
     if draft.scope == Scope::Tickets && draft.tickets.is_empty() {
         return Ok(redirect(&format!("/organizer/orders/{id}")));
     }
     let (t, f) = (PageTexts::of(language), OfficeTexts::of(language));
-    let line = find_one(shop, visitor, id).await?;
+    let line = find_one(visitor, id).await?;
     let event = calls::event_show(&draft.order.event_id);
-    let event = shop.api.send(caller, event).await?;
-    let history = shop.api.send(caller, calls::order_history(id)).await?;
+    let event = caller.send(event).await?;
+    let history = caller.send(calls::order_history(id)).await?;
     let (mut plates, mut passed_on, mut is_used) = (Vec::new(), Vec::new(), false);
     for (ticket, seat) in &draft.tickets {
         if let Some(holder) = transferred_to(f, &history, ticket) {
@@ -322,7 +306,7 @@ async fn ask(
             let place = place.as_deref().unwrap_or(seat.section());
             passed_on.push(format!("{place}: {holder}."));
         }
-        is_used |= has_entered(shop, visitor, ticket).await?;
+        is_used |= has_entered(visitor, ticket).await?;
         plates.push(Plate {
             t,
             letter: letter_of(&event, seat.section()),
@@ -332,7 +316,7 @@ async fn ask(
     }
     let has_options = history.refund_limits.is_some();
     let checked = match has_options || draft.scope != Scope::Tickets {
-        true => draft.check(shop, visitor).await?,
+        true => draft.check(visitor).await?,
         false => Ok(draft.estimate(language, &history)),
     };
     let mut typed = FormState::default();
@@ -350,7 +334,7 @@ async fn ask(
         disputes.push(ExchangeTexts::of(language).origin_disputed.to_owned());
     }
     let page = RefundPage {
-        frame: visitor.frame(shop, title),
+        frame: visitor.frame(title),
         o: OrganizerTexts::of(language),
         f,
         m: RefundTexts::of(language),
@@ -369,7 +353,7 @@ async fn ask(
         tickets: draft.ticket_ids(),
         has_options,
         typed,
-        key: shop.new_key(),
+        key: visitor.shop.new_key(),
     };
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }

@@ -6,26 +6,23 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::halls::PlaceView;
 use api_types::office::OfficeRequest;
-use axum::response::Response;
 use catalogue::text;
 
 use super::orders::find_one;
-use crate::shop::Shop;
 use crate::shop::places::{self, names};
-use crate::shop::render::redirect;
 use crate::shop::texts::fill;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Form, PageResult, Visitor, redirect};
 use crate::texts::{OfficeTexts, PageTexts};
 
 /// How long the seats of a refund are kept for the same customer, if the clerk has chosen the wrong ticket.
 const KEPT_MS: u64 = 2 * 24 * 3_600_000;
 
 /// The freed seats, whose ids are separated by commas, in words for a button; empty if there are none.
-pub fn freed(shop: &Shop, visitor: &Visitor, event: &EventView, freed: &str) -> String {
+pub fn freed(visitor: &Visitor, event: &EventView, freed: &str) -> String {
     let f = OfficeTexts::of(visitor.language);
     let places = freed.split(',');
     let places: Vec<PlaceView> = places
-        .filter_map(|id| places::of_seat(shop, event, id))
+        .filter_map(|id| places::of_seat(&visitor.shop, event, id))
         .collect();
     match places.is_empty() {
         true => String::new(),
@@ -37,15 +34,10 @@ pub fn freed(shop: &Shop, visitor: &Visitor, event: &EventView, freed: &str) -> 
 }
 
 /// Reserves the seats again, for the same person.
-pub async fn act(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
-    let line = find_one(shop, visitor, id).await?;
-    let order = shop.api.send(caller, calls::order_show(id)).await?;
+    let line = find_one(visitor, id).await?;
+    let order = caller.send(calls::order_show(id)).await?;
     let seats = form.get("freed").split(',');
     let seats = seats.filter(|seat| !seat.is_empty()).map(str::to_owned);
     let request = OfficeRequest {
@@ -53,11 +45,11 @@ pub async fn act(
         seat_ids: seats.collect(),
         email: Some(line.email).filter(|email| !email.is_empty()),
         language: visitor.language,
-        until: Some(text::time(shop.now().plus_ms(KEPT_MS))),
+        until: Some(text::time(visitor.shop.now().plus_ms(KEPT_MS))),
         ..OfficeRequest::default()
     };
     let call = calls::office_reserve(&request).key(form.get("key"));
-    let reserved = shop.api.send(caller, call).await?.order_id;
+    let reserved = caller.send(call).await?.order_id;
     Ok(redirect(&format!(
         "/organizer/orders/{reserved}?done=reserved"
     )))

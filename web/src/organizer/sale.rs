@@ -3,16 +3,12 @@
 use api_types::client::calls;
 use api_types::events::{EventView, RefundsAnswer, SaleRequest, SaleState};
 use api_types::problem::Code;
-use axum::response::Response;
 use locale::format::{fill, price};
 
 use super::form_state::FormState;
 use super::limits::{RATE_MAX, count};
-use crate::shop::Shop;
 use crate::shop::format::number;
-use crate::shop::render::redirect;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, Language, PageResult, Visitor, redirect};
 use crate::texts::OrganizerTexts;
 
 /// Whom a cancellation concerns, and the money that goes back.
@@ -52,34 +48,24 @@ pub fn buttons(o: &'static OrganizerTexts, sale: SaleState) -> Vec<(&'static str
 }
 
 /// Opens, pauses, resumes, closes or cancels the sale.
-pub async fn act(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let action = form.get("action");
     if matches!(action, "close" | "cancel") && form.get("sure") != "1" {
         return Err(Failure::BadForm);
     }
-    set_state(shop, visitor, action, id).await?;
+    set_state(visitor, action, id).await?;
     Ok(redirect(&format!("/organizer/events/{id}/live")))
 }
 
 /// `action` is one of the API's.
-pub async fn set_state(
-    shop: &Shop,
-    visitor: &Visitor,
-    action: &str,
-    id: &str,
-) -> Result<(), Failure> {
+pub async fn set_state(visitor: &Visitor, action: &str, id: &str) -> Result<(), Failure> {
     let change = SaleRequest {
         action: Some(action.to_owned()),
         admit_per_minute: None,
     };
-    match shop
-        .api
-        .send(visitor.person()?, calls::sale_change(id, &change))
+    match visitor
+        .person()?
+        .send(calls::sale_change(id, &change))
         .await
     {
         // The page was old: it shows the present state now.
@@ -89,12 +75,7 @@ pub async fn set_state(
 }
 
 /// Whether the rate in the form was accepted. Otherwise the reason is noted at its field.
-pub async fn set_rate(
-    shop: &Shop,
-    visitor: &Visitor,
-    typed: &mut FormState,
-    id: &str,
-) -> Result<bool, Failure> {
+pub async fn set_rate(visitor: &Visitor, typed: &mut FormState, id: &str) -> Result<bool, Failure> {
     let o = OrganizerTexts::of(visitor.language);
     let rate = count(o, typed, "rate", RATE_MAX);
     let Some(rate) = rate.and_then(|rate| u32::try_from(rate).ok()) else {
@@ -105,9 +86,9 @@ pub async fn set_rate(
         action: None,
         admit_per_minute: Some(rate),
     };
-    match shop
-        .api
-        .send(visitor.person()?, calls::sale_change(id, &change))
+    match visitor
+        .person()?
+        .send(calls::sale_change(id, &change))
         .await
     {
         Ok(_) => Ok(true),

@@ -4,7 +4,6 @@ use api_types::batches::{DATES_MAX, ItemStatus, SeriesRequest};
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
 use api_types::problem::{Code, FieldCause};
-use axum::response::Response;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
@@ -13,10 +12,7 @@ use super::form_state::FormState;
 use super::preview::is_about_content;
 use super::production::ProductionPage;
 use super::times::from_field;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::render::redirect;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Form, PageResult, Refusal, Shop, Visitor, redirect};
 
 /// Empty fields for further dates.
 const MORE_DATES: usize = 4;
@@ -50,17 +46,12 @@ fn opening(event: &EventView, now: Timestamp) -> String {
 }
 
 /// Copies the event to every date of the form.
-pub async fn copy(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
-    let page = ProductionPage::read(shop, visitor, id).await?;
+    let page = ProductionPage::read(visitor, id).await?;
     let o = page.o;
     let mut typed = FormState::of(form);
-    let dates = read(&page, &mut typed, shop.now());
+    let dates = read(&page, &mut typed, visitor.shop.now());
     if typed.faults() > 0 || form.get("action") == "more_dates" {
         return Ok(page.with_form(typed));
     }
@@ -70,12 +61,13 @@ pub async fn copy(
     while !left.is_empty() {
         let request = SeriesRequest {
             dates: left.iter().map(|(_, at)| text::time(*at)).collect(),
-            opens_at: (typed.get("copy_opens") == "same").then(|| opening(&page.event, shop.now())),
+            opens_at: (typed.get("copy_opens") == "same")
+                .then(|| opening(&page.event, visitor.shop.now())),
             publish: form.get("action") == "publish_copies",
             // A second click finds the same drafts and events, also with more dates or the other button.
             batch_key: Some(form.get("key").to_owned()).filter(|key| !key.is_empty()),
         };
-        let answer = shop.api.send(caller, calls::series_create(id, &request));
+        let answer = caller.send(calls::series_create(id, &request));
         for (date, (field, _)) in answer.await?.dates.into_iter().zip(left) {
             match (date.refusal.map(Refusal::from), date.draft_id) {
                 (None, _) if date.status == ItemStatus::Unfinished => break,
@@ -98,9 +90,7 @@ pub async fn copy(
     }
     if refused > 0 {
         // Its list has the other dates now. Sending the form again does not add them twice.
-        return Ok(ProductionPage::read(shop, visitor, id)
-            .await?
-            .with_form(typed));
+        return Ok(ProductionPage::read(visitor, id).await?.with_form(typed));
     }
     Ok(redirect(&match (&*drafts, published) {
         ([draft], 0) => format!("/organizer/drafts/{draft}"),

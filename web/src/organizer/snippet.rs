@@ -1,17 +1,9 @@
 //! A line of HTML that brings the tickets to the organizer's own website.
 
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 
 use super::event::require_own;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
-use crate::shop::{Shop, embed};
+use crate::shop::{Frame, Id, Language, PageResult, Shop, Visitor, embed, private_html};
 use crate::texts::{OrganizerTexts, SnippetTexts};
 
 #[derive(Template)]
@@ -23,15 +15,11 @@ struct WebsitePage {
 }
 
 /// `/organizer/events/{id}/website`.
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    require_own(&shop, visitor.person()?, &id).await?;
-    let snippet = Snippet::of_event(&shop, visitor.language, &id);
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    require_own(visitor.person()?, &id).await?;
+    let snippet = Snippet::of_event(&visitor.shop, visitor.language, &id);
     Ok(private_html(&WebsitePage {
-        frame: visitor.frame(&shop, snippet.s.title).with_script("copy.js"),
+        frame: visitor.frame(snippet.s.title).with_script("copy.js"),
         o: OrganizerTexts::of(visitor.language),
         snippet,
     }))

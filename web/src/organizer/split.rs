@@ -4,17 +4,15 @@ use api_types::client::calls;
 use api_types::office::SplitRequest;
 use api_types::orders::OrderState;
 use askama::Template;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 
 use super::form_state::FormState;
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::pages::explained;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, PageResult, Visitor, private_html, private_html_with, redirect,
+};
 use crate::texts::{OfficeTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -38,26 +36,18 @@ struct SplitPage {
 
 impl SplitPage {
     /// `None` if the ticked seats are not those of the order any more.
-    async fn read(
-        shop: &Shop,
-        visitor: &Visitor,
-        form: &Form,
-        id: &str,
-    ) -> Result<Option<Self>, Failure> {
+    async fn read(visitor: &Visitor, form: &Form, id: &str) -> Result<Option<Self>, Failure> {
         let (caller, f) = (visitor.person()?, OfficeTexts::of(visitor.language));
-        let line = find_one(shop, visitor, id).await?;
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&order.event_id))
-            .await?;
-        let mut chosen = order_tickets::read(shop, visitor, &order, &event).await?;
+        let line = find_one(visitor, id).await?;
+        let order = caller.send(calls::order_show(id)).await?;
+        let event = caller.send(calls::event_show(&order.event_id)).await?;
+        let mut chosen = order_tickets::read(visitor, &order, &event).await?;
         let seats = chosen.len();
         chosen.retain(|line| form.all("ticket").any(|id| id == line.id));
         let is_as_seen =
             form.get("seats") == seats.to_string() && chosen.len() == form.all("ticket").count();
         Ok(is_as_seen.then(|| Self {
-            frame: visitor.frame(shop, f.split),
+            frame: visitor.frame(f.split),
             o: OrganizerTexts::of(visitor.language),
             f,
             id: id.to_owned(),
@@ -66,19 +56,14 @@ impl SplitPage {
             seats,
             is_paid: order.state() == OrderState::Paid,
             typed: FormState::of(form),
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
             wrong: String::new(),
         }))
     }
 }
 
 /// Asks for the person, and splits the order when the form names them.
-pub async fn act(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let own = |done: &str| Ok(redirect(&format!("/organizer/orders/{id}?done={done}")));
     let refusal = match form.get("sure") {
         "" => None,
@@ -90,17 +75,17 @@ pub async fn act(
                 name: Some(form.get("name").to_owned()),
                 language: visitor.language,
             };
-            let tickets: Vec<String> = form.all("ticket").map(str::to_owned).collect();
+            let tickets = form.list("ticket");
             match sure {
                 "paid" => request.ticket_ids = tickets,
                 _ => {
-                    let seats: u8 = form.get("seats").parse().map_err(|_| Failure::BadForm)?;
+                    let seats: u8 = form.parse("seats")?;
                     let is_chosen = |at: u8| tickets.contains(&at.to_string());
                     request.seats = (0..seats).map(is_chosen).collect();
                 }
             }
             let call = calls::order_split(id, &request).key(form.get("key"));
-            match shop.api.send(visitor.person()?, call).await {
+            match visitor.person()?.send(call).await {
                 Ok(_) if sure == "paid" => return own("given"),
                 Ok(part) => {
                     return Ok(redirect(&format!(
@@ -112,7 +97,7 @@ pub async fn act(
             }
         }
     };
-    let Some(mut page) = SplitPage::read(shop, visitor, form, id).await? else {
+    let Some(mut page) = SplitPage::read(visitor, form, id).await? else {
         return own("changed");
     };
     if !page.is_paid && page.chosen.len() == page.seats {
@@ -127,5 +112,5 @@ pub async fn act(
         Some("name") => page.typed.refuse("name", page.f.name_length),
         _ => (status, page.wrong) = explained(visitor.language, refusal)?,
     }
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }

@@ -3,21 +3,15 @@
 use api_types::client::calls;
 use api_types::standby::{FiguresQuery, StandbyChange, StandbyFigures, StandbyPerson};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::event::require_own;
 use super::houses::{may, of_event};
-use crate::shop::Shop;
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, StandbyListTexts};
 
 /// In minutes.
@@ -64,24 +58,19 @@ pub struct PageQuery {
     from: usize,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let caller = visitor.person()?;
-    require_own(&shop, caller, &id).await?;
-    let event = shop.api.send(caller, calls::event_show(&id)).await?;
-    let house = of_event(&shop, caller, &id).await?;
+    require_own(caller, &id).await?;
+    let event = caller.send(calls::event_show(&id)).await?;
+    let house = of_event(caller, &id).await?;
     let list_from = may(&house, "people").then_some(query.from.max(1));
     let call = calls::standby_figures(&id).query(&FiguresQuery { list_from });
-    let mut figures = shop.api.send(caller, call).await?;
+    let mut figures = caller.send(call).await?;
     let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
     let people = figures.list.take().into_iter().flatten();
     let l = StandbyListTexts::of(language);
     Ok(private_html(&StandbyListPage {
-        frame: visitor.frame(&shop, l.title),
+        frame: visitor.frame(l.title),
         o: OrganizerTexts::of(language),
         l,
         message: if query.done.is_empty() { "" } else { l.saved },
@@ -95,14 +84,9 @@ pub async fn show(
     }))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
-    let minutes = |field: &str| form.get(field).parse::<u32>().map_err(|_| Failure::BadForm);
+    let minutes = |field: &str| form.parse::<u32>(field);
     let mut change = StandbyChange::default();
     match form.get("action") {
         "close" => change.closed = Some(true),
@@ -113,9 +97,7 @@ pub async fn act(
         }
         _ => return Err(Failure::BadForm),
     }
-    shop.api
-        .send(caller, calls::standby_change(&id, &change))
-        .await?;
+    caller.send(calls::standby_change(&id, &change)).await?;
     Ok(redirect(&format!(
         "/organizer/events/{id}/standby?done=saved"
     )))

@@ -4,20 +4,12 @@ use api_types::client::calls;
 use api_types::events::ListQuery;
 use api_types::office::{Taken, TakingsQuery};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{fill, number, price};
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Caller, Frame, Language, PageResult, Refusal, Visitor, private_html};
 use crate::texts::{CounterTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -36,24 +28,18 @@ struct Line {
     more: Vec<String>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor) -> PageResult {
     let caller = visitor.person()?;
-    let since = midnight(shop.now(), &zone(&shop, caller).await?);
+    let since = midnight(visitor.shop.now(), &zone(caller).await?);
     let query = TakingsQuery {
         since: Some(text::time(since)),
         until: None,
     };
-    let takings = shop
-        .api
-        .send(caller, calls::takings().query(&query))
-        .await?;
+    let takings = caller.send(calls::takings().query(&query)).await?;
     let k = CounterTexts::of(visitor.language);
     let line = |taken| Line::new(visitor.language, k, taken);
     Ok(private_html(&TakingsPage {
-        frame: visitor.frame(&shop, k.takings),
+        frame: visitor.frame(k.takings),
         o: OrganizerTexts::of(visitor.language),
         k,
         lines: takings.takings.into_iter().map(line).collect(),
@@ -61,16 +47,13 @@ pub async fn show(
 }
 
 /// The time zone of one of the caller's events; empty without any.
-pub async fn zone(shop: &Shop, caller: &Caller) -> Result<String, Refusal> {
+pub async fn zone(caller: &Caller) -> Result<String, Refusal> {
     let query = ListQuery {
         limit: Some(1),
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
-    let events = shop
-        .api
-        .send(caller, calls::own_events().query(&query))
-        .await?;
+    let events = caller.send(calls::own_events().query(&query)).await?;
     let mut events = events.events.into_iter();
     let zone = events.next().and_then(|event| event.time_zone);
     Ok(zone.unwrap_or_default())

@@ -3,10 +3,6 @@
 use api_types::client::calls;
 use api_types::receipts::Tax;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use serde_json::Value;
 
 use super::draft::text_in;
@@ -14,12 +10,9 @@ use super::form_state::FormState;
 use super::houses;
 use super::owner::{Detail, Owner};
 use super::tax_form::{fields, read, refused_field};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, TaxTexts};
 
 #[derive(Template)]
@@ -80,7 +73,7 @@ fn currency(owner: &Owner) -> String {
 }
 
 impl TaxPage {
-    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, owner: &Owner, typed: FormState) -> Self {
         let t = TaxTexts::of(visitor.language);
         let line = |(at, kind): (usize, String)| RateLine {
             kind,
@@ -88,7 +81,7 @@ impl TaxPage {
             exemption: format!("exemption-{at}"),
         };
         Self {
-            frame: visitor.frame(shop, t.title),
+            frame: visitor.frame(t.title),
             o: OrganizerTexts::of(visitor.language),
             t,
             typed,
@@ -109,7 +102,7 @@ impl TaxPage {
     }
 }
 
-async fn present(shop: &Shop, caller: &Caller, owner: &Owner) -> Result<Tax, Refusal> {
+async fn present(caller: &Caller, owner: &Owner) -> Result<Tax, Refusal> {
     match owner {
         Owner::Draft(draft) => {
             let tax = draft.about().and_then(|about| about.get("tax"));
@@ -118,105 +111,31 @@ async fn present(shop: &Shop, caller: &Caller, owner: &Owner) -> Result<Tax, Ref
                 .and_then(|tax| serde_json::from_value(tax).ok());
             // A draft without a tax of its own is published with that of its house.
             let tax = match tax {
-                None => houses::own(shop, &draft.publisher(caller)).await?.tax,
+                None => houses::own(&draft.publisher(caller)).await?.tax,
                 own => own,
             };
             Ok(tax.unwrap_or_default())
         }
-        Owner::Event(event) => {
-            shop.api
-                .send(caller, calls::event_tax(&event.event_id))
-                .await
-        }
+        Owner::Event(event) => caller.send(calls::event_tax(&event.event_id)).await,
         Owner::House(house) => Ok(house.tax.clone().unwrap_or_default()),
     }
 }
 
-pub async fn of_house(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    let owner = Owner::house(&shop, visitor.person()?).await?;
-    show(&shop, &visitor, &owner).await
+pub async fn show(visitor: &Visitor, owner: Owner) -> PageResult {
+    let tax = present(visitor.person()?, &owner).await?;
+    let typed = fields(&tax, &currency(&owner));
+    Ok(private_html(&TaxPage::new(visitor, &owner, typed)))
 }
 
-pub async fn of_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    show(&shop, &visitor, &owner).await
-}
-
-pub async fn of_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    show(&shop, &visitor, &owner).await
-}
-
-async fn show(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Result<Response, Failure> {
-    let tax = present(shop, visitor.person()?, owner).await?;
-    let typed = fields(&tax, &currency(owner));
-    Ok(private_html(&TaxPage::new(shop, visitor, owner, typed)))
-}
-
-pub async fn change_house(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
-    let owner = Owner::house(&shop, visitor.person()?).await?;
-    change(&shop, &visitor, &form, owner).await
-}
-
-pub async fn change_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, &form, owner).await
-}
-
-pub async fn change_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, &form, owner).await
-}
-
-async fn change(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    owner: Owner,
-) -> Result<Response, Failure> {
+pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
     let t = TaxTexts::of(visitor.language);
-    let mut typed = FormState::of(form);
+    let mut typed = FormState::of(&form);
     let types = ticket_types(&owner).len();
     let tax = read(t, &mut typed, types, &currency(&owner));
-    let mut page = TaxPage::new(shop, visitor, &owner, typed);
-    if page.typed.faults() == 0 {
-        let saved = owner.after_saving(&page.back, &page.frame);
-        let set = owner
-            .set(shop, visitor.person()?, Detail::Tax(Box::new(tax)))
-            .await;
-        let Err(refusal) = set else {
-            return Ok(redirect(&saved));
-        };
-        let field = refusal.text("field").and_then(refused_field);
-        let Some(field) = field else {
-            return Err(refusal.into());
-        };
-        page.typed.refuse(&field, t.refused);
-    }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    let mut page = TaxPage::new(visitor, &owner, typed);
+    let back = owner.after_saving(&page.back, &page.frame);
+    let change = owner.set(visitor.person()?, Detail::Tax(Box::new(tax)));
+    let explain = |refusal: &Refusal| Some((refused_field(refusal.text("field")?)?, t.refused));
+    let saved = page.typed.submit(change, explain).await?;
+    Ok(saved.map_or_else(|| invalid_form(&page), |()| redirect(&back)))
 }

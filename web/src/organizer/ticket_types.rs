@@ -4,10 +4,6 @@ use std::collections::BTreeSet;
 
 use api_types::events::{Amount, ChangeRequest, EventView, SectionView, TicketTypeChange};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use ledger::limits::TICKET_TYPES_MAX;
 use locale::format::{fill, ticket_price};
 
@@ -15,12 +11,8 @@ use super::all_dates::{Change, DateChoice, is_all, is_changeable};
 use super::form_state::FormState;
 use super::production::event_to_change;
 use super::{amounts, facts};
-use crate::shop::Shop;
 use crate::shop::categories::zones;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, Frame, Id, PageResult, Visitor, invalid_form, private_html};
 use crate::texts::{OrganizerTexts, TicketTypeTexts};
 
 /// The API's limit.
@@ -99,23 +91,12 @@ pub fn present(event: &EventView) -> Vec<TicketTypeChange> {
     (0..event.ticket_types.len().max(1)).map(change).collect()
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    Ok(private_html(
-        &TicketTypesPage::read(&shop, &visitor, &id).await?,
-    ))
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    Ok(private_html(&TicketTypesPage::read(visitor, &id).await?))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut page = TicketTypesPage::read(&shop, &visitor, &id).await?;
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let mut page = TicketTypesPage::read(visitor, &id).await?;
 
     let ticket_types = match (form.get("retire"), form.get("resume")) {
         ("", "") => page.read_new_type(&form),
@@ -123,7 +104,7 @@ pub async fn act(
         (number, _) => vec![set_retired(&page.event, number, true)?],
     };
     if page.typed.faults() > 0 {
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+        return Ok(invalid_form(&page));
     }
     let change = Change::Event(Box::new(ChangeRequest {
         ticket_types,
@@ -131,7 +112,7 @@ pub async fn act(
         ..ChangeRequest::default()
     }));
     let back = format!("/organizer/events/{id}/ticket-types");
-    Ok(change.apply(&shop, &visitor, &id, &back).await?)
+    Ok(change.apply(visitor, &id, &back).await?)
 }
 
 fn set_retired(
@@ -147,8 +128,8 @@ fn set_retired(
 }
 
 impl TicketTypesPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
-        let (event, _) = event_to_change(shop, visitor, id).await?;
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let (event, _) = event_to_change(visitor, id).await?;
         let language = visitor.language;
         let (o, y) = (OrganizerTexts::of(language), TicketTypeTexts::of(language));
         let priced = |(name, price): (String, Amount)| {
@@ -179,13 +160,13 @@ impl TicketTypesPage {
         let mut typed = FormState::default();
         typed.set("ordinary", o.full_price);
         Ok(Self {
-            dates: DateChoice::of(shop, visitor, &event).await?,
-            frame: visitor.frame(shop, o.ticket_types),
+            dates: DateChoice::of(visitor, &event).await?,
+            frame: visitor.frame(o.ticket_types),
             o,
             y,
             lines,
             prices,
-            is_changeable: is_changeable(shop, &event),
+            is_changeable: is_changeable(&visitor.shop, &event),
             has_room: event.ticket_types.len() < TICKET_TYPES_MAX,
             typed,
             event,

@@ -5,27 +5,22 @@ use api_types::events::{EventView, SaleState, SeatMap};
 use api_types::problem::Code;
 use api_types::vouchers::{SingleCode, VoucherChange, VoucherView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::{IntoResponse, Response};
+use axum::extract::Path;
+use axum::response::IntoResponse;
 use catalogue::text;
-use http::{HeaderValue, StatusCode, header};
+use http::{HeaderValue, header};
 use locale::format::{fill, number, price};
-use serde::Deserialize;
 
 use super::all_dates::{Change, DateChoice, is_all};
 use super::event::require_own;
 use super::form_state::FormState;
 use super::voucher_form::{self, KeptRow};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::format::{discount_words, event_time};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor,
+    invalid_form, private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, VoucherTexts};
 
 #[derive(Template)]
@@ -66,19 +61,8 @@ struct Line {
     is_over: bool,
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct PageQuery {
-    done: String,
-}
-
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let mut page = VouchersPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) -> PageResult {
+    let mut page = VouchersPage::read(visitor, &id).await?;
     page.message = match query.done.as_str() {
         "created" => page.v.created,
         "ended" if !page.goes_on_until.is_empty() => page.v.ended_more,
@@ -87,22 +71,20 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let own = format!("/organizer/events/{id}/vouchers");
-    let mut page = VouchersPage::read(&shop, &visitor, &id).await?;
+    let mut page = VouchersPage::read(visitor, &id).await?;
     let all_dates = is_all(form.get("dates"));
     for button in ["end", "resume", "share"] {
         let Ok(number) = form.get(button).parse() else {
             continue;
         };
         let (ends_at, back) = match button {
-            "end" => (Some(text::time(shop.now())), format!("{own}?done=ended")),
+            "end" => (
+                Some(text::time(visitor.shop.now())),
+                format!("{own}?done=ended"),
+            ),
             "resume" if page.goes_on_until.is_empty() => return Ok(redirect(&own)),
             "resume" => (Some(page.goes_on_until), own),
             _ => (None, own),
@@ -113,22 +95,16 @@ pub async fn act(
             ..VoucherChange::default()
         };
         let change = Change::Voucher { number, request };
-        return Ok(change.apply(&shop, &visitor, &id, &back).await?);
+        return Ok(change.apply(visitor, &id, &back).await?);
     }
     page.typed = FormState::of(&form);
     page.ticked.clone_from(&form.0);
     form.get("key").clone_into(&mut page.key);
-    let event = shop.api.send(caller, calls::event_show(&id)).await?;
-    let chosen = |field: &str| form.all(field).map(str::to_owned).collect::<Vec<String>>();
+    let event = caller.send(calls::event_show(&id)).await?;
+
     let mut request = voucher_form::read(page.o, page.v, &mut page.typed, &event);
-    let refused = |page: VouchersPage| {
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
-    };
-    if page.typed.faults() > 0 {
-        return refused(page);
-    }
-    request.categories = chosen("category");
-    request.seats = voucher_form::seats(&page.rows, &chosen("row"));
+    request.categories = form.list("category");
+    request.seats = voucher_form::seats(&page.rows, &form.list("row"));
     request.all_dates = all_dates;
     // A second click finds what the first one has made.
     let change = Change::NewVoucher {
@@ -136,39 +112,34 @@ pub async fn act(
         request: Box::new(request),
     };
     let back = format!("{own}?done=created");
-    match change.apply(&shop, &visitor, &id, &back).await {
-        Ok(response) => Ok(response),
-        Err(refusal) => {
-            explain(&mut page, refusal)?;
-            refused(page)
-        }
-    }
+    let change = change.apply(visitor, &id, &back);
+    let saved = page
+        .typed
+        .submit(change, |refusal| explain(page.o, page.v, refusal));
+    Ok(saved.await?.unwrap_or_else(|| invalid_form(&page)))
 }
 
-/// Notes at its field what the API does not accept.
-fn explain(page: &mut VouchersPage, refusal: Refusal) -> Result<(), Failure> {
-    let v = page.v;
-    let (field, why) = match (refusal.code(), refusal.text("field")) {
+/// The field that a refusal is about, and the reason.
+fn explain(
+    o: &OrganizerTexts,
+    v: &VoucherTexts,
+    refusal: &Refusal,
+) -> Option<(&'static str, &'static str)> {
+    Some(match (refusal.code(), refusal.text("field")) {
         (Some(Code::VOUCHERS_MAX), _) => ("code", v.too_many),
         (_, Some("code")) => ("code", v.code_taken),
         (_, Some("discount")) => ("value", v.no_use),
         (_, Some("opens_at")) => ("from", v.too_late),
-        (_, Some("ends_at")) => ("until", page.o.in_past),
-        _ => return Err(refusal.into()),
-    };
-    page.typed.refuse(field, why);
-    Ok(())
+        (_, Some("ends_at")) => ("until", o.in_past),
+        _ => return None,
+    })
 }
 
 /// The single codes of a voucher, for a letter or a spreadsheet.
-pub async fn codes(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Path((id, number)): Path<(String, u16)>,
-) -> Result<Response, Failure> {
+pub async fn codes(visitor: &Visitor, Path((id, number)): Path<(String, u16)>) -> PageResult {
     let v = VoucherTexts::of(visitor.language);
     let call = calls::voucher_codes(&id, &number.to_string());
-    let list = shop.api.send(visitor.person()?, call).await?;
+    let list = visitor.person()?.send(call).await?;
     // Codes consist of letters, digits and hyphens. The mark tells spreadsheets the encoding.
     let mut csv = format!("\u{feff}{};{}\r\n", v.code, fill(v.used, &[""]).trim());
     for SingleCode { code, used } in list.codes {
@@ -188,22 +159,20 @@ pub async fn codes(
 }
 
 impl VouchersPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let caller = visitor.person()?;
-        require_own(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
-        let list = shop.api.send(caller, calls::vouchers_list(id)).await?;
-        let seats: SeatMap = shop
-            .api
-            .send(caller, calls::seats(id).answered_with())
-            .await?;
+        require_own(caller, id).await?;
+        let event = caller.send(calls::event_show(id)).await?;
+        let list = caller.send(calls::vouchers_list(id)).await?;
+        let seats: SeatMap = caller.send(calls::seats(id).answered_with()).await?;
         let v = VoucherTexts::of(visitor.language);
         let line = |voucher: VoucherView| Line::new(shop, visitor.language, &event, voucher);
         let mut typed = FormState::default();
         typed.set("gives", "share");
         typed.set("each", "");
         Ok(Self {
-            frame: visitor.frame(shop, v.title),
+            frame: visitor.frame(v.title),
             o: OrganizerTexts::of(visitor.language),
             v,
             id: id.to_owned(),
@@ -214,7 +183,7 @@ impl VouchersPage {
             goes_on_until: sale_end(shop, &event),
             categories: categories(&event),
             rows: KeptRow::all(shop, &event, &seats, v),
-            dates: DateChoice::of(shop, visitor, &event).await?,
+            dates: DateChoice::of(visitor, &event).await?,
             can_be_early: event.sale() == SaleState::Scheduled,
             key: shop.new_key(),
         })

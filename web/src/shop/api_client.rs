@@ -12,7 +12,8 @@ use axum::body::Body;
 use axum::extract::Request;
 use axum::response::Response;
 use bytes::Bytes;
-use http::{HeaderMap, HeaderName, HeaderValue, header};
+use futures::future::BoxFuture;
+use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use http_body_util::BodyExt;
 use tower::ServiceExt;
 
@@ -24,9 +25,10 @@ const FORWARDED: [&str; 4] = [
     "traceparent",
 ];
 
-/// On whose behalf the API is called.
-#[derive(Clone, Default)]
+/// A client of the API that calls it on behalf of a visitor.
+#[derive(Clone)]
 pub struct Caller {
+    api: ApiClient,
     /// The bearer token; `None` for visitors who are not signed in.
     pub token: Option<String>,
     peer: Option<Peer>,
@@ -35,7 +37,7 @@ pub struct Caller {
 
 impl Caller {
     /// The sender of a request, not signed in.
-    pub fn of(request: &Request) -> Self {
+    pub fn new(api: &ApiClient, request: &Request) -> Self {
         let mut headers = HeaderMap::new();
         for name in FORWARDED.map(HeaderName::from_static) {
             for value in request.headers().get_all(&name) {
@@ -43,6 +45,7 @@ impl Caller {
             }
         }
         Self {
+            api: api.clone(),
             token: None,
             peer: request.extensions().get().copied(),
             headers,
@@ -70,6 +73,31 @@ impl Caller {
             ..self.clone()
         }
     }
+
+    pub async fn send<T, Q>(&self, call: Call<T, Q>) -> Result<T, Refusal> {
+        let (status, body) = self.fetch(call.request()).await?;
+        call.answer(status, &body).inspect_err(unreadable)
+    }
+
+    /// The part of [`Self::send`] that is the same for all calls. It is boxed, so that it is compiled once.
+    fn fetch(
+        &self,
+        request: Request<Bytes>,
+    ) -> BoxFuture<'_, Result<(StatusCode, Bytes), Refusal>> {
+        Box::pin(async {
+            let (parts, body) = self.open(request).await?.into_parts();
+            Ok((parts.status, collect(body).await?))
+        })
+    }
+
+    /// Returns the response before its body has arrived, so that a page can pass it on.
+    pub async fn open(&self, request: Request<Bytes>) -> Result<Response, Refusal> {
+        let response = self.api.forward(on_behalf_of(self, request)).await;
+        match response.status().is_success() {
+            true => Ok(response),
+            false => Err(Refusal::read(&collect(response.into_body()).await?)),
+        }
+    }
 }
 
 #[derive(Clone)]
@@ -78,25 +106,6 @@ pub struct ApiClient(Router);
 impl ApiClient {
     pub fn new(api: Router) -> Self {
         Self(api)
-    }
-
-    pub async fn send<T, Q>(&self, caller: &Caller, call: Call<T, Q>) -> Result<T, Refusal> {
-        let (parts, body) = self.open(caller, call.request()).await?.into_parts();
-        let answer = call.answer(parts.status, &collect(body).await?);
-        answer.inspect_err(unreadable)
-    }
-
-    /// Returns the response before its body has arrived, so that a page can pass it on.
-    pub async fn open(
-        &self,
-        caller: &Caller,
-        request: Request<Bytes>,
-    ) -> Result<Response, Refusal> {
-        let response = self.forward(on_behalf_of(caller, request)).await;
-        match response.status().is_success() {
-            true => Ok(response),
-            false => Err(Refusal::read(&collect(response.into_body()).await?)),
-        }
     }
 
     /// Answers a request of the visitor that belongs to the API.

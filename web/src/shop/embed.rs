@@ -89,9 +89,8 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 /// One event.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
     let language = language::read(shop.cookies(), request.headers(), Area::Shop);
-    let answer = shop
-        .api
-        .send(&Caller::of(&request), calls::event_show(&id))
+    let answer = Caller::new(&shop.api, &request)
+        .send(calls::event_show(&id))
         .await;
     let events = answer.map(|event| {
         vec![line(
@@ -129,7 +128,7 @@ pub async fn events(
         organizer: organizer.map(|(_, value)| value.into_owned()),
         ..ListQuery::default()
     };
-    let answer = read_page(&shop, &Caller::of(&request), filter, PRODUCTIONS_MAX).await;
+    let answer = read_page(&Caller::new(&shop.api, &request), filter, PRODUCTIONS_MAX).await;
     let events = answer.map(|list| {
         let productions = by_production(list.events, |event| event).into_iter();
         productions

@@ -53,7 +53,7 @@ pub async fn picture(
     let Some(chart) = file.strip_suffix(".svg").and_then(text::parse_id) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let drawn = match draw(&shop, &Caller::of(&request), chart, &asked).await {
+    let drawn = match draw(&shop, &Caller::new(&shop.api, &request), chart, &asked).await {
         Ok(Some(drawn)) => drawn,
         Ok(None) => return StatusCode::NOT_FOUND.into_response(),
         Err(refusal) => return refused(&refusal),
@@ -81,10 +81,10 @@ async fn draw(
                 seat: seat.to_owned(),
             };
             let call = calls::chart_way(&id).query(&query);
-            shop.api.send(caller, call.answered_with()).await?
+            caller.send(call.answered_with()).await?
         }
         None => {
-            shop.api.send(caller, calls::chart_map(&id)).await?;
+            caller.send(calls::chart_map(&id)).await?;
             Vec::new()
         }
     };

@@ -16,9 +16,12 @@
 //! - the sealed email address in a sign-in link;
 //! - the start of a session after a sign-in at an identity provider, which is the only change that bypasses the API.
 //!
+//! This module re-exports the items that most pages need.
+//!
 //! | module | contents |
 //! |---|---|
 //! | `pages` | one file for each page |
+//! | `routing`, `extract` | the route table and the signature of handlers; their extractors |
 //! | `visitor` | the middleware around every page: session, language, protection of forms, failures |
 //! | `navigation` | menu and tabs of the back office |
 //! | `texts` | all texts, in every language |
@@ -35,6 +38,7 @@ pub(crate) mod compression;
 pub(crate) mod cookies;
 pub(crate) mod embed;
 pub(crate) mod event_facts;
+mod extract;
 pub(crate) mod format;
 pub(crate) mod frame;
 pub(crate) mod hall_drawing;
@@ -47,6 +51,7 @@ pub(crate) mod places;
 pub(crate) mod poster;
 mod productions;
 pub(crate) mod render;
+mod routing;
 mod seats_in_hall;
 mod structured_data;
 pub(crate) mod texts;
@@ -62,8 +67,17 @@ use services::Context;
 use services::halls::LoadedHall;
 
 use self::api_client::ApiClient;
+pub use self::api_client::{Caller, Refusal};
 use self::cookies::Cookies;
+pub use self::extract::{Done, Id, Params};
+pub use self::frame::Frame;
 use self::poster::DrawnPosters;
+pub use self::render::{
+    download, form_status, invalid_form, private_html, private_html_with, redirect,
+};
+pub use self::routing::{PageResult, Pages};
+pub use self::texts::Language;
+pub use self::visitor::{Failure, Form, Visitor};
 
 /// Settings of the pages.
 #[derive(Clone, Debug)]
@@ -81,7 +95,7 @@ pub struct ShopConfig {
 
 /// What all pages share.
 #[derive(Clone)]
-pub(crate) struct Shop {
+pub struct Shop {
     pub(crate) config: Arc<ShopConfig>,
     pub(crate) api: ApiClient,
     /// For the reads that the module's documentation lists.

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::client::calls;
 use api_types::events::{EventList, EventSummary, ListQuery, SaleState};
 
-use super::Shop;
 use super::api_client::{Caller, Refusal};
 
 const PAGE_DATES_MAX: usize = 300;
@@ -26,7 +25,6 @@ pub fn is_available(event: &EventSummary) -> bool {
 
 /// The dates of up to `limit` productions. Later dates of the same productions are on the next page.
 pub async fn read_page(
-    shop: &Shop,
     caller: &Caller,
     mut filter: ListQuery,
     limit: usize,
@@ -34,7 +32,7 @@ pub async fn read_page(
     filter.limit = Some(limit + 1);
     loop {
         let call = calls::events_list().query(&filter);
-        let mut list: EventList = shop.api.send(caller, call).await?;
+        let mut list: EventList = caller.send(call).await?;
         let mut seen = BTreeSet::new();
         let excess = list.events.iter().position(|it| {
             seen.insert(it.production_id.clone());

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use axum::response::{Html, IntoResponse, Response};
+use bytes::Bytes;
 use http::{HeaderValue, StatusCode, header};
 
 /// A rendered page with status 200.
@@ -23,6 +24,24 @@ pub fn private_html(page: &impl Template) -> Response {
     response
 }
 
+/// Like [`private_html`], with another status than 200.
+pub fn private_html_with(status: StatusCode, page: &impl Template) -> Response {
+    (status, private_html(page)).into_response()
+}
+
+/// A page that shows a submitted form again with its errors (status 422).
+pub fn invalid_form(page: &impl Template) -> Response {
+    private_html_with(StatusCode::UNPROCESSABLE_ENTITY, page)
+}
+
+/// The status of a page that answers a form.
+pub fn form_status(has_errors: bool) -> StatusCode {
+    match has_errors {
+        true => StatusCode::UNPROCESSABLE_ENTITY,
+        false => StatusCode::OK,
+    }
+}
+
 /// Marks a page that may be compressed, although nothing stores it: it contains no secrets.
 #[derive(Clone, Copy, Debug)]
 pub struct WithoutSecrets;
@@ -32,6 +51,17 @@ pub fn fresh_html(page: &impl Template) -> Response {
     let mut response = private_html(page);
     response.extensions_mut().insert(WithoutSecrets);
     response
+}
+
+/// A file that nothing stores. `disposition` is the value of `Content-Disposition`.
+pub fn download(content_type: &'static str, disposition: &'static str, file: Bytes) -> Response {
+    let headers = [
+        (header::CONTENT_TYPE, content_type),
+        (header::CONTENT_DISPOSITION, disposition),
+        (header::CACHE_CONTROL, "no-store"),
+    ];
+    let headers = headers.map(|(name, value)| (name, HeaderValue::from_static(value)));
+    (headers, file).into_response()
 }
 
 /// A file of the API, with its name and kind. Nothing stores it on its way.

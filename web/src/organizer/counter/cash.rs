@@ -2,7 +2,7 @@
 
 use locale::format::{decimals, price};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 
 /// Buttons for cash, including the one for the exact amount.
 const TENDERS_MAX: usize = 4;

@@ -24,21 +24,15 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::orders::{OrderView, ShowQuery};
 use api_types::problem::Code;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use serde::Deserialize;
 
 use self::selection::ChosenSeats;
 use self::summary::Outcome;
 use super::event::require_own;
 use super::form_state::FormState;
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::redirect;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Id, Language, PageResult, Params, Shop, Visitor, redirect,
+};
 use crate::texts::CounterTexts;
 
 /// The most common number of tickets.
@@ -77,8 +71,8 @@ impl<'a> Counter<'a> {
         typed: FormState,
     ) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        require_own(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        require_own(caller, id).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         Ok(Self {
             shop,
             caller,
@@ -102,7 +96,7 @@ impl<'a> Counter<'a> {
         // The previous tap may have reached another node.
         let consistency = Some("linearizable".to_owned());
         let call = calls::order_show(id).query(&ShowQuery { consistency });
-        match self.shop.api.send(self.caller, call).await {
+        match self.caller.send(call).await {
             Ok(order) => Ok(Some(order).filter(|it| it.event_id == self.event.event_id)),
             Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Ok(None),
             Err(refusal) => Err(refusal.into()),
@@ -110,32 +104,22 @@ impl<'a> Counter<'a> {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let mut typed = FormState::default();
     typed.set("count", DEFAULT_COUNT);
     typed.set("rows", query.rows);
-    let mut counter = Counter::load(&shop, &visitor, &id, typed).await?;
+    let mut counter = Counter::load(&visitor.shop, visitor, &id, typed).await?;
     if query.sold.is_empty() {
-        return Ok(counter.render(&visitor, None, None));
+        return Ok(counter.render(visitor, None, None));
     }
     let order = counter.order(&query.sold).await?.ok_or(Failure::NotFound)?;
     counter.select_as(&order);
     let outcome = Outcome::new(visitor.language, &order, query.by, query.given);
-    Ok(counter.render(&visitor, Some(&order), Some(outcome)))
+    Ok(counter.render(visitor, Some(&order), Some(outcome)))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut counter = Counter::load(&shop, &visitor, &id, FormState::of(&form)).await?;
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let mut counter = Counter::load(&visitor.shop, visitor, &id, FormState::of(&form)).await?;
     let shown = counter.order(form.get("order")).await?;
     match form.get("action") {
         "clear" => {
@@ -147,11 +131,11 @@ pub async fn act(
     }
     let step = counter.read_step();
     let Some(mut order) = counter.propose(shown, &step).await? else {
-        return Ok(counter.render(&visitor, None, None));
+        return Ok(counter.render(visitor, None, None));
     };
     counter.set_prices(&mut order).await?;
     Ok(match counter.complete(&order, &step).await? {
         Some(next) => redirect(&next),
-        None => counter.render(&visitor, Some(&order), None),
+        None => counter.render(visitor, Some(&order), None),
     })
 }

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use api_types::orders::OrderView;
 use askama::Template;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use locale::format::{fill, price};
 
@@ -15,9 +15,7 @@ use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::form_state::FormState;
 use crate::shop::categories::{Category, categories};
 use crate::shop::format::{number, ticket_price};
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Frame, Visitor, private_html_with};
 use crate::texts::{CodeTexts, CounterTexts, OrganizerTexts};
 
 /// Numbers of tickets that have a key. Larger ones are in a menu.
@@ -87,7 +85,7 @@ impl Counter<'_> {
         let types = types.map(|(at, kind)| (type_field(at), kind.name.clone()));
         let answers = order.map(|order| self.answer_fields(order));
         let mut questions = event.about.questions.iter().flatten();
-        let frame = visitor.frame(self.shop, self.k.title);
+        let frame = visitor.frame(self.k.title);
         let page = CounterPage {
             frame: frame.with_script("counter.js"),
             o: OrganizerTexts::of(language),
@@ -110,7 +108,7 @@ impl Counter<'_> {
             rows: self.chosen.map(|chosen| chosen.rows),
             typed: self.typed,
         };
-        (status, private_html(&page)).into_response()
+        private_html_with(status, &page)
     }
 
     fn zone(&self, category: &Category<'_>) -> Zone {

@@ -8,7 +8,7 @@ use locale::format::known;
 
 use super::Counter;
 use super::proposal::is_held;
-use crate::shop::visitor::Failure;
+use crate::shop::Failure;
 use crate::texts::{CodeTexts, PageTexts};
 
 impl Counter<'_> {
@@ -33,7 +33,7 @@ impl Counter<'_> {
             return Ok(());
         }
         let call = calls::order_ticket_types(&order.order_id, &TicketTypesRequest { types });
-        match self.shop.api.send(self.caller, call).await {
+        match self.caller.send(call).await {
             Ok(changed) => *order = changed,
             Err(refusal) => {
                 let why = match refusal.text("field") {
@@ -53,7 +53,7 @@ impl Counter<'_> {
             return Ok(());
         }
         let call = calls::order_voucher(&order.order_id, &VoucherCodeRequest { code });
-        match self.shop.api.send(self.caller, call).await {
+        match self.caller.send(call).await {
             Ok(changed) => *order = changed,
             Err(refusal) => match CodeTexts::of(self.language).refusal(refusal.code()) {
                 Some(why) => self.typed.refuse("code", why),
@@ -75,7 +75,7 @@ impl Counter<'_> {
             return Ok(());
         }
         let call = calls::order_credit(&order.order_id, &CreditRequest { spend });
-        *order = self.shop.api.send(self.caller, call).await?;
+        *order = self.caller.send(call).await?;
         if spend && order.credit.is_none() && order.price.amount > 0 {
             self.typed.set("credit", "");
             self.typed.refuse("email", self.k.no_credit);

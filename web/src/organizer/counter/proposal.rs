@@ -13,8 +13,7 @@ use sha2::{Digest, Sha256};
 
 use super::Counter;
 use super::sale::Step;
-use crate::shop::api_client::Refusal;
-use crate::shop::visitor::Failure;
+use crate::shop::{Failure, Refusal};
 use crate::texts::OrganizerTexts;
 
 fn digest(content: &str) -> String {
@@ -76,7 +75,7 @@ impl Counter<'_> {
             return Ok(());
         };
         let call = calls::office_release(&order.order_id);
-        match self.shop.api.send(self.caller, call).await {
+        match self.caller.send(call).await {
             Err(refusal) if !has_ended(&refusal) => Err(refusal.into()),
             _ => Ok(()),
         }
@@ -143,7 +142,7 @@ impl Counter<'_> {
 
     async fn reserve(&mut self, request: &OfficeRequest, key: &str) -> Result<OrderView, Refusal> {
         let call = calls::office_reserve(request).key(key);
-        let order = self.shop.api.send(self.caller, call).await?;
+        let order = self.caller.send(call).await?;
         self.typed.set("held_for", customer_digest(request));
         Ok(order)
     }

@@ -4,7 +4,6 @@ use api_types::client::calls;
 use api_types::office::OfficePayRequest;
 use api_types::orders::{AnswersRequest, ExpectedPrice, OrderState, OrderView, RefundRequest};
 use api_types::tickets::PrintRequest;
-use axum::response::Response;
 use catalogue::text;
 use locale::format::{fill, price};
 
@@ -13,8 +12,7 @@ use super::proposal::is_held;
 use crate::organizer::amounts;
 use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::times::end_of_day;
-use crate::shop::render::redirect;
-use crate::shop::visitor::Failure;
+use crate::shop::{Failure, PageResult, redirect};
 use crate::texts::PageTexts;
 
 const METHODS: [&str; 4] = ["cash", "card", "transfer", "free"];
@@ -122,7 +120,7 @@ impl Counter<'_> {
         let has_any = !answers.order.is_empty() || answers.tickets.iter().any(|it| !it.is_empty());
         if has_any && is_held(order) {
             let call = calls::order_answers_change(&order.order_id, &answers);
-            self.shop.api.send(self.caller, call).await?;
+            self.caller.send(call).await?;
         }
         Ok(())
     }
@@ -136,18 +134,18 @@ impl Counter<'_> {
             }),
         };
         let call = calls::office_pay(&order.order_id, &payment);
-        let ticket_ids = self.shop.api.send(self.caller, call).await?.ticket_ids;
+        let ticket_ids = self.caller.send(call).await?.ticket_ids;
         // Rotating codes need an account. Other customers get codes for paper.
         let is_rotating = self.event.about.changing_codes == Some(true);
         if is_rotating && self.typed.text("email").is_empty() && !ticket_ids.is_empty() {
             let call = calls::order_print(&order.order_id, &PrintRequest { ticket_ids });
-            self.shop.api.send(self.caller, call).await?;
+            self.caller.send(call).await?;
         }
         Ok(())
     }
 
     /// Refunds a whole sale from the clerk's till. If money has moved or a ticket was scanned since, this only leads to the order.
-    pub(super) async fn undo(&self, order: &OrderView) -> Result<Response, Failure> {
+    pub(super) async fn undo(&self, order: &OrderView) -> PageResult {
         let id = &order.order_id;
         let is_as_sold = order.money.as_ref().is_none_or(|money| {
             let paid = money.paid.amount;
@@ -155,17 +153,13 @@ impl Counter<'_> {
                 && paid == order.price.amount
                 && self.typed.is("price", &paid.to_string())
         });
-        let past = self
-            .shop
-            .api
-            .send(self.caller, calls::order_history(id))
-            .await?;
+        let past = self.caller.send(calls::order_history(id)).await?;
         let has_entered = past.history.iter().any(|entry| entry.kind == "entered");
         if order.state() != OrderState::Paid || !is_as_sold || has_entered {
             return Ok(redirect(&format!("/organizer/orders/{id}")));
         }
         let call = calls::order_refund(id, &RefundRequest::default());
-        self.shop.api.send(self.caller, call).await?;
+        self.caller.send(call).await?;
         let by = method_named(self.typed.get("by")).unwrap_or_default();
         Ok(redirect(&format!("{}?sold={id}&by={by}", self.path())))
     }

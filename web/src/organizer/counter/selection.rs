@@ -8,10 +8,8 @@ use ledger::limits::SEATS_PER_LEG_MAX;
 
 use super::Counter;
 use crate::organizer::seating::EventSeats;
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
 use crate::shop::categories::{categories, category};
-use crate::shop::visitor::Failure;
+use crate::shop::{Caller, Failure, Shop};
 
 /// Seats that the clerk has chosen on the map.
 pub struct ChosenSeats {

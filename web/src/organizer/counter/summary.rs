@@ -5,8 +5,8 @@ use api_types::orders::{OrderState, OrderView, SeatView};
 use locale::format::{fill, price};
 
 use super::cash;
+use crate::shop::Language;
 use crate::shop::categories::{Plate, letter_of};
-use crate::shop::texts::Language;
 use crate::texts::{CodeTexts, CounterTexts, PageTexts};
 
 pub struct Summary {

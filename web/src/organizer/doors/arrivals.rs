@@ -7,7 +7,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{LocalTime, fill, number};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::DoorTexts;
 
 const QUARTER_MS: u64 = 15 * 60_000;

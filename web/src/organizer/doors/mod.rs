@@ -11,10 +11,6 @@ use api_types::client::calls;
 use api_types::events::{About, ChangeRequest};
 use api_types::gate::{SetupAnswer, SetupRequest};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use serde::Deserialize;
 
 use self::arrivals::Arrivals;
@@ -24,11 +20,11 @@ use super::all_dates::is_changeable;
 use super::event::require_own;
 use super::form_state::FormState;
 use super::houses::{may, of_event};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{DoorTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -60,17 +56,17 @@ pub struct DoorsQuery {
 }
 
 impl DoorsPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
-        require_own(shop, caller, id).await?;
-        let house = of_event(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        require_own(caller, id).await?;
+        let house = of_event(caller, id).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         let (d, zone) = (DoorTexts::of(language), event.about.time_zone.as_deref());
-        let frame = visitor.frame(shop, d.title);
+        let frame = visitor.frame(d.title);
         let mut page = Self {
             can_change_rules: may(&house, "sale")
                 && !frame.is_archived
-                && is_changeable(shop, &event),
+                && is_changeable(&visitor.shop, &event),
             frame,
             o: OrganizerTexts::of(language),
             d,
@@ -86,10 +82,10 @@ impl DoorsPage {
         if may(&house, "sale") && !may(&house, "doors") {
             return Ok(page);
         }
-        let attendance = shop.api.send(caller, calls::attendance(id)).await?;
-        let listed = shop.api.send(caller, calls::gate_scanners_list(id)).await?;
+        let attendance = caller.send(calls::attendance(id)).await?;
+        let listed = caller.send(calls::gate_scanners_list(id)).await?;
         page.can_refuse_old_codes = listed.accepts_old_typed_codes && may(&house, "house");
-        page.scanners = scanners::lines(language, zone, shop.now(), listed.scanners);
+        page.scanners = scanners::lines(language, zone, visitor.shop.now(), listed.scanners);
         page.arrivals = Some(Arrivals::new(language, zone, &attendance));
         let first = page.rules.doors.first();
         page.typed
@@ -97,19 +93,10 @@ impl DoorsPage {
         page.frame = page.frame.with_script("live.js");
         Ok(page)
     }
-
-    fn refused(&self) -> Response {
-        (StatusCode::UNPROCESSABLE_ENTITY, private_html(self)).into_response()
-    }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<DoorsQuery>,
-) -> Result<Response, Failure> {
-    let mut page = DoorsPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<DoorsQuery>) -> PageResult {
+    let mut page = DoorsPage::read(visitor, &id).await?;
     page.message = match query.done.as_str() {
         "revoke" => page.d.was_revoked,
         "old_codes" => page.d.turned_off,
@@ -120,82 +107,61 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let (caller, action) = (visitor.person()?, form.get("action"));
     match action {
         "revoke" => {
             let call = calls::gate_scanner_revoke(&id, form.get("scanner"));
-            shop.api.send(caller, call).await?;
+            caller.send(call).await?;
         }
         "old_codes" => {
             // The event's house need not be the one that the visitor has chosen.
-            let house = of_event(&shop, caller, &id).await?.house_id;
+            let house = of_event(caller, &id).await?.house_id;
             let caller = caller.clone().with_header(HOUSE_HEADER, &house);
-            shop.api
-                .send(&caller, calls::gate_old_codes_refuse())
-                .await?;
+            caller.send(calls::gate_old_codes_refuse()).await?;
         }
         "allow_re_entry" | "stop_re_entry" | "save_rule" | "delete_rule" => {
-            return change_rules(&shop, &visitor, &form, &id).await;
+            return change_rules(visitor, &form, &id).await;
         }
-        _ => return set_up(&shop, &visitor, &form, &id).await,
+        _ => return set_up(visitor, &form, &id).await,
     }
     Ok(redirect(&format!(
         "/organizer/events/{id}/doors?done={action}"
     )))
 }
 
-async fn change_rules(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
-    let mut page = DoorsPage::read(shop, visitor, id).await?;
+async fn change_rules(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let mut page = DoorsPage::read(visitor, id).await?;
     let mut about = About::default();
     match form.get("action") {
         "save_rule" => about.doors = Some(page.rules.with_form(form, &mut page.typed)),
         "delete_rule" => about.doors = Some(page.rules.without(form.get("edited"))),
         action => about.re_entry = Some(action == "allow_re_entry"),
     }
-    if page.typed.faults() > 0 {
-        return Ok(page.refused());
-    }
+
     let change = ChangeRequest {
         about: Some(about),
         ..ChangeRequest::default()
     };
-    let call = calls::event_change(id, &change);
-    let Err(refusal) = shop.api.send(visitor.person()?, call).await else {
-        let path = format!("/organizer/events/{id}/doors?done=rules");
-        return Ok(redirect(&path));
-    };
-    let (field, why) = rules::fault(page.d, &refusal).ok_or(refusal)?;
-    page.typed.refuse(field, why);
-    Ok(page.refused())
+    let change = visitor.person()?.send(calls::event_change(id, &change));
+    let explain = |refusal: &Refusal| rules::fault(page.d, refusal);
+    Ok(match page.typed.submit(change, explain).await? {
+        Some(_) => redirect(&format!("/organizer/events/{id}/doors?done=rules")),
+        None => invalid_form(&page),
+    })
 }
 
 /// The code is in the response and in no URL, which a browser would remember.
-async fn set_up(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
-    let mut page = DoorsPage::read(shop, visitor, id).await?;
+async fn set_up(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let mut page = DoorsPage::read(visitor, id).await?;
     page.typed.set("door", form.get("door"));
     let door = form.get("door").to_owned();
     let call = calls::gate_setup_create(id, &SetupRequest { door });
-    match shop.api.send(visitor.person()?, call).await {
+    match visitor.person()?.send(call).await {
         Ok(setup) => page.setup = Some(setup),
         Err(refusal) if refusal.text("field") == Some("door") => {
             page.typed.refuse("door", page.d.no_door);
-            return Ok(page.refused());
+            return Ok(invalid_form(&page));
         }
         Err(refusal) => return Err(refusal.into()),
     }

@@ -4,9 +4,6 @@ use api_types::client::calls;
 use api_types::events::{EventSummary, ListQuery, SaleState};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{LocalTime, fill, number};
@@ -16,11 +13,8 @@ use super::arrivals;
 use super::scanners::{self, ScannerLine};
 use crate::organizer::events::when;
 use crate::organizer::houses::{self, may};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, HOUSE_HEADER, Visitor};
+use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{Failure, Frame, PageResult, Params, Visitor, private_html};
 use crate::texts::{DoorTexts, OrganizerTexts};
 
 /// Each costs up to two calls of the API.
@@ -55,13 +49,9 @@ pub struct OverviewQuery {
     after: Option<String>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(params): Params<OverviewQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Params(params): Params<OverviewQuery>) -> PageResult {
     let mut caller = visitor.person()?.clone();
-    let house = houses::own(&shop, &caller).await?;
+    let house = houses::own(&caller).await?;
     if !may(&house, "doors") {
         return Err(Failure::Refused(Code::ROLE_MISSING.into()));
     }
@@ -69,7 +59,7 @@ pub async fn show(
     if !house.houses.is_empty() {
         caller = caller.with_header(HOUSE_HEADER, &house.house_id);
     }
-    let since = Timestamp(shop.now().0.saturating_sub(LISTED_MS));
+    let since = Timestamp(visitor.shop.now().0.saturating_sub(LISTED_MS));
     let query = ListQuery {
         after: params.after,
         limit: Some(PAGE_EVENTS),
@@ -77,14 +67,11 @@ pub async fn show(
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
-    let list = shop
-        .api
-        .send(&caller, calls::own_events().query(&query))
-        .await?;
+    let list = caller.send(calls::own_events().query(&query)).await?;
     let mut lines = Vec::new();
     for event in list.events {
         if event.sale() != SaleState::Cancelled {
-            lines.push(event_line(&shop, &visitor, event).await?);
+            lines.push(event_line(visitor, event).await?);
         }
     }
     let d = DoorTexts::of(visitor.language);
@@ -92,7 +79,7 @@ pub async fn show(
     let mut groups = vec![(d.today, today), (d.upcoming, upcoming)];
     groups.retain(|(_, events)| !events.is_empty());
     Ok(private_html(&OverviewPage {
-        frame: visitor.frame(&shop, d.overview),
+        frame: visitor.frame(d.overview),
         o: OrganizerTexts::of(visitor.language),
         d,
         groups,
@@ -100,29 +87,22 @@ pub async fn show(
     }))
 }
 
-async fn event_line(
-    shop: &Shop,
-    visitor: &Visitor,
-    event: EventSummary,
-) -> Result<EventLine, Failure> {
+async fn event_line(visitor: &Visitor, event: EventSummary) -> Result<EventLine, Failure> {
     let (caller, language, id) = (visitor.person()?, visitor.language, event.event_id);
     let (start, zone) = (event.starts_at.as_deref(), event.time_zone.as_deref());
     let day = |at| LocalTime::new(at, zone.unwrap_or_default()).civil_date();
     let is_today = start
         .and_then(text::parse_time)
-        .is_some_and(|start| day(start) <= day(shop.now()));
+        .is_some_and(|start| day(start) <= day(visitor.shop.now()));
     let figures = if is_today {
-        let attendance = shop.api.send(caller, calls::attendance(&id)).await?;
+        let attendance = caller.send(calls::attendance(&id)).await?;
         arrivals::summary(language, &attendance)
     } else {
         let sold = number(language, event.counts.sold);
         fill(OrganizerTexts::of(language).sold, &[&sold])
     };
-    let listed = shop
-        .api
-        .send(caller, calls::gate_scanners_list(&id))
-        .await?;
-    let mut scanners = scanners::lines(language, zone, shop.now(), listed.scanners);
+    let listed = caller.send(calls::gate_scanners_list(&id)).await?;
+    let mut scanners = scanners::lines(language, zone, visitor.shop.now(), listed.scanners);
     scanners.retain(|scanner| !scanner.is_revoked);
     Ok(EventLine {
         id,

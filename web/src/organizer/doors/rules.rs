@@ -9,11 +9,9 @@ use locale::format::fill;
 
 use crate::organizer::form_state::FormState;
 use crate::organizer::times::{from_field, to_field};
-use crate::shop::api_client::Refusal;
 use crate::shop::format::event_time;
 use crate::shop::own_path::encode;
-use crate::shop::texts::Language;
-use crate::shop::visitor::Form;
+use crate::shop::{Form, Language, Refusal};
 use crate::texts::DoorTexts;
 
 pub struct Rules {
@@ -133,7 +131,7 @@ impl Rules {
         for field in ["edited", "name", "from", "until"] {
             typed.set(field, form.get(field));
         }
-        self.selected = form.all("part").map(str::to_owned).collect();
+        self.selected = form.list("part");
         let rule = DoorRules {
             name: typed.text("name").to_owned(),
             sections: self.selected.clone(),

@@ -5,8 +5,8 @@ use catalogue::text;
 use ledger::Timestamp;
 use locale::format::fill;
 
+use crate::shop::Language;
 use crate::shop::format::event_time;
-use crate::shop::texts::Language;
 use crate::texts::DoorTexts;
 
 /// A contact is recorded once a minute, and a failed attempt is repeated after half a minute.

@@ -5,9 +5,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::organizer::draft::{Draft, put, text_in};
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
-use crate::shop::visitor::Failure;
+use crate::shop::{Caller, Failure};
 
 /// The query of pages on which a hall is drawn.
 #[derive(Default, Deserialize)]
@@ -19,23 +17,18 @@ pub struct ForDraft {
 
 impl ForDraft {
     /// The draft's page with prices, after the event was put into the hall. Without a draft, the list of halls.
-    pub async fn next(&self, shop: &Shop, caller: &Caller, chart: &str) -> Result<String, Failure> {
+    pub async fn next(&self, caller: &Caller, chart: &str) -> Result<String, Failure> {
         if self.draft.is_empty() {
             return Ok(format!("/organizer/halls?saved={chart}"));
         }
         let id = text::parse_id(&self.draft).ok_or(Failure::NotFound)?;
-        let draft = Draft::read(shop, caller, &text::id(id)).await?;
-        Ok(use_hall(draft, shop, caller, chart).await?.path("/prices"))
+        let draft = Draft::read(caller, &text::id(id)).await?;
+        Ok(use_hall(draft, caller, chart).await?.path("/prices"))
     }
 }
 
 /// Puts the event of a draft into the hall.
-pub async fn use_hall(
-    draft: Draft,
-    shop: &Shop,
-    caller: &Caller,
-    chart: &str,
-) -> Result<Draft, Failure> {
+pub async fn use_hall(draft: Draft, caller: &Caller, chart: &str) -> Result<Draft, Failure> {
     let edit = |event: &mut Map<String, Value>| {
         if text_in(event, "chart") != chart {
             // Prices and places belong to their hall.
@@ -45,5 +38,5 @@ pub async fn use_hall(
             put(event, "chart", Some(chart.into()));
         }
     };
-    Ok(draft.change(shop, caller, edit).await?)
+    Ok(draft.change(caller, edit).await?)
 }

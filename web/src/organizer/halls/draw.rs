@@ -3,11 +3,7 @@
 use api_types::client::calls;
 use api_types::halls::{ChartAnswer, UploadQuery};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use charts::Feature;
-use http::StatusCode;
 use locale::format::fill;
 use serde_json::json;
 
@@ -15,12 +11,8 @@ use super::draft_hall::ForDraft;
 use super::faults::{Faults, Sketch};
 use super::lines::{self, ENTRIES_MAX, Entry};
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Form, Frame, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 use crate::texts::{EditorTexts, HallTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -42,7 +34,7 @@ struct DrawPage {
 
 impl DrawPage {
     /// `more`: empty entries behind the used ones.
-    fn new(shop: &Shop, visitor: &Visitor, mut typed: FormState, more: usize) -> Self {
+    fn new(visitor: &Visitor, mut typed: FormState, more: usize) -> Self {
         let h = HallTexts::of(visitor.language);
         let used = (0..ENTRIES_MAX).rev();
         let mut used = used.filter(|number| Entry::new(*number).is_used(&typed));
@@ -54,7 +46,7 @@ impl DrawPage {
             typed.set(&entry.without_i, "1");
         }
         Self {
-            frame: visitor.frame(shop, h.draw).with_script("halls/editor.js"),
+            frame: visitor.frame(h.draw).with_script("halls/editor.js"),
             o: OrganizerTexts::of(visitor.language),
             h,
             e: EditorTexts::of(visitor.language),
@@ -139,34 +131,24 @@ impl DrawPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor) -> PageResult {
     visitor.person()?;
-    let page = DrawPage::new(&shop, &visitor, FormState::default(), 1);
+    let page = DrawPage::new(visitor, FormState::default(), 1);
     Ok(private_html(&page))
 }
 
 /// The form without scripts.
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Params(for_draft): Params<ForDraft>,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Params(for_draft): Params<ForDraft>) -> PageResult {
     let caller = visitor.person()?;
     let mut typed = FormState::of(&form);
     if form.get("action") == "more" {
-        return Ok(private_html(&DrawPage::new(&shop, &visitor, typed, 1)));
+        return Ok(private_html(&DrawPage::new(visitor, typed, 1)));
     }
     let chart = lines::read(HallTexts::of(visitor.language), &mut typed);
-    let mut page = DrawPage::new(&shop, &visitor, typed, 0);
-    let refused = |page: &DrawPage| {
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(page)).into_response())
-    };
+    let mut page = DrawPage::new(visitor, typed, 0);
+
     let Some(chart) = chart else {
-        return refused(&page);
+        return Ok(invalid_form(&page));
     };
     let plan = json!(chart).to_string();
     let query = UploadQuery {
@@ -174,10 +156,10 @@ pub async fn act(
         ..UploadQuery::default()
     };
     let call = calls::chart_create(plan.into()).query(&query);
-    let refusal = match shop.api.send(caller, call).await {
+    let refusal = match caller.send(call).await {
         Ok(ChartAnswer {
             chart_id: Some(id), ..
-        }) => return Ok(redirect(&for_draft.next(&shop, caller, &id).await?)),
+        }) => return Ok(redirect(&for_draft.next(caller, &id).await?)),
         Ok(checked) => {
             page.preview = Some((checked, Sketch::of(&chart, &[])));
             return Ok(private_html(&page));
@@ -185,5 +167,5 @@ pub async fn act(
         Err(refusal) => refusal,
     };
     page.faults = Some(Faults::of(visitor.language, &refusal).ok_or(refusal)?);
-    refused(&page)
+    Ok(invalid_form(&page))
 }

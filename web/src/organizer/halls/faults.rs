@@ -6,9 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::organizer::causes::{Localized, plan_fault, upload_refusal};
-use crate::shop::api_client::Refusal;
 use crate::shop::hall_drawing::{dots, outline};
-use crate::shop::texts::Language;
+use crate::shop::{Language, Refusal};
 use crate::texts::{OrganizerTexts, PageTexts};
 
 /// Larger plans are drawn as lines along their rows.

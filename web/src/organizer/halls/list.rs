@@ -4,19 +4,14 @@ use api_types::client::calls;
 use api_types::halls::{ChartSummary, ListQuery};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, PageResult, Params, Visitor, private_html, private_html_with,
+};
 use crate::texts::{HallTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -44,14 +39,12 @@ pub struct HallsQuery {
     saved: String,
 }
 
-async fn page(shop: &Shop, visitor: &Visitor) -> Result<HallsPage, Failure> {
+async fn page(visitor: &Visitor) -> Result<HallsPage, Failure> {
     let call = calls::charts_list().query(&ListQuery { own: true });
-    let charts = shop.api.send(visitor.person()?, call).await?.charts;
+    let charts = visitor.person()?.send(call).await?.charts;
     let h = HallTexts::of(visitor.language);
     Ok(HallsPage {
-        frame: visitor
-            .frame(shop, h.halls)
-            .with_script("halls/unfinished.js"),
+        frame: visitor.frame(h.halls).with_script("halls/unfinished.js"),
         o: OrganizerTexts::of(visitor.language),
         h,
         halls: charts,
@@ -60,12 +53,8 @@ async fn page(shop: &Shop, visitor: &Visitor) -> Result<HallsPage, Failure> {
     })
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<HallsQuery>,
-) -> Result<Response, Failure> {
-    let mut page = page(&shop, &visitor).await?;
+pub async fn show(visitor: &Visitor, Params(query): Params<HallsQuery>) -> PageResult {
+    let mut page = page(visitor).await?;
     page.halls.sort_by_key(|hall| hall.chart_id != query.saved);
     if page.halls.iter().any(|hall| hall.chart_id == query.saved) {
         page.message = page.h.saved.to_owned();
@@ -74,17 +63,13 @@ pub async fn show(
 }
 
 /// Deletes a hall.
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
     let id = text::parse_id(form.get("delete")).ok_or(Failure::BadForm)?;
-    let deleted = shop
-        .api
-        .send(visitor.person()?, calls::chart_delete(&text::id(id)))
+    let deleted = visitor
+        .person()?
+        .send(calls::chart_delete(&text::id(id)))
         .await;
-    let page = page(&shop, &visitor).await?;
+    let page = page(visitor).await?;
     let h = page.h;
     match deleted {
         Ok(()) => Ok(private_html(&HallsPage {
@@ -98,7 +83,7 @@ pub async fn act(
                 wrong: h.in_use,
                 ..page
             };
-            Ok((StatusCode::CONFLICT, private_html(&page)).into_response())
+            Ok(private_html_with(StatusCode::CONFLICT, &page))
         }
         Err(refusal) => Err(refusal.into()),
     }

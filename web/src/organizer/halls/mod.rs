@@ -22,23 +22,18 @@ mod row_names;
 mod upload;
 mod work;
 
-use axum::Router;
-use axum::routing::{get, post};
+use crate::shop::Pages;
 
-use crate::shop::Shop;
-
-pub fn routes() -> Router<Shop> {
-    Router::new()
-        .route("/organizer/halls", get(list::show).post(list::act))
-        .route(
-            "/organizer/halls/plan",
-            get(upload::show).post(upload::bring),
-        )
-        .route("/organizer/halls/draw", get(draw::show).post(draw::act))
-        .route("/organizer/halls/check", post(work::check))
-        .route("/organizer/halls/save", post(work::save))
-        .route(
-            "/organizer/drafts/{id}/hall",
-            get(upload::show_for_draft).post(upload::bring_for_draft),
-        )
+pub fn routes() -> Pages {
+    Pages::default()
+        .page("/organizer/halls", list::show)
+        .form(list::act)
+        .page("/organizer/halls/plan", upload::show)
+        .form(upload::bring)
+        .page("/organizer/halls/draw", draw::show)
+        .form(draw::act)
+        .post("/organizer/halls/check", work::check)
+        .post("/organizer/halls/save", work::save)
+        .page("/organizer/drafts/{id}/hall", upload::show_for_draft)
+        .form(upload::bring_for_draft)
 }

@@ -5,10 +5,8 @@ use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::halls::{ChartAnswer, ChartCategory, UploadQuery};
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
+use axum::extract::Request;
+use axum::response::Response;
 use locale::format::fill;
 
 use super::draft_hall::use_hall;
@@ -16,14 +14,10 @@ use super::faults::Faults;
 use crate::organizer::causes::{Localized, plan_note};
 use crate::organizer::draft::Draft;
 use crate::organizer::file::FileForm;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{
+    Failure, Frame, Id, Language, PageResult, Refusal, Visitor, invalid_form, private_html,
+};
 use crate::texts::{HallTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -68,53 +62,37 @@ impl ImportView {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor) -> PageResult {
     visitor.person()?;
-    Ok(private_html(&HallPage::new(&shop, &visitor, None)))
+    Ok(private_html(&HallPage::new(visitor, None)))
 }
 
-pub async fn show_for_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
-    Ok(private_html(&HallPage::new(&shop, &visitor, Some(&draft))))
+pub async fn show_for_draft(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let draft = Draft::read(visitor.person()?, &id).await?;
+    Ok(private_html(&HallPage::new(visitor, Some(&draft))))
 }
 
-pub async fn bring(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    request: Request,
-) -> Result<Response, Failure> {
-    let page = HallPage::new(&shop, &visitor, None).read(&shop, &visitor, request);
+pub async fn bring(visitor: &Visitor, request: Request) -> PageResult {
+    let page = HallPage::new(visitor, None).read(visitor, request);
     Ok(page.await?.answer())
 }
 
-pub async fn bring_for_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
+pub async fn bring_for_draft(visitor: &Visitor, Id(id): Id, request: Request) -> PageResult {
     let caller = visitor.person()?;
-    let draft = Draft::read(&shop, caller, &id).await?;
-    let page = HallPage::new(&shop, &visitor, Some(&draft));
-    let page = page.read(&shop, &visitor, request).await?;
+    let draft = Draft::read(caller, &id).await?;
+    let page = HallPage::new(visitor, Some(&draft));
+    let page = page.read(visitor, request).await?;
     if let Some(imported) = &page.imported {
-        use_hall(draft, &shop, caller, &imported.chart_id).await?;
+        use_hall(draft, caller, &imported.chart_id).await?;
     }
     Ok(page.answer())
 }
 
 impl HallPage {
-    fn new(shop: &Shop, visitor: &Visitor, draft: Option<&Draft>) -> Self {
+    fn new(visitor: &Visitor, draft: Option<&Draft>) -> Self {
         let o = OrganizerTexts::of(visitor.language);
         Self {
-            frame: visitor.frame(shop, o.bring_title),
+            frame: visitor.frame(o.bring_title),
             o,
             h: HallTexts::of(visitor.language),
             draft: draft.map(|draft| draft.path("")),
@@ -127,9 +105,9 @@ impl HallPage {
     }
 
     /// Stores the plan in the request, or says what is wrong with it.
-    async fn read(self, shop: &Shop, visitor: &Visitor, request: Request) -> Result<Self, Failure> {
+    async fn read(self, visitor: &Visitor, request: Request) -> Result<Self, Failure> {
         let (caller, o) = (visitor.person()?, self.o);
-        let form = FileForm::receive(shop, visitor, request, BodyRule::HALL_PLAN, "");
+        let form = FileForm::receive(visitor, request, BodyRule::HALL_PLAN, "");
         let Some(form) = form.await? else {
             let wrong = o.too_large;
             return Ok(Self { wrong, ..self });
@@ -156,11 +134,7 @@ impl HallPage {
             name: Some(name.to_owned()),
             ..UploadQuery::default()
         };
-        match shop
-            .api
-            .send(caller, calls::chart_create(file).query(&query))
-            .await
-        {
+        match caller.send(calls::chart_create(file).query(&query)).await {
             Ok(answer) => Ok(Self {
                 imported: Some(ImportView::new(visitor.language, answer)?),
                 ..self
@@ -180,7 +154,7 @@ impl HallPage {
     fn answer(self) -> Response {
         match self.imported.is_some() {
             true => private_html(&self),
-            false => (StatusCode::UNPROCESSABLE_ENTITY, private_html(&self)).into_response(),
+            false => invalid_form(&self),
         }
     }
 

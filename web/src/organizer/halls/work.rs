@@ -4,18 +4,15 @@
 use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::halls::{ChartAnswer, UploadQuery};
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
+use axum::extract::Request;
+use axum::response::IntoResponse;
 use http::header;
 use serde::Serialize;
 
 use super::draft_hall::ForDraft;
 use super::faults::{FaultView, Faults};
 use crate::organizer::file::FileForm;
-use crate::shop::Shop;
-use crate::shop::pages::Params;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, PageResult, Params, Visitor};
 
 #[derive(Serialize)]
 struct CheckResult {
@@ -24,45 +21,31 @@ struct CheckResult {
     faults: Vec<FaultView>,
 }
 
-pub async fn check(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    request: Request,
-) -> Result<Response, Failure> {
-    submit(&shop, &visitor, request, None).await
+pub async fn check(visitor: &Visitor, request: Request) -> PageResult {
+    submit(visitor, request, None).await
 }
 
 pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Params(query): Params<ForDraft>,
     request: Request,
-) -> Result<Response, Failure> {
-    submit(&shop, &visitor, request, Some(query)).await
+) -> PageResult {
+    submit(visitor, request, Some(query)).await
 }
 
 /// With `stored`, a plan without faults is stored.
-async fn submit(
-    shop: &Shop,
-    visitor: &Visitor,
-    request: Request,
-    stored: Option<ForDraft>,
-) -> Result<Response, Failure> {
+async fn submit(visitor: &Visitor, request: Request, stored: Option<ForDraft>) -> PageResult {
     let caller = visitor.person()?;
-    let form = FileForm::receive(shop, visitor, request, BodyRule::HALL_PLAN, "").await?;
+    let form = FileForm::receive(visitor, request, BodyRule::HALL_PLAN, "").await?;
     let (_, plan) = form.and_then(|form| form.file).ok_or(Failure::BadForm)?;
     let query = UploadQuery {
         check: stored.is_none(),
         ..UploadQuery::default()
     };
-    let verdict = match shop
-        .api
-        .send(caller, calls::chart_create(plan).query(&query))
-        .await
-    {
+    let verdict = match caller.send(calls::chart_create(plan).query(&query)).await {
         Ok(ChartAnswer { chart_id, .. }) => CheckResult {
             next: match stored.zip(chart_id) {
-                Some((stored, chart)) => Some(stored.next(shop, caller, &chart).await?),
+                Some((stored, chart)) => Some(stored.next(caller, &chart).await?),
                 None => None,
             },
             faults: Vec::new(),

@@ -4,7 +4,7 @@ use api_types::imports::{FindingCode, ListFinding, ListPreview};
 use locale::format::fill;
 
 use crate::organizer::causes::plan_note;
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::ImportTexts;
 
 /// The faults and the questions. The API imports a list with open questions, but the pages do not.

@@ -7,7 +7,7 @@ use api_types::imports::{
 };
 use locale::format::{fill, number};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::ImportTexts;
 
 /// Lines that are offered as the header, beside the detected one.

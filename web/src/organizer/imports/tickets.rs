@@ -6,24 +6,19 @@ use api_types::gate::{DoorQuery, ImportAnswer, PreviewTicket};
 use api_types::imports::{ColumnMeaning, ImportQuery, ListPreview};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
+use axum::extract::Request;
 use bytes::Bytes;
-use http::StatusCode;
 use locale::format::{fill, number};
 
 use super::findings::{obstacles, sentences};
 use super::mapping::Mapping;
 use super::upload::{Upload, corrections, has_changed};
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::texts::{Language, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::problem_text;
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Refusal, Visitor, form_status, private_html,
+    private_html_with,
+};
 use crate::texts::{ImportTexts, OrganizerTexts};
 
 /// Half of the API's limit, so that the file fits through the proxies in Base64.
@@ -52,17 +47,17 @@ struct ImportPage {
 }
 
 impl ImportPage {
-    async fn load(shop: &Shop, visitor: &Visitor, id: String) -> Result<Self, Failure> {
+    async fn load(visitor: &Visitor, id: String) -> Result<Self, Failure> {
         let query = DoorQuery {
             event_id: Some(id.clone()),
             door: None,
         };
-        let event = shop
-            .api
-            .send(visitor.person()?, calls::gate_event().query(&query))
+        let event = visitor
+            .person()?
+            .send(calls::gate_event().query(&query))
             .await?;
         let i = ImportTexts::of(visitor.language);
-        let frame = visitor.frame(shop, i.title);
+        let frame = visitor.frame(i.title);
         if !frame.may("sale") {
             return Err(Refusal::from(Code::FORBIDDEN).into());
         }
@@ -92,11 +87,11 @@ impl ImportPage {
     }
 
     /// Shows the preview. Imports the list only if the visitor has confirmed this very preview.
-    async fn submit(&mut self, shop: &Shop, visitor: &Visitor, file: Bytes) -> Result<(), Failure> {
+    async fn submit(&mut self, visitor: &Visitor, file: Bytes) -> Result<(), Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let mut query = corrections(&self.typed);
         let call = calls::imported_tickets_create(&self.id, file.clone()).query(&query);
-        let answer = match shop.api.send(caller, call).await {
+        let answer = match caller.send(call).await {
             Ok(answer) => answer,
             Err(refusal) => {
                 let preview = refusal.list_preview().ok_or(refusal)?;
@@ -120,7 +115,7 @@ impl ImportPage {
         }
         query.check = false;
         let call = calls::imported_tickets_create(&self.id, file).query(&query);
-        match shop.api.send(caller, call).await {
+        match caller.send(call).await {
             Ok(answer) => {
                 self.message = fill(self.i.imported, &[&self.counts]);
                 self.has_tickets |= answer.valid > 0;
@@ -140,37 +135,25 @@ fn counts(language: Language, answer: &ImportAnswer) -> String {
     fill(ImportTexts::of(language).counts, &[&valid, &void])
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    Ok(private_html(&ImportPage::load(&shop, &visitor, id).await?))
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    Ok(private_html(&ImportPage::load(visitor, id).await?))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
-    let mut page = ImportPage::load(&shop, &visitor, id).await?;
-    let upload = Upload::read((&shop, &visitor), &form, request, LIST, &page.id).await?;
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) -> PageResult {
+    let mut page = ImportPage::load(visitor, id).await?;
+    let upload = Upload::read(visitor, &form, request, LIST, &page.id).await?;
     page.typed = upload.typed;
     if page.typed.is("action", "delete") {
-        shop.api
-            .send(visitor.person()?, calls::imported_tickets_delete(&page.id))
+        visitor
+            .person()?
+            .send(calls::imported_tickets_delete(&page.id))
             .await?;
         (page.has_tickets, page.message) = (false, page.i.deleted.to_owned());
     } else if let Some(file) = upload.file {
-        page.submit(&shop, &visitor, file).await?;
+        page.submit(visitor, file).await?;
     } else {
         page.typed.refuse("file", page.i.no_file);
     }
-    let status = match page.faults.len() + page.typed.faults() {
-        0 => StatusCode::OK,
-        _ => StatusCode::UNPROCESSABLE_ENTITY,
-    };
-    Ok((status, private_html(&page)).into_response())
+    let status = form_status(page.faults.len() + page.typed.faults() > 0);
+    Ok(private_html_with(status, &page))
 }

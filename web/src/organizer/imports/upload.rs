@@ -12,8 +12,7 @@ use sha2::{Digest, Sha256};
 
 use crate::organizer::file::FileForm;
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, Visitor};
 use crate::texts::ImportTexts;
 
 pub struct Upload {
@@ -25,7 +24,7 @@ pub struct Upload {
 impl Upload {
     /// A file above the rule's size is refused at the field `file`.
     pub async fn read(
-        (shop, visitor): (&Shop, &Visitor),
+        visitor: &Visitor,
         form: &Form,
         request: Request,
         rule: BodyRule,
@@ -41,7 +40,7 @@ impl Upload {
                 weight: 4,
                 ..rule
             };
-            match FileForm::receive(shop, visitor, request, rule, event_id).await? {
+            match FileForm::receive(visitor, request, rule, event_id).await? {
                 Some(form) => (typed, chosen) = (FormState::of(&Form(form.fields)), form.file),
                 None => is_too_large = true,
             }

@@ -6,9 +6,7 @@ use api_types::events::{EventSummary, EventView, ListQuery};
 
 use crate::organizer::all_dates::{self, date_label, events_of_house};
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::Language;
+use crate::shop::{Caller, Language, Refusal};
 use crate::texts::ListTexts;
 
 /// Dates of a series that can be seen together.
@@ -102,19 +100,15 @@ pub fn places(l: &ListTexts, event: &EventView, typed: &mut FormState) -> Vec<Se
 /// The other dates of the event's production, the earliest first.
 ///
 /// Series of earlier releases have only their title in common. So the title also counts if either event was never combined with another.
-async fn other_dates(
-    shop: &Shop,
-    caller: &Caller,
-    event: &EventView,
-) -> Result<Vec<EventSummary>, Refusal> {
-    let mut dates = all_dates::dates(shop, caller, event).await?;
+async fn other_dates(caller: &Caller, event: &EventView) -> Result<Vec<EventSummary>, Refusal> {
+    let mut dates = all_dates::dates(caller, event).await?;
     dates.retain(|it| it.event_id != event.event_id);
     let is_single = dates.is_empty() && event.production_id == event.event_id;
     let query = ListQuery {
         search: Some(event.name.chars().take(SEARCH_CHARS_MAX).collect()),
         ..ListQuery::default()
     };
-    let found = events_of_house(shop, caller, event, query).await?;
+    let found = events_of_house(caller, event, query).await?;
     let joined = found.iter().filter(|it| it.production_id != it.event_id);
     let combined: BTreeSet<String> = joined.map(|it| it.production_id.clone()).collect();
     dates.extend(found.into_iter().filter(|it| {
@@ -128,7 +122,6 @@ async fn other_dates(
 }
 
 pub async fn dates(
-    shop: &Shop,
     caller: &Caller,
     language: Language,
     event: &EventView,
@@ -146,7 +139,7 @@ pub async fn dates(
             value: other.event_id,
         }
     };
-    let others = other_dates(shop, caller, event).await?;
+    let others = other_dates(caller, event).await?;
     let choices: Vec<Choice> = others.into_iter().map(choice).collect();
     Ok(Dates {
         has_chosen: choices.iter().any(|date| date.is_chosen),

@@ -3,9 +3,6 @@
 use api_types::client::calls;
 use api_types::lists::{ListQuery, ListView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use locale::format::{LocalTime, fill};
 use serde_json::Value;
 
@@ -14,13 +11,8 @@ use super::page::format_cell;
 use super::{failure, filter};
 use crate::organizer::form_state::FormState;
 use crate::organizer::reservations::ReservationLine;
-use crate::shop::Shop;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Frame, Id, Language, PageResult, Visitor, private_html};
 use crate::texts::{GroupTexts, ListTexts, OrganizerTexts};
 
 /// About 250 pages of paper.
@@ -52,16 +44,12 @@ struct Line {
     came: String,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let (caller, language) = (visitor.person()?, visitor.language);
     let l = ListTexts::of(language);
     let fields = filter::query_fields(&visitor.path);
     let mut typed = FormState::of(&fields);
-    let event = shop.api.send(caller, calls::event_show(&id)).await?;
+    let event = caller.send(calls::event_show(&id)).await?;
     let selects = choices::places(l, &event, &mut typed);
     let is_by_name = fields.get("order") != "seat";
     let order = if is_by_name { "name" } else { "seat" };
@@ -72,7 +60,7 @@ pub async fn show(
         ..filter::api_query(&id, &[], &typed)?
     };
     let call = calls::lists("attendees").query(&query);
-    let (lines, message) = match shop.api.send(caller, call).await {
+    let (lines, message) = match caller.send(call).await {
         Ok(list) => {
             let lines = lines(language, &list);
             let [first, all] =
@@ -86,14 +74,14 @@ pub async fn show(
         }
         Err(refusal) => return Err(failure(refusal)),
     };
-    let unpaid = shop.api.send(caller, calls::reservations_list(&id)).await?;
+    let unpaid = caller.send(calls::reservations_list(&id)).await?;
     let line = |view| ReservationLine::new(language, &event, view);
     let mut reservations: Vec<_> = unpaid.reservations.iter().map(line).collect();
     reservations.sort_by_cached_key(|line| line.who.to_lowercase());
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let now = LocalTime::new(shop.now(), zone).date_and_clock(language);
+    let now = LocalTime::new(visitor.shop.now(), zone).date_and_clock(language);
     Ok(private_html(&DoorPage {
-        frame: visitor.frame(&shop, l.door_list).with_script("print.js"),
+        frame: visitor.frame(l.door_list).with_script("print.js"),
         o: OrganizerTexts::of(language),
         l,
         is_by_name,

@@ -7,10 +7,9 @@ use http::{HeaderMap, HeaderValue};
 use locale::format::known;
 
 use crate::organizer::form_state::FormState;
-use crate::shop::api_client::Caller;
 use crate::shop::cookies::Cookies;
 use crate::shop::visitor::session::person;
-use crate::shop::visitor::{Failure, Form};
+use crate::shop::{Caller, Failure, Form};
 
 const COOKIE: &str = "lists";
 const REMEMBERED_S: u64 = 180 * 24 * 3_600;
@@ -109,7 +108,8 @@ mod tests {
             let claims = format!(r#"{{"iss":"x","sub":"{subject}"}}"#);
             format!("a.{}.b", URL_SAFE_NO_PAD.encode(claims))
         };
-        let caller = |subject| Caller::default().with_token(&token(subject));
+        let api = crate::shop::api_client::ApiClient::new(axum::Router::new());
+        let caller = |subject| Caller::new(&api, &Default::default()).with_token(&token(subject));
         let fields = query_fields("/x?category=Loge+%26+Rang&text=Olsen&from=&event=7");
         let cookie = remember(cookies, &caller("olga"), &fields).expect("it is short");
         let cookie = cookie

@@ -4,24 +4,18 @@ use api_types::client::calls;
 use api_types::letters::{LetterView, LettersQuery, NewLetter, NewLetterQuery};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::{fill, known};
 
 use super::choices::{self, Dates, Select};
 use super::{failure, filter};
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, number};
-use crate::shop::frame::{Frame, Refresh};
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::frame::Refresh;
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::{LetterTexts, ListTexts, OrganizerTexts};
 
 const REFRESH_S: u32 = 5;
@@ -65,31 +59,22 @@ struct Sent {
     done: u32,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let latest = filter::query_fields(&visitor.path).get("letter").to_owned();
-    let page = LettersPage::read(&shop, &visitor, &id, &Form::default(), &latest).await?;
+    let page = LettersPage::read(visitor, &id, &Form::default(), &latest).await?;
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let (action, mut page) = (
         form.get("action"),
-        LettersPage::read(&shop, &visitor, &id, &form, "").await?,
+        LettersPage::read(visitor, &id, &form, "").await?,
     );
     let answer = match action {
         "edit" => return Ok(private_html(&page)),
-        "check" => page.post(&shop, caller, true, "").await,
-        "send" => page.post(&shop, caller, false, form.get("key")).await,
+        "check" => page.post(caller, true, "").await,
+        "send" => page.post(caller, false, form.get("key")).await,
         _ => return Err(Failure::BadForm),
     };
     match answer {
@@ -104,28 +89,22 @@ pub async fn act(
             Ok(private_html(&page))
         }
         Err(refusal) => {
-            page.refuse(&shop, refusal)?;
-            Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+            page.refuse(&visitor.shop, refusal)?;
+            Ok(invalid_form(&page))
         }
     }
 }
 
 impl LettersPage {
-    async fn read(
-        shop: &Shop,
-        visitor: &Visitor,
-        id: &str,
-        form: &Form,
-        latest: &str,
-    ) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str, form: &Form, latest: &str) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let (l, t) = (ListTexts::of(language), LetterTexts::of(language));
         let event_id = id.to_owned();
         let call = calls::letters_list().query(&LettersQuery { event_id });
-        let sent = shop.api.send(caller, call).await.map_err(failure)?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let sent = caller.send(call).await.map_err(failure)?;
+        let event = caller.send(calls::event_show(id)).await?;
         let mut typed = FormState::of(form);
-        let chosen: Vec<String> = form.all("event").map(str::to_owned).collect();
+        let chosen = form.list("event");
         let is_latest = |letter: &LetterView| letter.letter_id.as_deref() == Some(latest);
         let (latest, earlier): (Vec<LetterView>, Vec<LetterView>) =
             sent.letters.into_iter().partition(is_latest);
@@ -133,7 +112,7 @@ impl LettersPage {
             .into_iter()
             .next()
             .map(|letter| Sent::new(language, letter));
-        let mut frame = visitor.frame(shop, t.letters);
+        let mut frame = visitor.frame(t.letters);
         if latest.as_ref().is_some_and(|letter| !letter.is_over) {
             frame.refresh = Some(Refresh {
                 after_s: REFRESH_S,
@@ -146,11 +125,11 @@ impl LettersPage {
             l,
             t,
             id: event.event_id.clone(),
-            can_send: shop.state.config.shop.sends_mail,
+            can_send: visitor.shop.state.config.shop.sends_mail,
             selects: choices::places(l, &event, &mut typed),
-            dates: choices::dates(shop, caller, language, &event, &chosen).await?,
+            dates: choices::dates(caller, language, &event, &chosen).await?,
             key: match form.get("key") {
-                "" => shop.new_key(),
+                "" => visitor.shop.new_key(),
                 key => key.to_owned(),
             },
             typed,
@@ -164,13 +143,7 @@ impl LettersPage {
         })
     }
 
-    async fn post(
-        &self,
-        shop: &Shop,
-        caller: &Caller,
-        check: bool,
-        key: &str,
-    ) -> Result<LetterView, Refusal> {
+    async fn post(&self, caller: &Caller, check: bool, key: &str) -> Result<LetterView, Refusal> {
         let events = std::iter::once(self.id.clone()).chain(self.dates.chosen());
         let letter = NewLetter {
             events: events.collect(),
@@ -181,7 +154,7 @@ impl LettersPage {
             text: self.typed.text("text").to_owned(),
         };
         let call = calls::letter_create(&letter).query(&NewLetterQuery { check });
-        shop.api.send(caller, call.key(key)).await
+        caller.send(call.key(key)).await
     }
 
     /// Notes what is wrong beside the fields, which keep what was typed.

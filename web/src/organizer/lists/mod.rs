@@ -17,22 +17,16 @@ mod letters;
 mod page;
 
 use api_types::problem::Code;
-use axum::Router;
-use axum::routing::get;
 
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::visitor::Failure;
+use crate::shop::{Failure, Pages, Refusal};
 
-pub fn routes() -> Router<Shop> {
-    Router::new()
-        .route("/organizer/events/{id}/lists", get(page::show))
-        .route("/organizer/events/{id}/lists/file", get(file::send))
-        .route("/organizer/events/{id}/door-list", get(door::show))
-        .route(
-            "/organizer/events/{id}/letters",
-            get(letters::show).post(letters::act),
-        )
+pub fn routes() -> Pages {
+    Pages::default()
+        .page("/organizer/events/{id}/lists", page::show)
+        .page("/organizer/events/{id}/lists/file", file::send)
+        .page("/organizer/events/{id}/door-list", door::show)
+        .page("/organizer/events/{id}/letters", letters::show)
+        .form(letters::act)
 }
 
 /// Events of others look like unknown ones.

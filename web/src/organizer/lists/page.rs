@@ -3,9 +3,6 @@
 use api_types::client::calls;
 use api_types::lists::{ListQuery, ListView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, header};
 use locale::format::fill;
 use serde_json::Value;
@@ -14,13 +11,8 @@ use super::choices::{self, Dates, Select};
 use super::{failure, filter};
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, Id, Language, PageResult, Visitor, private_html_with};
 use crate::texts::{ListTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -63,24 +55,19 @@ struct Heading {
 
 const LISTS: [&str; 5] = ["attendees", "orders", "sales", "journal", "answers"];
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResult {
     let caller = visitor.person()?;
     let requested = filter::query_fields(&visitor.path);
     let has_query = visitor.path.contains('?');
     let fields = match has_query {
         true => requested,
-        false => filter::remembered(shop.cookies(), &headers, caller),
+        false => filter::remembered(visitor.shop.cookies(), &headers, caller),
     };
-    let dates: Vec<String> = fields.all("event").map(str::to_owned).collect();
-    let page = ListsPage::read(&shop, &visitor, &id, FormState::of(&fields), &dates).await?;
+    let dates = fields.list("event");
+    let page = ListsPage::read(visitor, &id, FormState::of(&fields), &dates).await?;
     let status = page.typed.status();
-    let mut response = (status, private_html(&page)).into_response();
-    let cookie = filter::remember(shop.cookies(), caller, &fields);
+    let mut response = private_html_with(status, &page);
+    let cookie = filter::remember(visitor.shop.cookies(), caller, &fields);
     if let Some(cookie) = cookie.filter(|_| has_query) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
@@ -89,7 +76,6 @@ pub async fn show(
 
 impl ListsPage {
     async fn read(
-        shop: &Shop,
         visitor: &Visitor,
         id: &str,
         mut typed: FormState,
@@ -97,25 +83,21 @@ impl ListsPage {
     ) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let l = ListTexts::of(language);
-        require_own(shop, caller, id).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        require_own(caller, id).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         let list = LISTS.into_iter().find(|list| *list == typed.get("list"));
         let list = list.unwrap_or(LISTS[0]);
         let mut selects = choices::places(l, &event, &mut typed);
         selects.extend(states(l, list, &mut typed));
         // A receipt is about a whole order.
         selects.retain(|_| list != "journal");
-        let dates = choices::dates(shop, caller, language, &event, chosen).await?;
+        let dates = choices::dates(caller, language, &event, chosen).await?;
         let used = dates.chosen();
         let query = ListQuery {
             language: Some(language.code().to_owned()),
             ..filter::api_query(id, &used, &typed)?
         };
-        let table = match shop
-            .api
-            .send(caller, calls::lists(list).query(&query))
-            .await
-        {
+        let table = match caller.send(calls::lists(list).query(&query)).await {
             Ok(list) => Some(Table::new(language, list)),
             Err(refusal) => match refusal.text("field") {
                 Some(day @ ("from" | "to")) => {
@@ -140,7 +122,7 @@ impl ListsPage {
             .is_some_and(|all| !all.is_empty());
         let is_long = typed.get("too_long") == "1";
         Ok(Self {
-            frame: visitor.frame(shop, l.lists),
+            frame: visitor.frame(l.lists),
             o: OrganizerTexts::of(language),
             l,
             id: event.event_id.clone(),

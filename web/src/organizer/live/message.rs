@@ -3,8 +3,8 @@
 use api_types::live::{AttentionKind, AttentionView};
 use locale::format::fill;
 
+use crate::shop::Language;
 use crate::shop::format::number;
-use crate::shop::texts::Language;
 use crate::texts::LiveTexts;
 
 pub struct Message {

@@ -23,11 +23,7 @@ use api_types::events::SaleState;
 use api_types::live::LiveSale;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::{fill, price};
 use serde::Deserialize;
 
@@ -40,12 +36,10 @@ use super::events::{Sold, state};
 use super::form_state::FormState;
 use super::rate::suggest;
 use super::sale;
-use crate::shop::Shop;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
+};
 use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts};
 
 /// Without scripts.
@@ -93,25 +87,20 @@ pub struct PageQuery {
     refresh: bool,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let live = read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let live = read(visitor, &id).await?;
     let mut typed = FormState::default();
     if let Some(queue) = &live.queue {
         typed.set("rate", queue.admit_per_minute.to_string());
     }
-    let mut page = LivePage::new(&shop, &visitor, id, live, typed);
+    let mut page = LivePage::new(visitor, id, live, typed);
     page.message = match &*query.done {
         "saved" => page.o.saved,
         "restored" => page.a.restored,
         _ => "",
     };
     if !query.refresh {
-        match Summary::read(&shop, &visitor, &page.id).await {
+        match Summary::read(visitor, &page.id).await {
             Ok(summary) => page.summary = summary,
             // Its routes are shed under load, when the figures and the button that pauses the sale are needed most.
             Err(refusal) if refusal.is_temporary() => {}
@@ -121,23 +110,17 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
         action @ ("open" | "pause" | "resume") => {
-            sale::set_state(&shop, &visitor, action, &id).await?;
+            sale::set_state(visitor, action, &id).await?;
         }
         "rate" => {
             let mut typed = FormState::of(&form);
-            if !sale::set_rate(&shop, &visitor, &mut typed, &id).await? {
-                let live = read(&shop, &visitor, &id).await?;
-                let page = LivePage::new(&shop, &visitor, id, live, typed);
-                let status = StatusCode::UNPROCESSABLE_ENTITY;
-                return Ok((status, private_html(&page)).into_response());
+            if !sale::set_rate(visitor, &mut typed, &id).await? {
+                let live = read(visitor, &id).await?;
+                let page = LivePage::new(visitor, id, live, typed);
+                return Ok(invalid_form(&page));
             }
         }
         _ => return Err(Failure::BadForm),
@@ -145,12 +128,8 @@ pub async fn act(
     Ok(redirect(&format!("/organizer/events/{id}/live")))
 }
 
-async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
-    match shop
-        .api
-        .send(visitor.person()?, calls::event_live(id))
-        .await
-    {
+async fn read(visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
+    match visitor.person()?.send(calls::event_live(id)).await {
         Ok(live) => Ok(live),
         Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
         Err(refusal) => Err(refusal.into()),
@@ -159,13 +138,13 @@ async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<LiveSale, Fail
 
 impl LivePage {
     /// `typed` is the form for the speed of the waiting room.
-    fn new(shop: &Shop, visitor: &Visitor, id: String, live: LiveSale, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, id: String, live: LiveSale, typed: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
         let zone = live.time_zone.as_deref().unwrap_or_default();
         let clock = Clock { language, zone };
         let now = text::parse_time(&live.at).unwrap_or_default();
-        let mut frame = visitor.frame(shop, l.title);
+        let mut frame = visitor.frame(l.title);
         // A refused form must not disappear while somebody corrects it.
         if typed.faults() == 0 {
             frame = frame.refreshed_without_scripts(REFRESH_S);

@@ -6,12 +6,9 @@ use api_types::office::EndedReservation;
 use locale::format::fill;
 
 use crate::organizer::sale;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::categories::{Category, categories};
 use crate::shop::format::ticket_price;
-use crate::shop::texts::Language;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Language, Refusal, Visitor};
 use crate::texts::{ArchiveTexts, OrganizerTexts};
 
 #[derive(Default)]
@@ -36,13 +33,13 @@ pub struct PriceLine {
 }
 
 impl Summary {
-    pub async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Refusal> {
+    pub async fn read(visitor: &Visitor, id: &str) -> Result<Self, Refusal> {
         let (caller, language) = (visitor.caller(), visitor.language);
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
-        let orders = shop.api.send(caller, calls::event_refunds(id)).await?;
-        let archive = shop.api.send(caller, calls::event_archive_show(id)).await?;
+        let event = caller.send(calls::event_show(id)).await?;
+        let orders = caller.send(calls::event_refunds(id)).await?;
+        let archive = caller.send(calls::event_archive_show(id)).await?;
         let a = ArchiveTexts::of(language);
-        let resold = resold(shop, visitor, &event).await?;
+        let resold = resold(visitor, &event).await?;
         Ok(Self {
             prices: prices(language, &event),
             refunds: sale::refunds(language, &orders, &event.currency),
@@ -53,7 +50,7 @@ impl Summary {
                 .map(|it| it.name)
                 .collect(),
             ended_reservations: orders.ended_reservations,
-            sends_mail: shop.state.config.shop.sends_mail,
+            sends_mail: visitor.shop.state.config.shop.sends_mail,
             resold,
             can_restore: archive.status == ArchiveState::Archived,
             in_transit: match archive.status {
@@ -81,12 +78,12 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
     categories(event).iter().map(line).collect()
 }
 
-async fn resold(shop: &Shop, visitor: &Visitor, event: &EventView) -> Result<String, Refusal> {
+async fn resold(visitor: &Visitor, event: &EventView) -> Result<String, Refusal> {
     if !event.has_resale() {
         return Ok(String::new());
     }
     let call = calls::seats(&event.event_id).answered_with::<SeatMap>();
-    let map = shop.api.send(visitor.caller(), call).await?;
+    let map = visitor.caller().send(call).await?;
     let sections = map.sections.iter();
     let count: usize = sections
         .map(|part| part.resold.len() + part.resold_places)

@@ -6,9 +6,9 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{LocalTime, price};
 
+use crate::shop::Language;
 use crate::shop::categories::letter;
 use crate::shop::format::number;
-use crate::shop::texts::Language;
 use crate::texts::LiveTexts;
 
 /// Earlier days share one line.

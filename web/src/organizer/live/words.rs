@@ -7,8 +7,8 @@ use ledger::Timestamp;
 use locale::Message;
 use locale::format::{LocalTime, fill};
 
+use crate::shop::Language;
 use crate::shop::format::number;
-use crate::shop::texts::Language;
 use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// The clock at the venue.

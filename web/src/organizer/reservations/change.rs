@@ -5,9 +5,6 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::reservations::ReservationChange;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use locale::format::known;
 
@@ -16,12 +13,10 @@ use super::line::ReservationLine;
 use super::to_successor;
 use crate::organizer::all_dates;
 use crate::organizer::form_state::FormState;
-use crate::shop::Shop;
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Visitor, private_html, private_html_with, redirect,
+};
 use crate::texts::{CounterTexts, GroupTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -44,14 +39,12 @@ struct ChangePage {
 }
 
 impl ChangePage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
-        let view = shop.api.send(caller, calls::reservation_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&view.event_id))
-            .await?;
-        let dates = other_dates(shop, visitor, &event).await?;
+        let view = caller.send(calls::reservation_show(id)).await?;
+        let event = caller.send(calls::event_show(&view.event_id)).await?;
+        let dates = other_dates(visitor, &event).await?;
         let has = |name: &str| {
             view.tickets
                 .iter()
@@ -70,7 +63,7 @@ impl ChangePage {
         typed.set("send", "1");
         let (g, about) = (GroupTexts::of(language), &event.about);
         Ok(Self {
-            frame: visitor.frame(shop, if is_expired { g.renew } else { g.change }),
+            frame: visitor.frame(if is_expired { g.renew } else { g.change }),
             o: OrganizerTexts::of(language),
             g,
             k: CounterTexts::of(language),
@@ -92,14 +85,13 @@ impl ChangePage {
 }
 
 async fn other_dates(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
 ) -> Result<Vec<(String, String)>, Failure> {
-    let all = all_dates::dates(shop, visitor.person()?, event).await?;
+    let all = all_dates::dates(visitor.person()?, event).await?;
     let others = all.into_iter().filter_map(|date| {
         let starts_at = date.starts_at.as_deref();
-        let is_coming = starts_at.and_then(text::parse_time) > Some(shop.now());
+        let is_coming = starts_at.and_then(text::parse_time) > Some(visitor.shop.now());
         let is_offered = is_coming
             && date.sale != "cancelled"
             && date.currency == event.currency
@@ -110,56 +102,42 @@ async fn other_dates(
     Ok(others.collect())
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    match ChangePage::read(&shop, &visitor, &id).await {
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    match ChangePage::read(visitor, &id).await {
         Ok(page) => Ok(private_html(&page)),
-        Err(failure) => to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => to_successor(visitor, &id, failure).await,
     }
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let done = match form.get("action") {
-        "confirm" => confirm(&shop, &visitor, &form, &id).await,
-        _ => save(&shop, &visitor, &form, &id).await,
+        "confirm" => confirm(visitor, &form, &id).await,
+        _ => save(visitor, &form, &id).await,
     };
     match done {
-        Err(failure) => to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => to_successor(visitor, &id, failure).await,
         done => done,
     }
 }
 
 /// Sends the confirmation again.
-async fn confirm(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+async fn confirm(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let request = ReservationChange {
         send_email: true,
         ..ReservationChange::default()
     };
     let call = calls::reservation_change(id, &request).key(form.get("key"));
-    let id = shop.api.send(visitor.person()?, call).await?.order_id;
+    let id = visitor.person()?.send(call).await?.order_id;
     Ok(redirect(&format!("/organizer/orders/{id}?done=confirmed")))
 }
 
-async fn save(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<Response, Failure> {
+async fn save(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let mut typed = FormState::of(form);
-    let request = request(shop, visitor, id, &mut typed).await?;
+    let request = request(visitor, id, &mut typed).await?;
     let mut refused = None;
     if typed.faults() == 0 {
         let call = calls::reservation_change(id, &request).key(form.get("key"));
-        match shop.api.send(visitor.person()?, call).await {
+        match visitor.person()?.send(call).await {
             Ok(changed) => {
                 let path = format!("/organizer/orders/{}?done=reservation", changed.order_id);
                 return Ok(redirect(&path));
@@ -168,7 +146,7 @@ async fn save(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<R
             Err(refusal) => return Err(refusal.into()),
         }
     }
-    let page = ChangePage::read(shop, visitor, id).await?;
+    let page = ChangePage::read(visitor, id).await?;
     if page.is_expired && !typed.text("until_before").is_empty() {
         // It has expired while the form was open, which the order's page explains.
         return Ok(redirect(&format!("/organizer/orders/{id}")));
@@ -177,28 +155,27 @@ async fn save(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<R
         let tickets = request.tickets.unwrap_or_default();
         page.form.explain(&mut typed, &tickets, refusal)?;
     }
-    Ok((typed.status(), private_html(&ChangePage { typed, ..page })).into_response())
+    Ok(private_html_with(
+        typed.status(),
+        &ChangePage { typed, ..page },
+    ))
 }
 
 /// It follows from the form and the event alone, because a second click finds the order replaced.
 async fn request(
-    shop: &Shop,
     visitor: &Visitor,
     id: &str,
     typed: &mut FormState,
 ) -> Result<ReservationChange, Failure> {
     let caller = visitor.person()?;
-    let order = shop.api.send(caller, calls::order_show(id)).await?;
-    let mut event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
+    let order = caller.send(calls::order_show(id)).await?;
+    let mut event = caller.send(calls::event_show(&order.event_id)).await?;
     let tickets = Fields::new(visitor.language, &event, |_| true).tickets(typed);
     let event_id = known(typed.text("date"));
     if let Some(other) = &event_id {
-        event = shop.api.send(caller, calls::event_show(other)).await?;
+        event = caller.send(calls::event_show(other)).await?;
     }
-    let seats = form::seats(shop, visitor, &event, &tickets, typed).await?;
+    let seats = form::seats(visitor, &event, &tickets, typed).await?;
     let is_extended =
         typed.text("until_before").is_empty() || !typed.is("until_before", typed.text("until"));
     Ok(ReservationChange {
@@ -206,7 +183,7 @@ async fn request(
         tickets: Some(tickets),
         seat_ids: seats.ids,
         sections: seats.sections,
-        until: is_extended.then(|| form::until(shop, visitor, &event, typed)),
+        until: is_extended.then(|| form::until(visitor, &event, typed)),
         send_email: typed.is("send", "1"),
     })
 }

@@ -10,13 +10,10 @@ use locale::format::fill;
 use crate::organizer::form_state::FormState;
 use crate::organizer::seating::EventSeats;
 use crate::organizer::times::{end_of_day, to_field};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::categories::{categories, category};
 use crate::shop::format::ticket_price;
 use crate::shop::pages::explained;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Language, Refusal, Visitor};
 use crate::texts::{CorrectTexts, CounterTexts, GroupTexts, PageTexts};
 
 /// The field of the ordinary ticket type, at which errors about all tickets appear.
@@ -157,7 +154,6 @@ fn total(tickets: &[ReservedTickets]) -> usize {
 
 /// Written rows take precedence over the category.
 pub async fn seats(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
     tickets: &[ReservedTickets],
@@ -173,7 +169,7 @@ pub async fn seats(
         }
         return Ok(seats);
     }
-    let all = EventSeats::load(shop, visitor.person()?, event).await?;
+    let all = EventSeats::load(&visitor.shop, visitor.person()?, event).await?;
     match all.choose(typed.get("rows"), std::iter::empty()) {
         Ok(chosen) if chosen.ids.len() == total(tickets) => seats.ids = chosen.ids,
         Ok(chosen) => {
@@ -200,14 +196,14 @@ pub fn usual_day(event: &EventView, now: Timestamp) -> String {
 }
 
 /// The end of the day in the field `until`. A day after the event is a typing error, and a reservation cannot be shortened.
-pub fn until(shop: &Shop, visitor: &Visitor, event: &EventView, typed: &mut FormState) -> String {
+pub fn until(visitor: &Visitor, event: &EventView, typed: &mut FormState) -> String {
     let until = end_of(event, typed.text("until"));
     let last = event
         .about
         .ends_at
         .as_ref()
         .or(event.about.starts_at.as_ref());
-    let today = day_of(event, &text::time(shop.now()));
+    let today = day_of(event, &text::time(visitor.shop.now()));
     if last.is_some_and(|last| day_of(event, &until) > day_of(event, last).max(today)) {
         typed.refuse("until", GroupTexts::of(visitor.language).after_event);
     }

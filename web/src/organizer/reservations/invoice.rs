@@ -6,11 +6,7 @@ use api_types::problem::Code;
 use api_types::receipts::Address;
 use api_types::reservations::{DocumentQuery, ProFormaRequest};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::{StatusCode, header};
 use ledger::Timestamp;
 use locale::format::known;
 use serde::Deserialize;
@@ -20,12 +16,11 @@ use super::line::ReservationLine;
 use super::to_successor;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses;
-use crate::shop::Shop;
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, download, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::{GroupTexts, OrganizerTexts, ReceiptTexts};
 
 /// Time for a bank transfer to arrive and to be recorded, including a weekend.
@@ -55,19 +50,13 @@ pub struct FileQuery {
 
 impl InvoicePage {
     /// The form begins with the latest invoice, or else with the customer and the house.
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
-        let view = shop.api.send(caller, calls::reservation_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&view.event_id))
-            .await?;
-        let house = houses::of_event(shop, caller, &view.event_id).await?;
-        let stored = shop
-            .api
-            .send(caller, calls::order_receipts(id))
-            .await?
-            .address;
+        let view = caller.send(calls::reservation_show(id)).await?;
+        let event = caller.send(calls::event_show(&view.event_id)).await?;
+        let house = houses::of_event(caller, &view.event_id).await?;
+        let stored = caller.send(calls::order_receipts(id)).await?.address;
         let latest = view.invoices.last();
         let mut typed = FormState::default();
         typed.set("company", view.name.clone().unwrap_or_default());
@@ -86,7 +75,7 @@ impl InvoicePage {
         let (g, about) = (GroupTexts::of(language), &event.about);
         Ok(Self {
             last_day: day_of(&event, &view.until),
-            frame: visitor.frame(shop, g.invoice),
+            frame: visitor.frame(g.invoice),
             o: OrganizerTexts::of(language),
             g,
             r: ReceiptTexts::of(language),
@@ -114,26 +103,17 @@ fn fill_address(typed: &mut FormState, address: Address) {
     typed.set("reference", address.reference.unwrap_or_default());
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    match InvoicePage::read(&shop, &visitor, &id).await {
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    match InvoicePage::read(visitor, &id).await {
         Ok(page) => Ok(private_html(&page)),
-        Err(failure) => to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => to_successor(visitor, &id, failure).await,
     }
 }
 
-pub async fn issue(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let page = match InvoicePage::read(&shop, &visitor, &id).await {
+pub async fn issue(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let page = match InvoicePage::read(visitor, &id).await {
         Ok(page) => page,
-        Err(failure) => return to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => return to_successor(visitor, &id, failure).await,
     };
     let mut typed = FormState::of(&form);
     let text = |field| typed.text(field).to_owned();
@@ -155,29 +135,24 @@ pub async fn issue(
         send_email: typed.is("send", "1"),
     };
     let call = calls::reservation_invoice(&id, &request).key(form.get("key"));
-    let Err(refusal) = shop.api.send(visitor.person()?, call).await else {
-        return Ok(redirect(&format!("/organizer/orders/{id}?done=invoiced")));
+    let change = visitor.person()?.send(call);
+    let explain = |refusal: &Refusal| {
+        let (field, why) = match refusal.text("field") {
+            Some("due_at") => ("due_at", page.g.no_due_day),
+            Some("bank_details") => ("bank_details", page.g.no_bank_details),
+            Some(field) => (field, page.r.look_again),
+            None if refusal.is(Code::NOTES_MAX) => ("company", page.g.invoices_max),
+            None => return None,
+        };
+        Some((field.to_owned(), why))
     };
-    match refusal.text("field") {
-        Some("due_at") => typed.refuse("due_at", page.g.no_due_day),
-        Some("bank_details") => typed.refuse("bank_details", page.g.no_bank_details),
-        Some(field) => typed.refuse(field, page.r.look_again),
-        None if refusal.is(Code::NOTES_MAX) => typed.refuse("company", page.g.invoices_max),
-        None => return Err(refusal.into()),
-    }
-    Ok((
-        StatusCode::UNPROCESSABLE_ENTITY,
-        private_html(&InvoicePage { typed, ..page }),
-    )
-        .into_response())
+    Ok(match typed.submit(change, explain).await? {
+        Some(_) => redirect(&format!("/organizer/orders/{id}?done=invoiced")),
+        None => invalid_form(&InvoicePage { typed, ..page }),
+    })
 }
 
-pub async fn pdf(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<FileQuery>,
-) -> Result<Response, Failure> {
+pub async fn pdf(visitor: &Visitor, Id(id): Id, Params(query): Params<FileQuery>) -> PageResult {
     let disposition = match query.invoice {
         Some(_) => "inline; filename=\"pro-forma-invoice.pdf\"",
         None => "inline; filename=\"reservation.pdf\"",
@@ -187,16 +162,11 @@ pub async fn pdf(
         language: Some(visitor.language.code().to_owned()),
     };
     let call = calls::reservation_pdf(&id).query(&query);
-    let file = match shop.api.send(visitor.person()?, call).await {
+    let file = match visitor.person()?.send(call).await {
         Ok(file) => file,
-        Err(refusal) => return to_successor(&shop, &visitor, &id, refusal.into()).await,
+        Err(refusal) => return to_successor(visitor, &id, refusal.into()).await,
     };
-    let headers = [
-        (header::CONTENT_TYPE, "application/pdf"),
-        (header::CONTENT_DISPOSITION, disposition),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
-    Ok((headers, file).into_response())
+    Ok(download("application/pdf", disposition, file))
 }
 
 /// A transfer on the due date has to arrive before the reservation ends. The customer keeps at least half of the remaining time.

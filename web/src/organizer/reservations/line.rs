@@ -4,8 +4,8 @@ use api_types::events::EventView;
 use api_types::reservations::ReservationView;
 use locale::format::{fill, price};
 
+use crate::shop::Language;
 use crate::shop::format::event_time;
-use crate::shop::texts::Language;
 use crate::texts::GroupTexts;
 
 pub struct ReservationLine {

@@ -4,10 +4,7 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::reservations::ReservationRequest;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, StatusCode};
+use http::HeaderMap;
 use locale::format::known;
 use serde::Deserialize;
 
@@ -15,13 +12,11 @@ use super::form::{self, Fields};
 use super::line::ReservationLine;
 use crate::organizer::form_state::FormState;
 use crate::organizer::seating::EventSeats;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
 use crate::shop::visitor::language::in_region;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{CounterTexts, GroupTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -50,14 +45,15 @@ pub struct PageQuery {
 }
 
 impl ListPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
-        let list = shop.api.send(caller, calls::reservations_list(id)).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let list = caller.send(calls::reservations_list(id)).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         let g = GroupTexts::of(language);
         let lines = list.reservations.iter();
         Ok(Self {
-            frame: visitor.frame(shop, g.title),
+            frame: visitor.frame(g.title),
             o: OrganizerTexts::of(language),
             g,
             k: CounterTexts::of(language),
@@ -76,19 +72,14 @@ impl ListPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let mut page = ListPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let mut page = ListPage::read(visitor, &id).await?;
     let (event, typed) = (&page.event, &mut page.typed);
-    typed.set("until", form::usual_day(event, shop.now()));
+    typed.set("until", form::usual_day(event, visitor.shop.now()));
     typed.set("language", visitor.language.without_region().code());
     typed.set("send", "1");
     if !query.rows.is_empty() {
-        let seats = EventSeats::load(&shop, visitor.person()?, event).await?;
+        let seats = EventSeats::load(&visitor.shop, visitor.person()?, event).await?;
         if let Ok(chosen) = seats.choose(&query.rows, std::iter::empty()) {
             typed.set("count-0", chosen.ids.len().to_string());
         }
@@ -97,18 +88,12 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-pub async fn create(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    headers: HeaderMap,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut page = ListPage::read(&shop, &visitor, &id).await?;
+pub async fn create(visitor: &Visitor, form: Form, headers: HeaderMap, Id(id): Id) -> PageResult {
+    let mut page = ListPage::read(visitor, &id).await?;
     page.typed = FormState::of(&form);
     let (event, typed) = (&page.event, &mut page.typed);
     let tickets = page.form.tickets(typed);
-    let seats = form::seats(&shop, &visitor, event, &tickets, typed).await?;
+    let seats = form::seats(visitor, event, &tickets, typed).await?;
     let language = Language::find(typed.get("language")).unwrap_or(visitor.language);
     let request = ReservationRequest {
         tickets,
@@ -116,13 +101,13 @@ pub async fn create(
         sections: seats.sections,
         name: typed.text("name").to_owned(),
         email: known(typed.text("email")),
-        language: in_region(&shop, language, &headers),
-        until: form::until(&shop, &visitor, event, typed),
+        language: in_region(&visitor.shop, language, &headers),
+        until: form::until(visitor, event, typed),
         send_email: typed.is("send", "1"),
     };
     if typed.faults() == 0 {
         let call = calls::reservation_create(&id, &request).key(form.get("key"));
-        match shop.api.send(visitor.person()?, call).await {
+        match visitor.person()?.send(call).await {
             Ok(reserved) => {
                 return Ok(redirect(&format!(
                     "/organizer/orders/{}?done=reserved",
@@ -132,5 +117,5 @@ pub async fn create(
             Err(refusal) => page.form.explain(typed, &request.tickets, refusal)?,
         }
     }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }

@@ -18,30 +18,21 @@ mod list;
 mod panel;
 mod successor;
 
-use axum::Router;
-use axum::routing::get;
-
 pub use self::line::ReservationLine;
 pub use self::panel::ReservationPanel;
 pub use self::successor::to_successor;
-use crate::shop::Shop;
+use crate::shop::{Pages, Shop};
 
-pub fn routes() -> Router<Shop> {
+pub fn routes() -> Pages {
     let of_order = |page: &str| format!("/organizer/orders/{{id}}/{page}");
-    Router::new()
-        .route(
-            "/organizer/events/{id}/reservations",
-            get(list::show).post(list::create),
-        )
-        .route(
-            &of_order("reservation"),
-            get(change::show).post(change::act),
-        )
-        .route(
-            &of_order("invoice"),
-            get(invoice::show).post(invoice::issue),
-        )
-        .route(&of_order("reservation.pdf"), get(invoice::pdf))
+    Pages::default()
+        .page("/organizer/events/{id}/reservations", list::show)
+        .form(list::create)
+        .page(&of_order("reservation"), change::show)
+        .form(change::act)
+        .page(&of_order("invoice"), invoice::show)
+        .form(invoice::issue)
+        .page(&of_order("reservation.pdf"), invoice::pdf)
 }
 
 /// Whether the cluster version has groups, changes and pro forma invoices.

@@ -9,9 +9,7 @@ use catalogue::text;
 use locale::format::{LocalTime, fill, price};
 
 use super::line::ReservationLine;
-use crate::shop::Shop;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Language, Visitor};
 use crate::texts::{AnswerTexts, GroupTexts};
 
 /// `{{ panel|safe }}` writes it into a page.
@@ -36,17 +34,13 @@ pub struct ReservationPanel {
 impl ReservationPanel {
     /// `None` for an order that is not a box office reservation.
     pub async fn read(
-        shop: &Shop,
         visitor: &Visitor,
         event: &EventView,
         id: &str,
         may_see_people: bool,
     ) -> Result<Option<Self>, Failure> {
-        let view = match shop
-            .api
-            .send(visitor.person()?, calls::reservation_show(id))
-            .await
-        {
+        let shop = &visitor.shop;
+        let view = match visitor.person()?.send(calls::reservation_show(id)).await {
             Err(refusal) if refusal.is(Code::NOT_FOUND) => return Ok(None),
             view => view?,
         };
@@ -70,7 +64,7 @@ impl ReservationPanel {
         Ok(Some(Self {
             g,
             a: AnswerTexts::of(language),
-            lacks_answers: may_see_people && lacks_answers(shop, visitor, event, &view).await?,
+            lacks_answers: may_see_people && lacks_answers(visitor, event, &view).await?,
             line: ReservationLine::new(language, event, &view),
             can_change: view.status == "pending" && has_right && super::are_ready(shop),
             can_renew: view.status == "expired" && has_right,
@@ -97,7 +91,6 @@ impl ReservationPanel {
 
 /// Missing answers do not stop a payment at the box office, because a bank transfer has arrived anyway.
 async fn lacks_answers(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
     view: &ReservationView,
@@ -107,5 +100,5 @@ async fn lacks_answers(
         return Ok(false);
     }
     let call = calls::order_answers(&view.order_id);
-    Ok(!shop.api.send(visitor.person()?, call).await?.complete)
+    Ok(!visitor.person()?.send(call).await?.complete)
 }

@@ -1,22 +1,14 @@
 //! Redirection from the pages of a reservation that a change has replaced.
 
 use api_types::problem::Code;
-use axum::response::Response;
 use catalogue::text;
 use services::mails::order_name;
 
 use crate::organizer::orders::find;
-use crate::shop::Shop;
-use crate::shop::render::redirect;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, PageResult, Visitor, redirect};
 
 /// Leads to the order that has the number of `id` now, if `failure` means that this one has ended.
-pub async fn to_successor(
-    shop: &Shop,
-    visitor: &Visitor,
-    id: &str,
-    failure: Failure,
-) -> Result<Response, Failure> {
+pub async fn to_successor(visitor: &Visitor, id: &str, failure: Failure) -> PageResult {
     let failure = match failure {
         // Its text is for buyers whose time has run out.
         Failure::Refused(refusal) if refusal.is(Code::ORDER_OVER) => Failure::NotFound,
@@ -30,7 +22,7 @@ pub async fn to_successor(
         return Err(failure);
     };
     let number = order_name(order);
-    let mut found = find(shop, visitor.person()?, &number).await?.orders;
+    let mut found = find(visitor.person()?, &number).await?.orders;
     found.retain(|it| it.number == number);
     match &found[..] {
         [only] if only.order_id != text::id(order.0) => Ok(redirect(&format!(

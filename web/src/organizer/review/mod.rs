@@ -11,14 +11,13 @@ mod page;
 mod reasons;
 mod rules;
 
-use axum::Router;
-use axum::routing::get;
+use crate::shop::Pages;
 
-use crate::shop::Shop;
-
-pub fn routes() -> Router<Shop> {
+pub fn routes() -> Pages {
     let path = "/organizer/events/{id}/review";
-    Router::new()
-        .route(path, get(page::show).post(page::act))
-        .route(&format!("{path}/rules"), get(rules::show).post(rules::act))
+    Pages::default()
+        .page(path, page::show)
+        .form(page::act)
+        .page(&format!("{path}/rules"), rules::show)
+        .form(rules::act)
 }

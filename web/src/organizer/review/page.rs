@@ -4,22 +4,16 @@ use api_types::client::calls;
 use api_types::orders::{Price, RefundRequest};
 use api_types::review::{ReviewDecision, ReviewQuery, ReviewRequest, ReviewedGroup, ReviewedOrder};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 
 use super::reasons::Line;
 use crate::organizer::event::require_own;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, ReviewTexts};
 
 /// From this score on, the page is sure enough to say so.
@@ -88,17 +82,12 @@ pub struct PageQuery {
     done: String,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let caller = visitor.person()?;
-    require_own(&shop, caller, &id).await?;
+    require_own(caller, &id).await?;
     let call = calls::review_list(&id).query(&ReviewQuery { skip: query.skip });
-    let reviews = shop.api.send(caller, call).await?;
-    let event = shop.api.send(caller, calls::event_show(&id)).await?;
+    let reviews = caller.send(call).await?;
+    let event = caller.send(calls::event_show(&id)).await?;
     let words = Words {
         language: visitor.language,
         r: ReviewTexts::of(visitor.language),
@@ -117,7 +106,7 @@ pub async fn show(
     };
     let next = usize::from(query.skip) + groups.len();
     Ok(private_html(&ReviewPage {
-        frame: visitor.frame(&shop, r.title),
+        frame: visitor.frame(r.title),
         o: OrganizerTexts::of(visitor.language),
         r,
         message: match query.done.as_str() {
@@ -137,12 +126,7 @@ pub async fn show(
     }))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let orders: Vec<&str> = form.all("order").collect();
     let action = form.get("action");
@@ -155,9 +139,7 @@ pub async fn act(
                     _ => ReviewDecision::Release,
                 },
             };
-            shop.api
-                .send(caller, calls::review_decide(&id, &request))
-                .await?;
+            caller.send(calls::review_decide(&id, &request)).await?;
         }
         "refund" if form.get("sure") != "1" => {
             let order = encode(orders.first().unwrap_or(&""));
@@ -167,7 +149,7 @@ pub async fn act(
         "refund" => {
             for order in orders {
                 let call = calls::order_refund(order, &RefundRequest::default());
-                shop.api.send(caller, call).await?;
+                caller.send(call).await?;
             }
         }
         _ => return Err(Failure::BadForm),

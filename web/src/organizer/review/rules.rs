@@ -7,24 +7,16 @@ use api_types::review::{
     ReviewTrialRequest,
 };
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use locale::format::{fill, number};
-use serde::Deserialize;
 
 use super::reasons::meaning;
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses::{may, of_event};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor,
+    form_status, invalid_form, private_html, private_html_with, redirect,
+};
 use crate::texts::{OrganizerTexts, ReviewTexts};
 
 const POINTS_MAX: u8 = 100;
@@ -59,36 +51,20 @@ struct SignLine {
     hits: [String; 2],
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct PageQuery {
-    done: String,
-}
-
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let rules = read_rules(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) -> PageResult {
+    let rules = read_rules(visitor, &id).await?;
     let typed = fill_form(&rules);
-    let mut page = RulesPage::new(&shop, &visitor, id, rules, typed).await?;
+    let mut page = RulesPage::new(visitor, id, rules, typed).await?;
     if !query.done.is_empty() {
         page.message = page.r.done_save;
     }
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let r = ReviewTexts::of(visitor.language);
-    let rules = read_rules(&shop, &visitor, &id).await?;
+    let rules = read_rules(visitor, &id).await?;
     let mut typed = FormState::of(&form);
     let revision: u64 = typed
         .get("revision")
@@ -103,11 +79,7 @@ pub async fn act(
             threshold,
             signs,
         };
-        match shop
-            .api
-            .send(caller, calls::review_rules_change(&id, &change))
-            .await
-        {
+        match caller.send(calls::review_rules_change(&id, &change)).await {
             Ok(_) => {
                 return Ok(redirect(&format!(
                     "/organizer/events/{id}/review/rules?done=save"
@@ -116,18 +88,15 @@ pub async fn act(
             Err(refusal) => {
                 let refused = refused(r, refusal)?;
                 // The page has the newest revision, so that the points can be saved again.
-                let mut page = RulesPage::new(&shop, &visitor, id, rules, typed).await?;
+                let mut page = RulesPage::new(visitor, id, rules, typed).await?;
                 page.refused = refused;
-                return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+                return Ok(invalid_form(&page));
             }
         }
     }
-    let page = RulesPage::new(&shop, &visitor, id, rules, typed).await?;
-    let status = match page.typed.faults() > 0 || !page.refused.is_empty() {
-        true => StatusCode::UNPROCESSABLE_ENTITY,
-        false => StatusCode::OK,
-    };
-    Ok((status, private_html(&page)).into_response())
+    let page = RulesPage::new(visitor, id, rules, typed).await?;
+    let status = form_status(page.typed.faults() > 0 || !page.refused.is_empty());
+    Ok(private_html_with(status, &page))
 }
 
 /// What the page says about a refusal of the API.
@@ -139,10 +108,10 @@ fn refused(r: &'static ReviewTexts, refusal: Refusal) -> Result<&'static str, Re
     }
 }
 
-async fn read_rules(shop: &Shop, visitor: &Visitor, id: &str) -> Result<ReviewRulesView, Failure> {
+async fn read_rules(visitor: &Visitor, id: &str) -> Result<ReviewRulesView, Failure> {
     let caller = visitor.person()?;
-    require_own(shop, caller, id).await?;
-    Ok(shop.api.send(caller, calls::review_rules(id)).await?)
+    require_own(caller, id).await?;
+    Ok(caller.send(calls::review_rules(id)).await?)
 }
 
 fn fill_form(rules: &ReviewRulesView) -> FormState {
@@ -186,7 +155,6 @@ fn read_form(
 impl RulesPage {
     /// With a trial of what was typed.
     async fn new(
-        shop: &Shop,
         visitor: &Visitor,
         id: String,
         rules: ReviewRulesView,
@@ -196,7 +164,7 @@ impl RulesPage {
         let (language, r) = (visitor.language, ReviewTexts::of(visitor.language));
         let change = read_form(&rules, &mut typed, r.not_a_number);
         let (trial, refused) = match change {
-            Some(change) => trial(shop, caller, &id, r, &change).await?,
+            Some(change) => trial(caller, &id, r, &change).await?,
             None => (ReviewTrial::default(), ""),
         };
         let line = |sign: &ReviewSignView| {
@@ -210,13 +178,13 @@ impl RulesPage {
             }
         };
         Ok(Self {
-            frame: visitor.frame(shop, r.rules),
+            frame: visitor.frame(r.rules),
             o: OrganizerTexts::of(language),
             r,
             message: "",
             refused,
             revision: rules.revision.to_string(),
-            may_save: may(&of_event(shop, caller, &id).await?, "house"),
+            may_save: may(&of_event(caller, &id).await?, "house"),
             tried: match trial.events.is_empty() {
                 true => r.not_tried.to_owned(),
                 false => fill(r.tried, &[&trial.events.join(", ")]),
@@ -232,13 +200,12 @@ impl RulesPage {
 
 /// The result, or why these points cannot be tried.
 async fn trial(
-    shop: &Shop,
     caller: &Caller,
     id: &str,
     r: &'static ReviewTexts,
     change: &ReviewTrialRequest,
 ) -> Result<(ReviewTrial, &'static str), Refusal> {
-    match shop.api.send(caller, calls::review_trial(id, change)).await {
+    match caller.send(calls::review_trial(id, change)).await {
         Ok(trial) => Ok((trial, "")),
         Err(refusal) => Ok((ReviewTrial::default(), refused(r, refusal)?)),
     }

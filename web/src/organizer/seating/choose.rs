@@ -6,8 +6,6 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::office::BlockingRequest;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::{fill, number};
@@ -18,15 +16,12 @@ use super::words::{Chosen, EventSeats};
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
 use crate::organizer::reservations;
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::seats::{MapFrame, legend};
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, private_html,
+    redirect,
+};
 use crate::texts::{CorrectTexts, CounterTexts, OrganizerTexts, SeatingTexts};
 
 /// The API's limit for one request.
@@ -84,8 +79,8 @@ pub async fn load(
     caller: &Caller,
     id: &str,
 ) -> Result<(EventView, EventSeats), Failure> {
-    require_own(shop, caller, id).await?;
-    let event = shop.api.send(caller, calls::event_show(id)).await?;
+    require_own(caller, id).await?;
+    let event = caller.send(calls::event_show(id)).await?;
     let seats = EventSeats::load(shop, caller, &event).await?;
     Ok((event, seats))
 }
@@ -109,31 +104,19 @@ pub fn count(language: Language, seats: usize) -> String {
     fill(s.count, &[&number(language, seats as u64)])
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<SeatsQuery>,
-) -> Result<Response, Failure> {
-    let (event, seats) = load(&shop, visitor.person()?, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuery>) -> PageResult {
+    let (event, seats) = load(&visitor.shop, visitor.person()?, &id).await?;
     let language = visitor.language;
     let s = SeatingTexts::of(language);
     let mut typed = FormState::default();
     typed.set("rows", query.rows.clone());
     if query.rows.is_empty() {
-        return Ok(choose(&shop, &visitor, event, typed));
+        return Ok(choose(visitor, event, typed));
     }
     let chosen = seats.choose(&query.rows, std::iter::empty());
     match (refusal(language, &chosen), chosen) {
         (None, Ok(chosen)) => {
-            let page = ChosenPage::new(
-                &shop,
-                &visitor,
-                &event,
-                &seats,
-                chosen,
-                FormState::default(),
-            );
+            let page = ChosenPage::new(visitor, &event, &seats, chosen, FormState::default());
             let message = match query.done.as_str() {
                 "block" => s.is_blocked,
                 "release" => s.is_released,
@@ -143,33 +126,28 @@ pub async fn show(
         }
         (why, _) => {
             typed.refuse("rows", why.unwrap_or_default());
-            Ok(choose(&shop, &visitor, event, typed))
+            Ok(choose(visitor, event, typed))
         }
     }
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
-    let (event, seats) = load(&shop, caller, &id).await?;
+    let (event, seats) = load(&visitor.shop, caller, &id).await?;
     let mut typed = FormState::of(&form);
     let chosen = seats.choose(typed.get("rows"), form.all("seat"));
     let chosen = match (refusal(visitor.language, &chosen), chosen) {
         (None, Ok(chosen)) => chosen,
         (why, _) => {
             typed.refuse("rows", why.unwrap_or_default());
-            let page = choose(&shop, &visitor, event, typed);
+            let page = choose(visitor, event, typed);
             return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
         }
     };
     let own = format!("/organizer/events/{id}/seats?rows={}", encode(&chosen.rows));
     let action = form.get("action");
     if action == "keep" {
-        return keep(&shop, &visitor, event, &seats, chosen, typed).await;
+        return keep(visitor, event, &seats, chosen, typed).await;
     }
     if matches!(action, "block" | "release") {
         let (block, release) = match action {
@@ -177,7 +155,7 @@ pub async fn act(
             _ => (Vec::new(), chosen.ids),
         };
         let call = calls::seats_change(&id, &BlockingRequest { block, release });
-        shop.api.send(caller, call).await?;
+        caller.send(call).await?;
         return Ok(redirect(&format!("{own}&done={action}")));
     }
     Ok(redirect(&own))
@@ -185,7 +163,6 @@ pub async fn act(
 
 impl ChosenPage {
     pub fn new(
-        shop: &Shop,
         visitor: &Visitor,
         event: &EventView,
         seats: &EventSeats,
@@ -196,28 +173,28 @@ impl ChosenPage {
         let s = SeatingTexts::of(language);
         let key = Some(typed.get("key")).filter(|key| !key.is_empty());
         Self {
-            frame: visitor.frame(shop, s.title),
+            frame: visitor.frame(s.title),
             o: OrganizerTexts::of(language),
             s,
             k: CounterTexts::of(language),
             id: event.event_id.clone(),
             title: count(language, chosen.ids.len()),
             states: seats.states(language, &chosen.ids),
-            is_one_order: reservations::are_ready(shop)
+            is_one_order: reservations::are_ready(&visitor.shop)
                 && chosen.ids.len() <= usize::from(ledger::limits::SEATS_PER_ORDER_MAX),
             query: encode(&chosen.rows),
             rows: chosen.rows,
             message: "",
-            key: key.map_or_else(|| shop.new_key(), str::to_owned),
+            key: key.map_or_else(|| visitor.shop.new_key(), str::to_owned),
             typed,
         }
     }
 }
 
-fn choose(shop: &Shop, visitor: &Visitor, event: EventView, typed: FormState) -> Response {
+fn choose(visitor: &Visitor, event: EventView, typed: FormState) -> Response {
     let language = visitor.language;
     let s = SeatingTexts::of(language);
-    let frame = visitor.frame(shop, s.title);
+    let frame = visitor.frame(s.title);
     private_html(&ChoosePage {
         frame: match event.chart_id {
             Some(_) => frame.with_script("hall.js"),

@@ -10,8 +10,7 @@ use crate::organizer::form_state::FormState;
 use crate::organizer::imports::findings::{obstacles, sentences};
 use crate::organizer::imports::mapping::Mapping;
 use crate::organizer::imports::upload::{corrections, forget_file};
-use crate::shop::Shop;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Visitor};
 use crate::texts::{ImportTexts, SeatingTexts};
 
 #[derive(Default)]
@@ -26,7 +25,6 @@ pub struct GuestList {
 impl GuestList {
     /// Faults are noted at the field `names`.
     pub async fn read(
-        shop: &Shop,
         visitor: &Visitor,
         event: &str,
         typed: &mut FormState,
@@ -46,7 +44,7 @@ impl GuestList {
             };
             query.typed = is_typed;
             let call = calls::guest_list_preview(event, content).query(&query);
-            let answer = shop.api.send(visitor.person()?, call).await?;
+            let answer = visitor.person()?.send(call).await?;
             let preview = &answer.preview;
             let statuses = || preview.columns.iter().flat_map(|column| &column.statuses);
             let is_plain = is_typed

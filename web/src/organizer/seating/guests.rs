@@ -8,9 +8,8 @@ use api_types::batches::{GuestListRequest, GuestOrderResult, GuestRequest, ItemS
 use api_types::client::calls;
 use api_types::events::EventView;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
+use axum::extract::Request;
+use axum::response::Response;
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
@@ -20,15 +19,13 @@ use super::guest_list::{self, GuestList, tickets};
 use super::words::EventSeats;
 use crate::organizer::form_state::FormState;
 use crate::organizer::imports::upload::{Upload, forget_file, has_changed};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::categories::{Category, categories};
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names_of_order, of_seat};
-use crate::shop::render::private_html;
-use crate::shop::texts::{Language, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::problem_text;
+use crate::shop::{
+    Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form,
+    private_html, private_html_with,
+};
 use crate::texts::{ImportTexts, OrganizerTexts, PageTexts, SeatingTexts};
 
 /// Where the guests sit.
@@ -86,7 +83,7 @@ pub struct GuestsQuery {
 }
 
 impl GuestsPage {
-    fn new(shop: &Shop, visitor: &Visitor, event: &EventView, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, event: &EventView, typed: FormState) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
         let zone = |category: &Category<'_>| Zone {
@@ -95,7 +92,7 @@ impl GuestsPage {
             name: category.label(),
         };
         Self {
-            frame: visitor.frame(shop, s.give),
+            frame: visitor.frame(s.give),
             o: OrganizerTexts::of(language),
             s,
             i: ImportTexts::of(language),
@@ -105,7 +102,7 @@ impl GuestsPage {
             zones: categories(event).iter().map(zone).collect(),
             key: Some(typed.get("key").to_owned())
                 .filter(|key| !key.is_empty())
-                .unwrap_or_else(|| shop.new_key()),
+                .unwrap_or_else(|| visitor.shop.new_key()),
             typed,
             lines: Vec::new(),
             button: String::new(),
@@ -116,65 +113,48 @@ impl GuestsPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<GuestsQuery>,
-) -> Result<Response, Failure> {
-    let (event, _) = load(&shop, visitor.person()?, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<GuestsQuery>) -> PageResult {
+    let (event, _) = load(&visitor.shop, visitor.person()?, &id).await?;
     let mut typed = FormState::default();
     typed.set("rows", query.rows);
-    Ok(private_html(&GuestsPage::new(
-        &shop, &visitor, &event, typed,
-    )))
+    Ok(private_html(&GuestsPage::new(visitor, &event, typed)))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) -> PageResult {
     let caller = visitor.person()?;
-    let (event, seats) = load(&shop, caller, &id).await?;
+    let (event, seats) = load(&visitor.shop, caller, &id).await?;
     let language = visitor.language;
     let Upload { mut typed, file } =
-        Upload::read((&shop, &visitor), &form, request, BodyRule::GUEST_LIST, &id).await?;
-    let list = GuestList::read(&shop, &visitor, &id, &mut typed, file).await?;
+        Upload::read(visitor, &form, request, BodyRule::GUEST_LIST, &id).await?;
+    let list = GuestList::read(visitor, &id, &mut typed, file).await?;
     let (guests, count) = (&list.guests, tickets(&list.guests));
     let Some(places) = places(language, &event, &seats, count, &mut typed) else {
         let page = GuestsPage {
             list,
-            ..GuestsPage::new(&shop, &visitor, &event, typed)
+            ..GuestsPage::new(visitor, &event, typed)
         };
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+        return Ok(invalid_form(&page));
     };
     let is_confirmed = typed.is("action", "give");
     let (Places::Seats(names) | Places::Best(names)) = &places;
     if has_changed(&mut typed, &(guests, names)) || !is_confirmed {
         return Ok(private_html(&GuestsPage {
-            lines: proposed(&shop, language, &event, guests, &places),
+            lines: proposed(&visitor.shop, language, &event, guests, &places),
             button: fill(
                 SeatingTexts::of(language).give_now,
                 &[&number(language, count as u64)],
             ),
             is_outdated: is_confirmed,
             list,
-            ..GuestsPage::new(&shop, &visitor, &event, typed)
+            ..GuestsPage::new(visitor, &event, typed)
         }));
     }
     let request = list_request(language, typed.get("key"), guests, places);
-    let outcome = match shop
-        .api
-        .send(caller, calls::guest_list_issue(&id, &request))
-        .await
-    {
+    let outcome = match caller.send(calls::guest_list_issue(&id, &request)).await {
         Ok(answer) => Outcome::of(language, guests, answer.orders),
         Err(refusal) => Outcome::refused(language, guests, &refusal),
     };
-    Ok(result(&shop, &visitor, &event, typed, list, outcome))
+    Ok(result(visitor, &event, typed, list, outcome))
 }
 
 /// The form's key is not the `Idempotency-Key`, because the form can be sent again with further guests.
@@ -329,7 +309,6 @@ impl Outcome {
 
 /// The page afterwards. Guests without a ticket stay in the form.
 fn result(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
     mut typed: FormState,
@@ -346,7 +325,7 @@ fn result(
         forget_file(&mut typed);
         list = GuestList::default();
     }
-    let mut page = GuestsPage::new(shop, visitor, event, typed);
+    let mut page = GuestsPage::new(visitor, event, typed);
     page.list = list;
     page.given = outcome.given;
     page.message = fill(s.given, &[&number(language, outcome.given_count as u64)]);
@@ -357,5 +336,5 @@ fn result(
     page.reasons.sort_unstable();
     page.reasons.dedup();
     page.reasons.insert(0, s.not_given.to_owned());
-    (StatusCode::CONFLICT, private_html(&page)).into_response()
+    private_html_with(StatusCode::CONFLICT, &page)
 }

@@ -3,20 +3,16 @@
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::office::OfficeRequest;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::fill;
 
 use super::choose::ChosenPage;
 use super::words::{Chosen, EventSeats};
 use crate::organizer::form_state::FormState;
 use crate::organizer::times::end_of_day;
-use crate::shop::Shop;
 use crate::shop::own_path::encode;
-use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::problem_text;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{PageResult, Visitor, invalid_form, redirect};
 use crate::texts::{CounterTexts, OrganizerTexts, SeatingTexts};
 
 /// Seats of one section that an order can have.
@@ -24,13 +20,12 @@ const SEATS_PER_ORDER: usize = 16;
 
 /// Reserves the seats, more than 16 in several orders. Pressing again finds the orders that exist already.
 pub async fn keep(
-    shop: &Shop,
     visitor: &Visitor,
     event: EventView,
     seats: &EventSeats,
     chosen: Chosen,
     mut typed: FormState,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let caller = visitor.person()?;
     let (s, k) = (
         SeatingTexts::of(visitor.language),
@@ -65,7 +60,7 @@ pub async fn keep(
         };
         let key = format!("{}-{number}", typed.get("key"));
         let call = calls::office_reserve(&request).key(&key);
-        match shop.api.send(caller, call).await {
+        match caller.send(call).await {
             Ok(order) => orders.push(order.order_id),
             Err(refusal) if !refusal.is_final() => {
                 return Err(refusal.into());
@@ -86,8 +81,8 @@ pub async fn keep(
     }
     match &orders[..] {
         _ if typed.faults() > 0 => {
-            let page = ChosenPage::new(shop, visitor, &event, seats, chosen, typed);
-            Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+            let page = ChosenPage::new(visitor, &event, seats, chosen, typed);
+            Ok(invalid_form(&page))
         }
         [order] => Ok(redirect(&format!(
             "/organizer/orders/{order}?done=reserved"

@@ -17,16 +17,16 @@ mod keep;
 mod reseat;
 mod words;
 
-use axum::Router;
-use axum::routing::get;
-
 pub use self::words::EventSeats;
-use crate::shop::Shop;
+use crate::shop::Pages;
 
-pub fn routes() -> Router<Shop> {
+pub fn routes() -> Pages {
     let path = |page: &str| format!("/organizer/events/{{id}}/{page}");
-    Router::new()
-        .route(&path("seats"), get(choose::show).post(choose::act))
-        .route(&path("reseat"), get(reseat::show).post(reseat::act))
-        .route(&path("guests"), get(guests::show).post(guests::act))
+    Pages::default()
+        .page(&path("seats"), choose::show)
+        .form(choose::act)
+        .page(&path("reseat"), reseat::show)
+        .form(reseat::act)
+        .page(&path("guests"), guests::show)
+        .form(guests::act)
 }

@@ -13,9 +13,6 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use locale::format::{fill, number};
@@ -23,14 +20,13 @@ use serde::Deserialize;
 
 use super::choose::{count, load, refusal};
 use super::words::Chosen;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names, of_seat};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::problem_text;
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, private_html_with,
+    redirect,
+};
 use crate::texts::{MoveTexts, OrganizerTexts, PageTexts, SeatingTexts};
 
 /// Stands between the ids in the value of a field. No name of a section contains it.
@@ -99,28 +95,18 @@ struct Outcome {
     is_unfinished: bool,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<ReseatQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<ReseatQuery>) -> PageResult {
     let outcome = Outcome {
         moved: u64::from(query.done == "moved"),
         ..Outcome::default()
     };
-    page(&shop, &visitor, &id, &query.rows, outcome).await
+    page(visitor, &id, &query.rows, outcome).await
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let rows = form.get("rows");
-    let (_, seats) = load(&shop, caller, &id).await?;
+    let (_, seats) = load(&visitor.shop, caller, &id).await?;
     let chosen = seats.choose(rows, std::iter::empty());
     let (None, Ok(Chosen { ids, .. })) = (refusal(visitor.language, &chosen), chosen) else {
         return Err(Failure::BadForm);
@@ -130,9 +116,9 @@ pub async fn act(
         seats: ids,
         orders: orders.ok_or(Failure::BadForm)?,
     };
-    let answer = shop.api.send(caller, calls::reseating_apply(&id, &request));
+    let answer = caller.send(calls::reseating_apply(&id, &request));
     let outcome = Outcome::of(visitor.language, answer.await?.orders);
-    page(&shop, &visitor, &id, rows, outcome).await
+    page(visitor, &id, rows, outcome).await
 }
 
 /// A proposal as the value of a field. `None` if a ticket has no new seat.
@@ -158,13 +144,8 @@ fn read_move(value: &str) -> Option<OrderMove> {
     Some(OrderMove { order_id, tickets })
 }
 
-async fn page(
-    shop: &Shop,
-    visitor: &Visitor,
-    id: &str,
-    rows: &str,
-    outcome: Outcome,
-) -> Result<Response, Failure> {
+async fn page(visitor: &Visitor, id: &str, rows: &str, outcome: Outcome) -> PageResult {
+    let shop = &visitor.shop;
     let (caller, language) = (visitor.person()?, visitor.language);
     let s = SeatingTexts::of(language);
     let (event, seats) = load(shop, caller, id).await?;
@@ -179,7 +160,7 @@ async fn page(
     let request = ReseatingRequest {
         seats: chosen.ids.clone(),
     };
-    let proposal = shop.api.send(caller, calls::reseating(id, &request));
+    let proposal = caller.send(calls::reseating(id, &request));
     let proposal = proposal.await?;
     let status = match outcome.failed.is_empty() {
         true => StatusCode::OK,
@@ -194,7 +175,7 @@ async fn page(
         order: kept.order_id,
     };
     let page = ReseatPage {
-        frame: visitor.frame(shop, s.reseat),
+        frame: visitor.frame(s.reseat),
         o: OrganizerTexts::of(language),
         s,
         id: id.to_owned(),
@@ -214,7 +195,7 @@ async fn page(
         },
         rows: chosen.rows.clone(),
     };
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }
 
 /// Seats in a sentence: `Stalls F 12 and F 13`.

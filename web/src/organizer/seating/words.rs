@@ -10,9 +10,7 @@ use locale::format::{fill, number};
 use services::halls::LoadedHall;
 
 use crate::organizer::held_back;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::Language;
+use crate::shop::{Caller, Language, Refusal, Shop};
 use crate::texts::SeatingTexts;
 
 pub struct EventSeats {
@@ -35,7 +33,7 @@ pub struct Chosen {
 impl EventSeats {
     pub async fn load(shop: &Shop, caller: &Caller, event: &EventView) -> Result<Self, Refusal> {
         let call = calls::seats(&event.event_id).answered_with::<SeatMap>();
-        let map = shop.api.send(caller, call).await?;
+        let map = caller.send(call).await?;
         let hall = match shop.hall(event) {
             Some(loaded) => HallSource::Plan(loaded),
             None => HallSource::Sections(Box::new(hall_of(&map))),

@@ -4,15 +4,10 @@ use api_types::client::calls;
 use api_types::problem::Code;
 use api_types::subscriptions::SubscriptionView;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::Response;
+use axum::extract::Path;
 
 use super::PATH;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Frame, PageResult, Visitor, private_html, redirect};
 use crate::texts::{OrganizerTexts, WebhookTexts};
 
 #[derive(Template)]
@@ -24,29 +19,21 @@ struct DeletePage {
     webhook: SubscriptionView,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Path(id): Path<String>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Path(id): Path<String>) -> PageResult {
     let caller = visitor.person()?;
-    let webhook = shop.api.send(caller, calls::subscription_show(&id)).await?;
+    let webhook = caller.send(calls::subscription_show(&id)).await?;
     let w = WebhookTexts::of(visitor.language);
     Ok(private_html(&DeletePage {
-        frame: visitor.frame(&shop, w.delete_question),
+        frame: visitor.frame(w.delete_question),
         o: OrganizerTexts::of(visitor.language),
         w,
         webhook,
     }))
 }
 
-pub async fn confirm(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Path(id): Path<String>,
-) -> Result<Response, Failure> {
+pub async fn confirm(visitor: &Visitor, Path(id): Path<String>) -> PageResult {
     let caller = visitor.person()?;
-    match shop.api.send(caller, calls::subscription_delete(&id)).await {
+    match caller.send(calls::subscription_delete(&id)).await {
         Ok(()) => Ok(redirect(&format!("{PATH}?deleted=true"))),
         // The form was sent twice, or a colleague was faster.
         Err(refusal) if refusal.is(Code::WEBHOOK_UNKNOWN) => Ok(redirect(PATH)),

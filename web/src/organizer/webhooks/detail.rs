@@ -9,11 +9,8 @@ use api_types::subscriptions::{
     SubscriptionChange,
 };
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::{IntoResponse, Response};
+use axum::extract::Path;
 use catalogue::text;
-use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
@@ -22,13 +19,12 @@ use super::summary::{HouseZone, Summary};
 use super::{PATH, fact_types};
 use crate::organizer::form_state::FormState;
 use crate::organizer::times;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{
+    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Shop, Visitor, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, WebhookTexts};
 
 /// A test or a resend waits this long for its result. After that the page offers a link that loads it.
@@ -106,27 +102,22 @@ impl DetailQuery {
 }
 
 impl DetailPage {
-    async fn read(
-        shop: &Shop,
-        visitor: &Visitor,
-        id: &str,
-        query: &DetailQuery,
-    ) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str, query: &DetailQuery) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let w = WebhookTexts::of(language);
-        let webhook = shop.api.send(caller, calls::subscription_show(id)).await?;
-        let log = read_log(shop, caller, id).await?;
-        let zone = HouseZone::read(shop, caller).await?;
+        let webhook = caller.send(calls::subscription_show(id)).await?;
+        let log = read_log(caller, id).await?;
+        let zone = HouseZone::read(caller).await?;
         let event = match &webhook.event_id {
             None => w.all_events.to_owned(),
-            Some(event) => match shop.api.send(caller, calls::event_show(event)).await {
+            Some(event) => match caller.send(calls::event_show(event)).await {
                 Ok(event) => event.name,
                 Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => w.deleted_event.to_owned(),
                 Err(refusal) => return Err(refusal.into()),
             },
         };
         let admin = match &webhook.set_up_by {
-            Some(member) => member_name(shop, caller, w, (&webhook.house_id, member)).await?,
+            Some(member) => member_name(caller, w, (&webhook.house_id, member)).await?,
             None => String::new(),
         };
         let (scheme, show_key) = match webhook.scheme {
@@ -136,10 +127,10 @@ impl DetailPage {
         let deliveries = log.iter().map(|line| Delivery::new(w, &zone, line));
         let deliveries = deliveries.collect();
         Ok(Self {
-            frame: visitor.frame(shop, w.webhook),
+            frame: visitor.frame(w.webhook),
             o: OrganizerTexts::of(language),
             w,
-            summary: Summary::read(shop, caller, language, &zone, &webhook).await,
+            summary: Summary::read(caller, language, &zone, &webhook).await,
             is_enabled: webhook.enabled,
             event,
             types: fact_types::effective(&webhook.types).join(", "),
@@ -150,7 +141,7 @@ impl DetailPage {
             deliveries,
             typed: FormState::default(),
             notice: query.notice(w, &log),
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
         })
     }
 
@@ -160,21 +151,15 @@ impl DetailPage {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Path(id): Path<String>,
     Params(query): Params<DetailQuery>,
-) -> Result<Response, Failure> {
-    let page = DetailPage::read(&shop, &visitor, &id, &query).await?;
+) -> PageResult {
+    let page = DetailPage::read(visitor, &id, &query).await?;
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Path(id): Path<String>,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageResult {
     let caller = visitor.person()?;
     let action = form.get("action");
     let done = format!("done={action}");
@@ -185,18 +170,20 @@ pub async fn act(
                 ..SubscriptionChange::default()
             };
             let call = calls::subscription_change(&id, &change);
-            shop.api.send(caller, call).await.map(|_| done)
+            caller.send(call).await.map(|_| done)
         }
-        "test" => send_test(&shop, caller, &id, &form).await,
-        "resend" => resend(&shop, caller, &id, &form).await,
-        "replay" => replay(&shop, caller, &id, &form).await.map(|()| done),
+        "test" => send_test(caller, &id, &form).await,
+        "resend" => resend(caller, &id, &form).await,
+        "replay" => replay(&visitor.shop, caller, &id, &form)
+            .await
+            .map(|()| done),
         _ => return Err(Failure::BadForm),
     };
     let refusal = match outcome {
         Ok(query) => return Ok(redirect(&format!("{PATH}/{}?{query}", encode(&id)))),
         Err(refusal) => refusal,
     };
-    let mut page = DetailPage::read(&shop, &visitor, &id, &DetailQuery::default()).await?;
+    let mut page = DetailPage::read(visitor, &id, &DetailQuery::default()).await?;
     let w = page.w;
     page.typed = FormState::of(&form);
     match (action, refusal.code()) {
@@ -212,58 +199,57 @@ pub async fn act(
         }
         _ => return Err(refusal.into()),
     }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }
 
 async fn member_name(
-    shop: &Shop,
     caller: &Caller,
     w: &WebhookTexts,
     (house, id): (&str, &str),
 ) -> Result<String, Refusal> {
     let call = calls::members_list().header(HOUSE_HEADER, house);
-    let mut members = shop.api.send(caller, call).await?.members.into_iter();
+    let mut members = caller.send(call).await?.members.into_iter();
     Ok(match members.find(|member| member.member_id == id) {
         Some(member) => member.email.or(member.name).unwrap_or_default(),
         None => w.former_member.to_owned(),
     })
 }
 
-async fn read_log(shop: &Shop, caller: &Caller, id: &str) -> Result<Vec<DeliveryAttempt>, Refusal> {
-    let log = shop.api.send(caller, calls::subscription_deliveries(id));
+async fn read_log(caller: &Caller, id: &str) -> Result<Vec<DeliveryAttempt>, Refusal> {
+    let log = caller.send(calls::subscription_deliveries(id));
     Ok(log.await?.deliveries)
 }
 
-async fn send_test(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<String, Refusal> {
+async fn send_test(caller: &Caller, id: &str, form: &Form) -> Result<String, Refusal> {
     let call = calls::subscription_test(id).key(form.get("key"));
     let awaited = DetailQuery {
-        message: shop.api.send(caller, call).await?.message_id,
+        message: caller.send(call).await?.message_id,
         ..DetailQuery::default()
     };
-    Ok(await_attempt(shop, caller, id, &awaited).await)
+    Ok(await_attempt(caller, id, &awaited).await)
 }
 
-async fn resend(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<String, Refusal> {
+async fn resend(caller: &Caller, id: &str, form: &Form) -> Result<String, Refusal> {
     let request = ResendRequest {
         message_id: form.get("message").to_owned(),
     };
-    let mut log = read_log(shop, caller, id).await?.into_iter();
+    let mut log = read_log(caller, id).await?.into_iter();
     let previous = log.find(|line| line.message_id == request.message_id);
     let call = calls::subscription_resend(id, &request);
     let awaited = DetailQuery {
-        message: shop.api.send(caller, call).await?.message_id,
+        message: caller.send(call).await?.message_id,
         after: previous.map(|line| line.at).unwrap_or_default(),
         ..DetailQuery::default()
     };
-    Ok(await_attempt(shop, caller, id, &awaited).await)
+    Ok(await_attempt(caller, id, &awaited).await)
 }
 
 /// Waits briefly for an attempt, and returns the query of the page that shows it.
-async fn await_attempt(shop: &Shop, caller: &Caller, id: &str, awaited: &DetailQuery) -> String {
+async fn await_attempt(caller: &Caller, id: &str, awaited: &DetailQuery) -> String {
     for _ in 0..RESULT_POLLS {
         tokio::time::sleep(RESULT_POLL_INTERVAL).await;
         // The message is queued, so a refusal must not repeat the form. The next page reads the log again, and reports it.
-        let log = read_log(shop, caller, id).await;
+        let log = read_log(caller, id).await;
         if !log.is_ok_and(|log| awaited.attempt(&log).is_none()) {
             break;
         }
@@ -284,5 +270,5 @@ async fn replay(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<(
     // The back button shows the form with its key again, and another time is another replay.
     let key = format!("{}-{}", form.get("key"), since.0);
     let call = calls::subscription_replay(id, &request).key(&key);
-    shop.api.send(caller, call).await.map(drop)
+    caller.send(call).await.map(drop)
 }

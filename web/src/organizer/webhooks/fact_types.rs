@@ -3,7 +3,7 @@
 use api_types::feed::{FACT_TYPES, FactType};
 use api_types::subscriptions::DEFAULT_TYPES;
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::WebhookTexts;
 
 pub struct TypeGroup {

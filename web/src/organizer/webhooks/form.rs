@@ -5,22 +5,18 @@ use api_types::events::ListQuery;
 use api_types::problem::Code;
 use api_types::subscriptions::{NewSubscription, SignatureScheme, SubscriptionChange};
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
+use axum::extract::Path;
 
 use super::PATH;
 use super::fact_types::{self, TypeGroup};
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{
+    Failure, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, WebhookTexts};
 
 /// The largest page of the API's list of events.
@@ -48,7 +44,6 @@ struct FormPage {
 impl FormPage {
     /// `id` is `None` for a new webhook.
     async fn read(
-        shop: &Shop,
         visitor: &Visitor,
         id: Option<&str>,
         typed: FormState,
@@ -56,35 +51,31 @@ impl FormPage {
     ) -> Result<Self, Failure> {
         let w = WebhookTexts::of(visitor.language);
         Ok(Self {
-            frame: visitor.frame(shop, if id.is_some() { w.edit_title } else { w.add }),
+            frame: visitor.frame(if id.is_some() { w.edit_title } else { w.add }),
             o: OrganizerTexts::of(visitor.language),
             w,
             is_new: id.is_none(),
             back: id.map_or(PATH.to_owned(), |id| format!("{PATH}/{}", encode(id))),
-            events: event_choices(shop, visitor, typed.get("event_id")).await?,
+            events: event_choices(visitor, typed.get("event_id")).await?,
             typed,
             groups: fact_types::groups(visitor.language, types),
             wrong: "",
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
         })
     }
 }
 
 /// The events of the house. The chosen one is always among them, so that saving does not widen the filter.
-async fn event_choices(
-    shop: &Shop,
-    visitor: &Visitor,
-    chosen: &str,
-) -> Result<Vec<(String, String)>, Failure> {
+async fn event_choices(visitor: &Visitor, chosen: &str) -> Result<Vec<(String, String)>, Failure> {
     let caller = visitor.person()?;
-    let house = houses::own(shop, caller).await?;
+    let house = houses::own(caller).await?;
     let caller = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
     let query = ListQuery {
         limit: Some(EVENTS_MAX),
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
-    let list = shop.api.send(&caller, calls::own_events().query(&query));
+    let list = caller.send(calls::own_events().query(&query));
     let all = WebhookTexts::of(visitor.language).all_events;
     let mut choices = vec![(String::new(), all.to_owned())];
     for event in list.await?.events {
@@ -101,42 +92,31 @@ async fn event_choices(
     Ok(choices)
 }
 
-pub async fn show_new(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
+pub async fn show_new(visitor: &Visitor) -> PageResult {
     // Members without the right are refused before they fill in the form.
     let list = calls::subscriptions_list();
-    shop.api.send(visitor.person()?, list).await?;
+    visitor.person()?.send(list).await?;
     let types = fact_types::effective(&[]);
-    let page = FormPage::read(&shop, &visitor, None, FormState::default(), &types).await?;
+    let page = FormPage::read(visitor, None, FormState::default(), &types).await?;
     Ok(private_html(&page))
 }
 
-pub async fn show_edit(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Path(id): Path<String>,
-) -> Result<Response, Failure> {
+pub async fn show_edit(visitor: &Visitor, Path(id): Path<String>) -> PageResult {
     let caller = visitor.person()?;
-    let webhook = shop.api.send(caller, calls::subscription_show(&id)).await?;
+    let webhook = caller.send(calls::subscription_show(&id)).await?;
     let mut typed = FormState::default();
     typed.set("url", webhook.url);
     typed.set("description", webhook.description);
     typed.set("event_id", webhook.event_id.unwrap_or_default());
     let types = fact_types::effective(&webhook.types);
-    let page = FormPage::read(&shop, &visitor, Some(&id), typed, &types).await?;
+    let page = FormPage::read(visitor, Some(&id), typed, &types).await?;
     Ok(private_html(&page))
 }
 
-pub async fn create(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn create(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
     let Some(types) = fact_types::filter(form.all("types")) else {
-        return refused(&shop, &visitor, None, &form, None).await;
+        return refused(visitor, None, &form, None).await;
     };
     let request = NewSubscription {
         url: form.get("url").trim().to_owned(),
@@ -149,24 +129,19 @@ pub async fn create(
         }),
     };
     let call = calls::subscription_create(&request).key(form.get("key"));
-    match shop.api.send(caller, call).await {
+    match caller.send(call).await {
         Ok(webhook) => {
             let id = webhook.webhook_id;
             Ok(redirect(&format!("{PATH}/{id}?done=created")))
         }
-        Err(refusal) => refused(&shop, &visitor, None, &form, Some(refusal)).await,
+        Err(refusal) => refused(visitor, None, &form, Some(refusal)).await,
     }
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Path(id): Path<String>,
-) -> Result<Response, Failure> {
+pub async fn save(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageResult {
     let caller = visitor.person()?;
     let Some(types) = fact_types::filter(form.all("types")) else {
-        return refused(&shop, &visitor, Some(&id), &form, None).await;
+        return refused(visitor, Some(&id), &form, None).await;
     };
     let change = SubscriptionChange {
         url: Some(form.get("url").trim().to_owned()),
@@ -176,22 +151,21 @@ pub async fn save(
         enabled: None,
     };
     let call = calls::subscription_change(&id, &change);
-    match shop.api.send(caller, call).await {
+    match caller.send(call).await {
         Ok(_) => Ok(redirect(&format!("{PATH}/{}?done=saved", encode(&id)))),
-        Err(refusal) => refused(&shop, &visitor, Some(&id), &form, Some(refusal)).await,
+        Err(refusal) => refused(visitor, Some(&id), &form, Some(refusal)).await,
     }
 }
 
 /// Shows the form again with its input. `refusal` is `None` if no type was selected, which the API would take for the default types.
 async fn refused(
-    shop: &Shop,
     visitor: &Visitor,
     id: Option<&str>,
     form: &Form,
     refusal: Option<Refusal>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let types: Vec<&str> = form.all("types").collect();
-    let mut page = FormPage::read(shop, visitor, id, FormState::of(form), &types).await?;
+    let mut page = FormPage::read(visitor, id, FormState::of(form), &types).await?;
     let w = page.w;
     match refusal {
         None => page.typed.refuse("types", w.types_missing),
@@ -211,5 +185,5 @@ async fn refused(
             _ => return Err(refusal.into()),
         },
     }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }

@@ -19,34 +19,21 @@ mod list;
 mod secret;
 mod summary;
 
-use axum::Router;
-use axum::routing::get;
-
-use crate::shop::Shop;
+use crate::shop::Pages;
 
 const PATH: &str = "/organizer/house/webhooks";
 
-pub fn routes() -> Router<Shop> {
-    Router::new()
-        .route(PATH, get(list::show))
-        .route(
-            "/organizer/house/webhooks/new",
-            get(form::show_new).post(form::create),
-        )
-        .route(
-            "/organizer/house/webhooks/{id}",
-            get(detail::show).post(detail::act),
-        )
-        .route(
-            "/organizer/house/webhooks/{id}/edit",
-            get(form::show_edit).post(form::save),
-        )
-        .route(
-            "/organizer/house/webhooks/{id}/secret",
-            get(secret::show).post(secret::rotate),
-        )
-        .route(
-            "/organizer/house/webhooks/{id}/delete",
-            get(delete::show).post(delete::confirm),
-        )
+pub fn routes() -> Pages {
+    Pages::default()
+        .page(PATH, list::show)
+        .page("/organizer/house/webhooks/new", form::show_new)
+        .form(form::create)
+        .page("/organizer/house/webhooks/{id}", detail::show)
+        .form(detail::act)
+        .page("/organizer/house/webhooks/{id}/edit", form::show_edit)
+        .form(form::save)
+        .page("/organizer/house/webhooks/{id}/secret", secret::show)
+        .form(secret::rotate)
+        .page("/organizer/house/webhooks/{id}/delete", delete::show)
+        .form(delete::confirm)
 }

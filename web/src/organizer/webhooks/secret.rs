@@ -3,20 +3,14 @@
 use api_types::client::calls;
 use api_types::subscriptions::{SignatureScheme, SubscriptionView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::Response;
+use axum::extract::Path;
 use locale::format::fill;
 use serde::Deserialize;
 
 use super::PATH;
 use super::summary::HouseZone;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Form, Frame, PageResult, Params, Visitor, private_html, redirect};
 use crate::texts::{OrganizerTexts, WebhookTexts};
 
 #[derive(Template)]
@@ -44,16 +38,15 @@ pub struct SecretQuery {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Path(id): Path<String>,
     Params(query): Params<SecretQuery>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let caller = visitor.person()?;
-    let webhook = shop.api.send(caller, calls::subscription_show(&id)).await?;
-    let secret = shop.api.send(caller, calls::subscription_secret(&id));
+    let webhook = caller.send(calls::subscription_show(&id)).await?;
+    let secret = caller.send(calls::subscription_secret(&id));
     let secret = secret.await?;
-    let zone = HouseZone::read(&shop, caller).await?;
+    let zone = HouseZone::read(caller).await?;
     let w = WebhookTexts::of(visitor.language);
     let (title, explanation, rotate) = match secret.scheme {
         SignatureScheme::Hmac => (w.secret, w.secret_more, w.rotate_secret),
@@ -61,7 +54,7 @@ pub async fn show(
     };
     let expires_at = secret.previous_secret_expires_at;
     Ok(private_html(&SecretPage {
-        frame: visitor.frame(&shop, title).with_script("copy.js"),
+        frame: visitor.frame(title).with_script("copy.js"),
         o: OrganizerTexts::of(visitor.language),
         w,
         webhook,
@@ -71,18 +64,13 @@ pub async fn show(
         secret: secret.key,
         overlap: expires_at.map(|at| fill(w.overlap, &[&zone.format(&at)])),
         was_rotated: query.rotated,
-        key: shop.new_key(),
+        key: visitor.shop.new_key(),
     }))
 }
 
-pub async fn rotate(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Path(id): Path<String>,
-) -> Result<Response, Failure> {
+pub async fn rotate(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageResult {
     let call = calls::subscription_rotate(&id).key(form.get("key"));
-    shop.api.send(visitor.person()?, call).await?;
+    visitor.person()?.send(call).await?;
     let id = encode(&id);
     Ok(redirect(&format!("{PATH}/{id}/secret?rotated=true")))
 }

@@ -10,10 +10,8 @@ use locale::format::{fill, number};
 
 use super::{PATH, deliveries, fact_types};
 use crate::organizer::takings;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::Language;
 use crate::shop::visitor::HOUSE_HEADER;
+use crate::shop::{Caller, Language, Refusal};
 use crate::texts::WebhookTexts;
 
 /// Waiting facts are counted by reading them, so only up to this number.
@@ -23,8 +21,8 @@ const WAITING_COUNTED_MAX: usize = 100;
 pub struct HouseZone(pub TimeZone);
 
 impl HouseZone {
-    pub async fn read(shop: &Shop, caller: &Caller) -> Result<Self, Refusal> {
-        Ok(Self::named(&takings::zone(shop, caller).await?))
+    pub async fn read(caller: &Caller) -> Result<Self, Refusal> {
+        Ok(Self::named(&takings::zone(caller).await?))
     }
 
     pub fn named(name: &str) -> Self {
@@ -61,7 +59,6 @@ pub struct Summary {
 
 impl Summary {
     pub async fn read(
-        shop: &Shop,
         caller: &Caller,
         language: Language,
         zone: &HouseZone,
@@ -88,7 +85,7 @@ impl Summary {
             notes.push(fill(w.next_attempt, &[&zone.format(next)]));
         }
         if webhook.status != SubscriptionStatus::Active {
-            notes.push(backlog(shop, caller, language, webhook).await);
+            notes.push(backlog(caller, language, webhook).await);
         }
         Self {
             path: format!("{PATH}/{}", webhook.webhook_id),
@@ -102,12 +99,7 @@ impl Summary {
 }
 
 /// The number of facts after the webhook's cursor. A feed that cannot be read must not hide the page on which a webhook is repaired.
-async fn backlog(
-    shop: &Shop,
-    caller: &Caller,
-    language: Language,
-    webhook: &SubscriptionView,
-) -> String {
+async fn backlog(caller: &Caller, language: Language, webhook: &SubscriptionView) -> String {
     let w = WebhookTexts::of(language);
     let query = FactsQuery {
         event_id: webhook.event_id.clone(),
@@ -117,9 +109,8 @@ async fn backlog(
         wait: None,
     };
     let call = calls::feed_read().query(&query);
-    match shop
-        .api
-        .send(caller, call.header(HOUSE_HEADER, &webhook.house_id))
+    match caller
+        .send(call.header(HOUSE_HEADER, &webhook.house_id))
         .await
     {
         Ok(page) if page.has_more && page.facts.is_empty() => w.waiting_unknown.to_owned(),

@@ -4,17 +4,14 @@ use api_types::accounts::{MeView, NewPasskey, ProfileChange};
 use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::response::Response;
+use http::{HeaderMap, header};
 use serde_json::json;
 
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::session::{self, Area, Session};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, PageResult, Shop, Visitor, download, invalid_form, private_html, redirect,
+};
 use crate::texts::{AccountTexts, PageTexts};
 
 #[derive(Template)]
@@ -31,20 +28,17 @@ struct AccountPage {
     wrong: String,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    Ok(private_html(&page(&shop, &visitor).await?))
+pub async fn show(visitor: &Visitor) -> PageResult {
+    Ok(private_html(&page(visitor).await?))
 }
 
-async fn page(shop: &Shop, visitor: &Visitor) -> Result<AccountPage, Failure> {
+async fn page(visitor: &Visitor) -> Result<AccountPage, Failure> {
     let caller = visitor.person()?;
-    let person = shop.api.send(caller, calls::me_show()).await?;
-    let options = shop.api.send(caller, calls::passkey_add_options()).await;
+    let person = caller.send(calls::me_show()).await?;
+    let options = caller.send(calls::passkey_add_options()).await;
     let title = PageTexts::of(visitor.language).account;
     Ok(AccountPage {
-        frame: visitor.frame(shop, title).with_script("passkeys.js"),
+        frame: visitor.frame(title).with_script("passkeys.js"),
         a: AccountTexts::of(visitor.language),
         name: person.name.clone().unwrap_or_default(),
         wrong: String::new(),
@@ -54,55 +48,36 @@ async fn page(shop: &Shop, visitor: &Visitor) -> Result<AccountPage, Failure> {
 }
 
 /// Saves the person's name, or shows why it was refused beside what was typed.
-async fn set_name(shop: &Shop, visitor: &Visitor, name: &str) -> Result<Response, Failure> {
+async fn set_name(visitor: &Visitor, name: &str) -> PageResult {
     let change = ProfileChange {
         name: Some(name.to_owned()),
         language: None,
         news_consent: None,
     };
-    let changed = shop.api.send(visitor.person()?, calls::me_change(&change));
+    let changed = visitor.person()?.send(calls::me_change(&change));
     match changed.await {
         Ok(_) => Ok(redirect("/account")),
         Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
-            let mut page = page(shop, visitor).await?;
+            let mut page = page(visitor).await?;
             page.wrong = page.a.name_wrong.to_owned();
             page.name = name.to_owned();
-            Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+            Ok(invalid_form(&page))
         }
         Err(refusal) => Err(refusal.into()),
     }
 }
 
 /// Everything that is stored about the person, as a file.
-pub async fn data(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    let data = shop
-        .api
-        .send(visitor.person()?, calls::me_data().unparsed())
-        .await?;
-    let headers = [
-        (header::CONTENT_TYPE, "application/json"),
-        (
-            header::CONTENT_DISPOSITION,
-            "attachment; filename=\"my-data.json\"",
-        ),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
-    let headers = headers.map(|(name, value)| (name, HeaderValue::from_static(value)));
-    Ok((headers, data).into_response())
+pub async fn data(visitor: &Visitor) -> PageResult {
+    let data = visitor.person()?.send(calls::me_data().unparsed()).await?;
+    let disposition = "attachment; filename=\"my-data.json\"";
+    Ok(download("application/json", disposition, data))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {
     let caller = visitor.person()?;
     match form.get("action") {
-        "name" => return set_name(&shop, &visitor, form.get("name")).await,
+        "name" => return set_name(visitor, form.get("name")).await,
         "add_passkey" => {
             let field = |name| form.get(name).to_owned();
             let passkey = NewPasskey {
@@ -112,13 +87,11 @@ pub async fn act(
                 authenticator_data: field("authenticator_data"),
                 name: field("name"),
             };
-            shop.api.send(caller, calls::passkey_add(&passkey)).await?;
+            caller.send(calls::passkey_add(&passkey)).await?;
             return Ok(redirect("/account"));
         }
         "remove_passkey" => {
-            shop.api
-                .send(caller, calls::passkey_remove(form.get("id")))
-                .await?;
+            caller.send(calls::passkey_remove(form.get("id"))).await?;
             return Ok(redirect("/account"));
         }
         _ => {}
@@ -129,23 +102,18 @@ pub async fn act(
         "erase" if form.get("sure") == "1" => calls::me_erase(),
         _ => return Err(Failure::BadForm),
     };
-    shop.api.send(caller, call).await?;
-    end_other(&shop, &visitor, &headers, Area::Organizer).await?;
-    Ok(signed_out(&shop))
+    caller.send(call).await?;
+    end_other(visitor, &headers, Area::Organizer).await?;
+    Ok(signed_out(&visitor.shop))
 }
 
 /// Ends the session of an area to which the page does not belong. Whoever signs out leaves this browser to others.
-pub async fn end_other(
-    shop: &Shop,
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    area: Area,
-) -> Result<(), Failure> {
-    let (cookies, now) = (shop.cookies(), shop.now());
-    let other = session::read(&shop.api, cookies, visitor.caller(), headers, now, area);
+pub async fn end_other(visitor: &Visitor, headers: &HeaderMap, area: Area) -> Result<(), Failure> {
+    let (cookies, now) = (visitor.shop.cookies(), visitor.shop.now());
+    let other = session::read(cookies, visitor.caller(), headers, now, area);
     if let (Session::SignedIn { token }, _) = other.await {
         let caller = visitor.caller().with_token(&token);
-        match shop.api.send(&caller, calls::sign_out()).await {
+        match caller.send(calls::sign_out()).await {
             // It has ended before, or its owner was erased.
             Err(refusal) if refusal.status >= 500 => return Err(refusal.into()),
             Ok(()) | Err(_) => {}

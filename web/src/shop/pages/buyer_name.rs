@@ -3,12 +3,10 @@
 use api_types::accounts::ProfileChange;
 use api_types::client::calls;
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::visitor::Form;
+use crate::shop::{Caller, Form, Refusal};
 
 /// Saves the name in the form. A form without one leaves the profile unchanged.
-pub async fn save(shop: &Shop, caller: &Caller, form: &Form) -> Result<(), Refusal> {
+pub async fn save(caller: &Caller, form: &Form) -> Result<(), Refusal> {
     let name = form.get("buyer_name").trim();
     if name.is_empty() {
         return Ok(());
@@ -18,6 +16,6 @@ pub async fn save(shop: &Shop, caller: &Caller, form: &Form) -> Result<(), Refus
         language: None,
         news_consent: None,
     };
-    shop.api.send(caller, calls::me_change(&change)).await?;
+    caller.send(calls::me_change(&change)).await?;
     Ok(())
 }

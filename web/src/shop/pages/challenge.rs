@@ -13,12 +13,9 @@ use services::queue::challenge::HEADER as CHALLENGE_HEADER;
 use services::queue::human_check;
 use services::queue::human_check::Widget;
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::event_facts::EventFacts;
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Form, ProviderOrigins, Visitor};
+use crate::shop::visitor::ProviderOrigins;
+use crate::shop::{Caller, Form, Frame, Refusal, Shop, Visitor, private_html};
 
 /// What the page says.
 pub struct Why {
@@ -69,7 +66,6 @@ pub fn is_demanded(refusal: &Refusal) -> bool {
 }
 
 pub fn page(
-    shop: &Shop,
     visitor: &Visitor,
     refusal: &Refusal,
     why: Why,
@@ -80,10 +76,10 @@ pub fn page(
     let wait_until = refusal.members.get("wait_until").and_then(Value::as_str);
     let wait_until = wait_until.unwrap_or_default().to_owned();
     let waited = json!({ "challenge": &challenge }).to_string();
-    let widget = widget(shop).cloned();
+    let widget = widget(&visitor.shop).cloned();
     let origins = widget.as_ref().map(|widget| widget.origins.clone());
     let mut response = private_html(&ChallengePage {
-        frame: visitor.frame(shop, why.title).with_script("challenge.js"),
+        frame: visitor.frame(why.title).with_script("challenge.js"),
         why,
         fields,
         challenge: challenge.to_string(),

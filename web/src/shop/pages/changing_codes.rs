@@ -7,9 +7,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use services::tickets::one_time::{CodeSecret, PERIOD_S};
 
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::texts::Language;
+use crate::shop::{Frame, Language, Shop};
 use crate::texts::ChangingTexts;
 
 /// The digits behind a ticket's code at a time.

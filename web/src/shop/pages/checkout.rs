@@ -7,7 +7,6 @@ use api_types::events::EventView;
 use api_types::orders::OrderView;
 use api_types::problem::Code;
 use askama::Template;
-use axum::response::Response;
 use catalogue::text;
 use charts::Feature;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
@@ -20,12 +19,10 @@ use super::order::{Chosen, SeatLine, held_until, lines};
 use super::unpaid::{self, Unpaid};
 use crate::shop::after_sale::checkout_policy;
 use crate::shop::format::{Time, event_time, price, ticket_price};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::private_html;
-use crate::shop::texts::{Language, ProblemText, fill, problem_text};
-use crate::shop::visitor::{Failure, ProviderOrigins, Visitor};
-use crate::shop::{Shop, payment_module};
+use crate::shop::texts::{ProblemText, fill, problem_text};
+use crate::shop::visitor::ProviderOrigins;
+use crate::shop::{Frame, Language, PageResult, Shop, Visitor, payment_module, private_html};
 use crate::texts::{
     AccountTexts, CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts, TicketStateTexts,
 };
@@ -212,13 +209,13 @@ impl ProviderForm {
 }
 
 pub async fn checkout(
-    shop: &Shop,
     visitor: &Visitor,
     order: &OrderView,
     event: &EventView,
     chosen: &Chosen,
     offered: Option<Offered>,
-) -> Result<Response, Failure> {
+) -> PageResult {
+    let shop = &visitor.shop;
     let language = visitor.language;
     let t = PageTexts::of(language);
     let total = ticket_price(language, order.price.amount, &order.price.currency);
@@ -255,17 +252,17 @@ pub async fn checkout(
     };
     let seller = event.seller().unwrap_or(&event.venue);
     // The page is complete without the address, so a failure does not keep anybody from paying.
-    let person = shop.api.send(visitor.caller(), calls::me_show());
+    let person = visitor.caller().send(calls::me_show());
     let (email, name) = match person.await {
         Ok(person) => (Some(person.email), person.name),
         Err(_) => (None, None),
     };
-    let holders = Holders::load(shop, visitor, order, event, name.as_deref()).await?;
-    let credit = CreditChoice::of(shop, visitor, order, event).await?;
-    let unpaid = unpaid::others(shop, visitor, order).await;
+    let holders = Holders::load(visitor, order, event, name.as_deref()).await?;
+    let credit = CreditChoice::of(visitor, order, event).await?;
+    let unpaid = unpaid::others(visitor, order).await;
     let own = format!("/o/{}", order.order_id);
     let first_title = offered.as_ref().map_or(title, |_| t.found);
-    let frame = visitor.frame(shop, first_title).of_event(shop, event);
+    let frame = visitor.frame(first_title).of_event(shop, event);
     let mut frame = frame.with_script("order.js");
     frame.path.clone_from(&time.then);
     let mut response = private_html(&CheckoutPage {

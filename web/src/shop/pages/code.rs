@@ -8,23 +8,18 @@ use api_types::orders::OrderView;
 use api_types::problem::Code;
 use api_types::vouchers::{OfferQuery, VoucherOfferView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use catalogue::text;
-use http::{HeaderMap, StatusCode, header};
+use http::{HeaderMap, header};
 use locale::format::{fill, number};
 use serde::Deserialize;
 
-use super::{Id, Params, current_order};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
+use super::current_order;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{discount_words, event_time};
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{
+    Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form, private_html,
+};
 use crate::texts::{CodeTexts, PageTexts};
 
 const LIFETIME_S: u64 = 30 * 86_400;
@@ -72,13 +67,13 @@ pub fn is_about_code(refusal: &Refusal) -> bool {
 }
 
 impl Offer {
-    async fn ask(shop: &Shop, visitor: &Visitor, event: &str, code: &str) -> Result<Self, Refusal> {
+    async fn ask(visitor: &Visitor, event: &str, code: &str) -> Result<Self, Refusal> {
         let query = OfferQuery {
             code: code.to_owned(),
         };
         let call = calls::voucher_show(event).query(&query);
         Ok(Self {
-            terms: shop.api.send(visitor.caller(), call).await?,
+            terms: visitor.caller().send(call).await?,
             code: query.code,
         })
     }
@@ -88,15 +83,14 @@ impl Offer {
     /// # Errors
     /// The API does not answer.
     pub async fn known(
-        shop: &Shop,
         visitor: &Visitor,
         headers: &HeaderMap,
         event: &str,
     ) -> Result<Option<Self>, Refusal> {
-        let Some(code) = read(shop, headers, event) else {
+        let Some(code) = read(&visitor.shop, headers, event) else {
             return Ok(None);
         };
-        match Self::ask(shop, visitor, event, &code).await {
+        match Self::ask(visitor, event, &code).await {
             Ok(offer) => Ok(Some(offer)),
             Err(refusal) if is_about_code(&refusal) => Ok(None),
             Err(refusal) => Err(refusal),
@@ -194,20 +188,16 @@ pub fn write(shop: &Shop, event: &str, code: &str, response: &mut Response) {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<CodeQuery>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
-    let event = shop
-        .api
-        .send(visitor.caller(), calls::event_show(&id))
-        .await?;
+) -> PageResult {
+    let event = visitor.caller().send(calls::event_show(&id)).await?;
     let language = visitor.language;
     let (t, c) = (PageTexts::of(language), CodeTexts::of(language));
     let mut page = CodePage {
-        frame: visitor.frame(&shop, c.title),
+        frame: visitor.frame(c.title),
         c,
         typed: query.code.trim().to_owned(),
         wrong: None,
@@ -219,34 +209,32 @@ pub async fn show(
     if page.typed.is_empty() {
         return Ok(private_html(&page));
     }
-    let refused = |page: CodePage| {
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
-    };
+
     if page.typed.len() > CODE_BYTES_MAX {
         page.wrong = Some(c.unknown);
-        return refused(page);
+        return Ok(invalid_form(&page));
     }
-    match Offer::ask(&shop, &visitor, &id, &page.typed).await {
+    match Offer::ask(visitor, &id, &page.typed).await {
         Ok(offer) => {
-            let held = current_order::held(&shop, &visitor, &headers, &id).await?;
+            let held = current_order::held(visitor, &headers, &id).await?;
             if offer.is_used_up(held.as_ref()) {
                 page.wrong = Some(c.used_up);
-                return refused(page);
+                return Ok(invalid_form(&page));
             }
-            let is_early = offer.opens_early(&shop, &page.event);
+            let is_early = offer.opens_early(&visitor.shop, &page.event);
             let is_open = page.event.sale() == SaleState::Open && page.event.queue.is_none();
             if is_open || is_early {
                 page.next = (format!("/e/{id}/seats"), t.choose_seats);
             }
             page.good_for = offer.words(language, &page.event, held.as_ref());
             let mut response = private_html(&page);
-            write(&shop, &id, &page.typed, &mut response);
+            write(&visitor.shop, &id, &page.typed, &mut response);
             Ok(response)
         }
         Err(refusal) => {
             page.wrong = c.refusal(refusal.code());
             match page.wrong {
-                Some(_) => refused(page),
+                Some(_) => Ok(invalid_form(&page)),
                 None => Err(refusal.into()),
             }
         }

@@ -4,15 +4,11 @@ use api_types::after_sale::{CreditRequest, CreditView};
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::orders::{OrderView, Price};
-use axum::response::Response;
 
 use super::order::shown_by_the_order;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::price;
-use crate::shop::render::redirect;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{Caller, Language, PageResult, Refusal, Visitor, redirect};
 use crate::texts::CreditTexts;
 
 /// What the checkout offers and says. Texts that do not apply are empty.
@@ -23,8 +19,8 @@ pub struct CreditChoice {
 }
 
 /// Pages are shown without it while a shard cannot be read.
-async fn balances(shop: &Shop, caller: &Caller) -> Result<Vec<CreditView>, Refusal> {
-    match shop.api.send(caller, calls::credit_list()).await {
+async fn balances(caller: &Caller) -> Result<Vec<CreditView>, Refusal> {
+    match caller.send(calls::credit_list()).await {
         Ok(list) => Ok(list.credit),
         Err(refusal) if refusal.is_temporary() => Ok(Vec::new()),
         Err(refusal) => Err(refusal),
@@ -36,7 +32,7 @@ fn written(language: Language, known: &Price) -> String {
 }
 
 /// A sentence for each organizer with whom the visitor has credit.
-pub async fn sentences(shop: &Shop, visitor: &Visitor) -> Result<Vec<String>, Refusal> {
+pub async fn sentences(visitor: &Visitor) -> Result<Vec<String>, Refusal> {
     let c = CreditTexts::of(visitor.language);
     let sentence = |own: CreditView| {
         fill(
@@ -44,7 +40,7 @@ pub async fn sentences(shop: &Shop, visitor: &Visitor) -> Result<Vec<String>, Re
             &[&written(visitor.language, &own.balance), &own.name],
         )
     };
-    let balances = balances(shop, visitor.caller()).await?;
+    let balances = balances(visitor.caller()).await?;
     Ok(balances.into_iter().map(sentence).collect())
 }
 
@@ -74,13 +70,12 @@ pub fn amounts(language: Language, [money, credit]: [u64; 2], currency: &str) ->
 impl CreditChoice {
     /// `None` for people without credit for this event.
     pub async fn of(
-        shop: &Shop,
         visitor: &Visitor,
         order: &OrderView,
         event: &EventView,
     ) -> Result<Option<Self>, Refusal> {
         let (language, c) = (visitor.language, CreditTexts::of(visitor.language));
-        let balances = balances(shop, visitor.caller()).await?;
+        let balances = balances(visitor.caller()).await?;
         let own = balances
             .iter()
             .find(|own| own.organizer == event.organizer && own.balance.currency == event.currency);
@@ -98,9 +93,9 @@ impl CreditChoice {
 }
 
 /// Pays with the credit, or not any more. The page then shows the new price.
-pub async fn act(shop: &Shop, caller: &Caller, id: &str, spend: bool) -> Result<Response, Failure> {
+pub async fn act(caller: &Caller, id: &str, spend: bool) -> PageResult {
     let call = calls::order_credit(id, &CreditRequest { spend });
-    if let Err(refusal) = shop.api.send(caller, call).await {
+    if let Err(refusal) = caller.send(call).await {
         shown_by_the_order(refusal)?;
     }
     Ok(redirect(&format!("/o/{id}#payment")))

@@ -13,10 +13,8 @@ use http::{HeaderMap, header};
 use serde::{Deserialize, Serialize};
 
 use super::seats::Wish;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::cookies::VALUE_BYTES_MAX;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Refusal, Shop, Visitor};
 
 /// Longer than nearly all holds. The page of an expired order offers its seats again.
 const LIFETIME_S: u64 = 3 * 3_600;
@@ -81,20 +79,16 @@ fn cookie_name(event: &str) -> String {
 
 /// The visitor's order for this event if its seats are still held.
 pub async fn held(
-    shop: &Shop,
     visitor: &Visitor,
     headers: &HeaderMap,
     event: &str,
 ) -> Result<Option<OrderView>, Refusal> {
-    let known = CurrentOrder::read(shop, headers, event).filter(|_| visitor.is_signed_in());
+    let known =
+        CurrentOrder::read(&visitor.shop, headers, event).filter(|_| visitor.is_signed_in());
     let Some(known) = known else {
         return Ok(None);
     };
-    let order = match shop
-        .api
-        .send(visitor.caller(), calls::order_show(&known.id))
-        .await
-    {
+    let order = match visitor.caller().send(calls::order_show(&known.id)).await {
         Ok(order) => order,
         // The order is forgotten, or somebody else has signed in.
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => return Ok(None),
@@ -103,6 +97,6 @@ pub async fn held(
     let until = order.held_until.as_deref().and_then(text::parse_time);
     let is_held = order.state() == OrderState::Pending
         && order.event_id == event
-        && until.is_some_and(|until| until > shop.now());
+        && until.is_some_and(|until| until > visitor.shop.now());
     Ok(Some(order).filter(|_| is_held))
 }

@@ -5,20 +5,14 @@
 use api_types::client::calls;
 use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use http::HeaderMap;
 use ledger::queue::beacon::QUICKNET_CHAIN;
 
-use super::Id;
 use super::queue::cookie_name;
-use crate::shop::Shop;
 use crate::shop::format::number;
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
 use crate::shop::texts::fill;
-use crate::shop::visitor::{DataOrigins, Failure, Visitor};
+use crate::shop::visitor::DataOrigins;
+use crate::shop::{Frame, Id, PageResult, Visitor, private_html};
 use crate::texts::DrawTexts;
 
 /// Servers of drand's network `quicknet` that browsers may read, run by different organizations.
@@ -49,15 +43,10 @@ struct Drawn {
     queue_token: String,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResult {
     let (caller, language) = (visitor.caller(), visitor.language);
-    let event = shop.api.send(caller, calls::event_show(&id)).await?;
-    let document = shop.api.send(caller, calls::queue_document(&id)).await?;
+    let event = caller.send(calls::event_show(&id)).await?;
+    let document = caller.send(calls::queue_document(&id)).await?;
     let d = DrawTexts::of(language);
     let lead = match &document.draw {
         Some(DrawDocument::Beacon(BeaconDraw { draw, .. })) if draw.n < 2 => d.nothing_drawn,
@@ -75,7 +64,7 @@ pub async fn show(
     let drawn = drawn.map(|draw| {
         let people = number(language, draw.n);
         let servers = BEACON_ORIGINS.map(|origin| format!("{origin}/{QUICKNET_CHAIN}"));
-        let token = shop.cookies().read(&headers, &cookie_name(&id));
+        let token = visitor.shop.cookies().read(&headers, &cookie_name(&id));
         Drawn {
             explanation: fill(d.explained, &[&people]),
             people,
@@ -86,7 +75,7 @@ pub async fn show(
             draw,
         }
     });
-    let mut frame = visitor.frame(&shop, d.title).of_event(&shop, &event);
+    let mut frame = visitor.frame(d.title).of_event(&visitor.shop, &event);
     if drawn.is_some() {
         frame = frame.with_script("draw.js");
     }

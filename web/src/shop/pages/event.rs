@@ -4,29 +4,24 @@ use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use http::HeaderMap;
 use ledger::Timestamp;
 use locale::format::LocalTime;
 
 use super::code::Offer;
+use super::current_order;
 use super::events::{FEW, prices as prices_between};
 use super::other_dates::OtherDates;
-use super::{Id, current_order};
-use crate::shop::Shop;
 use crate::shop::after_sale::with_rules;
 use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::{fresh_html, html, private_html};
+use crate::shop::render::{fresh_html, html};
 use crate::shop::structured_data::StructuredData;
-use crate::shop::texts::{Language, ProblemText, fill, problem_text};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::{ProblemText, fill, problem_text};
+use crate::shop::{Frame, Id, Language, PageResult, Visitor, private_html};
 use crate::texts::{CodeTexts, PageTexts, StandbyTexts};
 
 /// A longer first line of the description is not shown below the name.
@@ -120,20 +115,12 @@ impl Opening {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
-    let event = shop
-        .api
-        .send(visitor.caller(), calls::event_show(&id))
-        .await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResult {
+    let event = visitor.caller().send(calls::event_show(&id)).await?;
     let event = with_rules(event, visitor.language);
-    let mut page = EventPage::of(&shop, &visitor, &event);
-    page.other_dates = super::other_dates::of(&shop, &visitor, &event).await?;
-    let offer = Offer::known(&shop, &visitor, &headers, &id).await?;
+    let mut page = EventPage::of(visitor, &event);
+    page.other_dates = super::other_dates::of(visitor, &event).await?;
+    let offer = Offer::known(visitor, &headers, &id).await?;
     let usable = offer.as_ref().filter(|offer| !offer.is_used_up(None));
     page.promo = usable.map(|it| {
         (
@@ -141,20 +128,14 @@ pub async fn show(
             it.words(visitor.language, &event, None).join(" "),
         )
     });
-    let is_early = |offer: &Offer| offer.opens_early(&shop, &event);
+    let is_early = |offer: &Offer| offer.opens_early(&visitor.shop, &event);
     if offer.as_ref().is_some_and(is_early) {
         let t = PageTexts::of(visitor.language);
         page.action = Action::Link(format!("/e/{id}/seats"), t.choose_seats, "");
         return Ok(fresh_html(&page));
     }
-    let can_wait = event.sale() == SaleState::SoldOut && shop.state.config.shop.sends_mail;
-    if can_wait
-        && shop
-            .api
-            .send(visitor.caller(), calls::standby_show(&id))
-            .await?
-            .open
-    {
+    let can_wait = event.sale() == SaleState::SoldOut && visitor.shop.state.config.shop.sends_mail;
+    if can_wait && visitor.caller().send(calls::standby_show(&id)).await?.open {
         let (t, s) = (
             PageTexts::of(visitor.language),
             StandbyTexts::of(visitor.language),
@@ -169,7 +150,7 @@ pub async fn show(
         && !keeps_seats
     {
         let t = PageTexts::of(visitor.language);
-        let own = current_order::held(&shop, &visitor, &headers, &id).await?;
+        let own = current_order::held(visitor, &headers, &id).await?;
         page.action = match own {
             Some(order) => {
                 let path = format!("/o/{}", order.order_id);
@@ -191,7 +172,8 @@ pub async fn show(
 }
 
 impl<'a> EventPage<'a> {
-    pub fn of(shop: &Shop, visitor: &Visitor, event: &'a EventView) -> Self {
+    pub fn of(visitor: &Visitor, event: &'a EventView) -> Self {
+        let shop = &visitor.shop;
         let language = visitor.language;
         let t = PageTexts::of(language);
         let limit = event.max_per_buyer.to_string();
@@ -236,7 +218,7 @@ impl<'a> EventPage<'a> {
             .and_then(|id| shop.state.picture(id));
         let size = own.map(|picture| (picture.width, picture.height));
         Self {
-            frame: visitor.frame(shop, &event.name).of_event(shop, event),
+            frame: visitor.frame(&event.name).of_event(shop, event),
             data: StructuredData::of(shop, language, event, &when, &price_range),
             picture_size: size,
             picture: match &about.picture {

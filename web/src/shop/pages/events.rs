@@ -5,9 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::client::calls;
 use api_types::events::{EventList, EventSummary, ListQuery, SaleState};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -15,19 +12,16 @@ use ledger::Timestamp;
 use locale::format::{LocalTime, month, weekdays_short};
 use serde::Deserialize;
 
-use super::Params;
 use super::event::{first_line, way_on};
 use super::other_dates::{DateLink, OtherDates};
 use crate::shop::calendar::{self, Month, Sign};
 use crate::shop::event_facts::place;
 use crate::shop::format::{Show, Time, event_time, price, ticket_price};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::productions::{Production, by_production, is_available, read_page};
 use crate::shop::render::html;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Visitor};
-use crate::shop::{Shop, poster};
+use crate::shop::texts::fill;
+use crate::shop::{Failure, Frame, Language, PageResult, Params, Visitor, poster};
 use crate::texts::PageTexts;
 
 /// With fewer free seats a page says how many are left.
@@ -122,14 +116,10 @@ struct Entry {
     other_dates: Option<OtherDates>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<Page>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Params(query): Params<Page>) -> PageResult {
     let search: String = query.search.trim().chars().take(SEARCH_CHARS_MAX).collect();
     let first_day = format!("{}-01", query.month).parse::<Date>().ok();
-    let now = shop.now();
+    let now = visitor.shop.now();
     // Events of today stay on the page until the day is over. Within an hour, all visitors ask for the same list.
     let from = now.0.saturating_sub(PAST_MS);
     let from = from - from % HOUR_MS;
@@ -145,8 +135,7 @@ pub async fn show(
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
-    let EventList { events, next } =
-        read_page(&shop, visitor.caller(), filter, PAGE_PRODUCTIONS).await?;
+    let EventList { events, next } = read_page(visitor.caller(), filter, PAGE_PRODUCTIONS).await?;
     let language = visitor.language;
     let today = LocalTime::new(now, zone_of(&events)).civil_date();
     let mut listed: Vec<Listed> = events.into_iter().map(Listed::of).collect();
@@ -163,7 +152,7 @@ pub async fn show(
     let has_search = is_searched || next.is_some() || !is_first || count > SEARCHED_MIN;
     let only = productions.first().filter(|_| count == 1 && !has_search);
     let only = match only {
-        Some(only) => Some(Only::of(&shop, &visitor, &only.shown.event.event_id).await?),
+        Some(only) => Some(Only::of(visitor, &only.shown.event.event_id).await?),
         None => None,
     };
     let entries = entries(language, today, productions, is_first && !is_searched);
@@ -197,7 +186,7 @@ pub async fn show(
         format!("/?search={search}&month={month}&organizer={organizer}&after={next}")
     };
     Ok(html(&EventsPage {
-        frame: visitor.frame(&shop, PageTexts::of(language).events),
+        frame: visitor.frame(PageTexts::of(language).events),
         view,
         has_other_dates,
         next: next.map(address),
@@ -252,11 +241,8 @@ impl Listed {
 }
 
 impl Only {
-    async fn of(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
-        let event = shop
-            .api
-            .send(visitor.caller(), calls::event_show(id))
-            .await?;
+    async fn of(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let event = visitor.caller().send(calls::event_show(id)).await?;
         let about = &event.about;
         let zone = about.time_zone.as_deref();
         Ok(Self {

@@ -3,36 +3,22 @@
 
 use api_types::client::{Call, calls};
 use api_types::receipts::FileQuery;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use http::{HeaderValue, header};
 use serde::Deserialize;
 
-use super::{Id, Params};
-use crate::shop::Shop;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Id, PageResult, Params, Visitor, download};
 
-pub async fn tickets(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn tickets(visitor: &Visitor, Id(id): Id) -> PageResult {
     let kind = ("application/pdf", "inline; filename=\"tickets.pdf\"");
-    file(&shop, &visitor, calls::order_tickets_pdf(&id), kind).await
+    file(visitor, calls::order_tickets_pdf(&id), kind).await
 }
 
-pub async fn calendar(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn calendar(visitor: &Visitor, Id(id): Id) -> PageResult {
     let kind = (
         "text/calendar; charset=utf-8",
         "attachment; filename=\"event.ics\"",
     );
-    file(&shop, &visitor, calls::order_calendar(&id), kind).await
+    file(visitor, calls::order_calendar(&id), kind).await
 }
 
 #[derive(Default, Deserialize)]
@@ -52,40 +38,27 @@ impl Chosen {
     }
 }
 
-pub async fn receipt(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(chosen): Params<Chosen>,
-) -> Result<Response, Failure> {
+pub async fn receipt(visitor: &Visitor, Id(id): Id, Params(chosen): Params<Chosen>) -> PageResult {
     let kind = ("application/pdf", "inline; filename=\"receipt.pdf\"");
     let call = calls::order_receipt_pdf(&id).query(&chosen.query());
-    file(&shop, &visitor, call, kind).await
+    file(visitor, call, kind).await
 }
 
 pub async fn structured(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(chosen): Params<Chosen>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let kind = ("application/xml", "attachment; filename=\"invoice.xml\"");
     let call = calls::order_receipt_xml(&id).query(&chosen.query());
-    file(&shop, &visitor, call, kind).await
+    file(visitor, call, kind).await
 }
 
 async fn file(
-    shop: &Shop,
     visitor: &Visitor,
     call: Call<Bytes>,
     (content_type, disposition): (&'static str, &'static str),
-) -> Result<Response, Failure> {
-    let content = shop.api.send(visitor.person()?, call).await?;
-    let headers = [
-        (header::CONTENT_TYPE, content_type),
-        (header::CONTENT_DISPOSITION, disposition),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
-    let headers = headers.map(|(name, value)| (name, HeaderValue::from_static(value)));
-    Ok((headers, content).into_response())
+) -> PageResult {
+    let content = visitor.person()?.send(call).await?;
+    Ok(download(content_type, disposition, content))
 }

@@ -6,25 +6,18 @@ use api_types::events::EventView;
 use api_types::orders::{OrderState, OrderView, SeatView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use http::HeaderMap;
 use serde::Deserialize;
 
 use super::checkout::{Countdown, checkout};
 use super::current_order::CurrentOrder;
 use super::order::{Chosen, load};
-use super::{Id, Params};
-use crate::shop::Shop;
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::format::{event_time, ticket_price};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::places::names_of_order;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, ProblemText, fill, problem_text};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::{ProblemText, fill, problem_text};
+use crate::shop::{Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect};
 use crate::texts::PageTexts;
 
 /// So many times the shop shows other seats. Each time an order ends unpaid, and after ten of them a person has to pause.
@@ -67,24 +60,21 @@ struct FoundPage<'a> {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<RefusedQuery>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
+) -> PageResult {
+    let shop = &visitor.shop;
     let caller = visitor.person()?;
-    let order = load(&shop, caller, &id).await?;
+    let order = load(shop, caller, &id).await?;
     if order.state() != OrderState::Pending {
         return Ok(redirect(&format!("/o/{id}")));
     }
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
+    let event = caller.send(calls::event_show(&order.event_id)).await?;
     let language = visitor.language;
     let t = PageTexts::of(language);
-    let known = CurrentOrder::read(&shop, &headers, &event.event_id);
+    let known = CurrentOrder::read(shop, &headers, &event.event_id);
     let seen = known.map_or(0, |known| known.seen.len());
     let shown_before = seen / usize::from(order.seat_count().max(1));
     let offered = Offered {
@@ -96,14 +86,14 @@ pub async fn show(
     };
     let Some(picture) = picture(&event, &order) else {
         let chosen = Chosen::default();
-        return checkout(&shop, &visitor, &order, &event, &chosen, Some(offered)).await;
+        return checkout(visitor, &order, &event, &chosen, Some(offered)).await;
     };
     let total = match order.price.amount {
         0 => t.free.to_owned(),
         amount => ticket_price(language, amount, &order.price.currency),
     };
-    let time = Countdown::of(&shop, language, &order, &event);
-    let frame = visitor.frame(&shop, t.found).of_event(&shop, &event);
+    let time = Countdown::of(shop, language, &order, &event);
+    let frame = visitor.frame(t.found).of_event(shop, &event);
     let mut frame = frame.with_script("order.js");
     frame.path = format!("/o/{id}/found");
     let plate = |seat: &SeatView| Plate {

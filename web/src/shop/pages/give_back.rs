@@ -6,26 +6,21 @@ use api_types::orders::ExpectedPrice;
 use api_types::problem::Code;
 use api_types::tickets::TicketView;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::{LocalTime, fill};
 
 use super::credit::amounts;
+use super::explained;
 use super::pass_on::own_tickets;
-use super::{Id, explained};
-use crate::shop::Shop;
 use crate::shop::after_sale::sale_instead;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, form_status, private_html,
+    private_html_with, redirect,
+};
 use crate::texts::{
     CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts, TicketStateTexts,
 };
@@ -68,19 +63,11 @@ struct Chosen {
     button: String,
 }
 
-async fn page(
-    shop: &Shop,
-    visitor: &Visitor,
-    order: &str,
-    chosen: &[&str],
-) -> Result<ReturnPage, Failure> {
+async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ReturnPage, Failure> {
     let caller = visitor.person()?;
-    let tickets = own_tickets(shop, caller, order).await?;
+    let tickets = own_tickets(caller, order).await?;
     let first = tickets.first().ok_or(Failure::NotFound)?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&first.event_id))
-        .await?;
+    let event = caller.send(calls::event_show(&first.event_id)).await?;
     let r = ReturnTexts::of(visitor.language);
     let money = |amount| price(visitor.language, amount, &event.currency);
     let is_chosen = |ticket: &TicketView| chosen.contains(&ticket.ticket_id.as_str());
@@ -131,10 +118,10 @@ async fn page(
     if lines.is_empty() {
         return Err(Failure::NotFound);
     }
-    let is_buyer = is_buyer(shop, caller, order).await?;
+    let is_buyer = is_buyer(caller, order).await?;
     let has_chosen = lines.iter().any(|line| line.is_chosen);
     Ok(ReturnPage {
-        frame: visitor.frame(shop, r.title).of_event(shop, &event),
+        frame: visitor.frame(r.title).of_event(&visitor.shop, &event),
         r,
         lines,
         chosen: has_chosen.then(|| {
@@ -173,37 +160,24 @@ fn brought(ticket: &TicketView) -> [u64; 2] {
 }
 
 /// Whether the order is the caller's, and not only tickets of it.
-pub async fn is_buyer(shop: &Shop, caller: &Caller, order: &str) -> Result<bool, Refusal> {
-    match shop
-        .api
-        .send(caller, calls::order_show(order).unparsed())
-        .await
-    {
+pub async fn is_buyer(caller: &Caller, order: &str) -> Result<bool, Refusal> {
+    match caller.send(calls::order_show(order).unparsed()).await {
         Ok(_) => Ok(true),
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Ok(false),
         Err(refusal) => Err(refusal),
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let page = page(&shop, &visitor, &id, &[]).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let page = page(visitor, &id, &[]).await?;
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let tickets: Vec<&str> = form.all("ticket").collect();
     let mut wrong = String::new();
     if form.get("action") == "return" {
-        let amount: u64 = form.get("refund").parse().map_err(|_| Failure::BadForm)?;
+        let amount: u64 = form.parse("refund")?;
         let credit: u64 = match form.get("credit") {
             "" => 0,
             credit => credit.parse().map_err(|_| Failure::BadForm)?,
@@ -213,12 +187,12 @@ pub async fn act(
             currency: None,
         };
         let request = ReturnRequest {
-            ticket_ids: form.all("ticket").map(str::to_owned).collect(),
+            ticket_ids: form.list("ticket"),
             refund: expected(amount),
             refund_credit: Some(expected(credit)),
         };
         let caller = visitor.person()?;
-        match shop.api.send(caller, calls::ticket_return(&request)).await {
+        match caller.send(calls::ticket_return(&request)).await {
             // Who got the tickets from somebody else has no order.
             Ok(_) => {
                 let done = if amount == 0 { "return_free" } else { "return" };
@@ -228,14 +202,11 @@ pub async fn act(
             Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
         }
     }
-    let mut page = page(&shop, &visitor, &id, &tickets).await?;
+    let mut page = page(visitor, &id, &tickets).await?;
     if page.chosen.is_none() && wrong.is_empty() {
         wrong = PassOnTexts::of(visitor.language).nothing.to_owned();
     }
-    let status = match wrong.is_empty() {
-        true => StatusCode::OK,
-        false => StatusCode::UNPROCESSABLE_ENTITY,
-    };
+    let status = form_status(!wrong.is_empty());
     page.wrong = wrong;
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }

@@ -10,16 +10,13 @@ use api_types::reserve::BuyerChangeRequest;
 use axum::response::Response;
 
 use super::current_order::CurrentOrder;
-use crate::shop::Shop;
 use crate::shop::own_path::own_path;
-use crate::shop::render::redirect;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Visitor, redirect};
 
 /// Where a visitor continues who has signed in: at `return_to`, or with the order that another account of theirs has held.
 ///
 /// `Break` if that order cannot go along. The visitor then stays signed in as its buyer, and the new session must not begin.
 pub async fn after_sign_in(
-    shop: &Shop,
     visitor: &Visitor,
     session: &StartedSession,
     return_to: &str,
@@ -29,22 +26,22 @@ pub async fn after_sign_in(
     let Some(id) = id.filter(|_| visitor.is_signed_in()) else {
         return ControlFlow::Continue(redirect(return_to));
     };
-    let known = shop.api.send(visitor.caller(), calls::order_show(id)).await;
+    let known = visitor.caller().send(calls::order_show(id)).await;
     if !known.is_ok_and(|order| order.state() == OrderState::Pending) {
         return ControlFlow::Continue(redirect(return_to));
     }
     let request = BuyerChangeRequest {
         token: session.token.clone(),
     };
-    match shop
-        .api
-        .send(visitor.caller(), calls::order_buyer(id, &request))
+    match visitor
+        .caller()
+        .send(calls::order_buyer(id, &request))
         .await
     {
         Ok(order) => {
             let mut response = redirect(&format!("/o/{}", order.order_id));
             CurrentOrder::new(&order.order_id, &order.seats).write(
-                shop,
+                &visitor.shop,
                 &order.event_id,
                 &mut response,
             );

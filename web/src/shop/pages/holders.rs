@@ -9,20 +9,14 @@ use api_types::orders::{AnswersRequest, AnswersView, OrderView, TicketAnswers};
 use api_types::problem::Code;
 use api_types::questions::Question;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use locale::format::{fill, place_name};
 use serde::Deserialize;
 
-use super::{Id, Params};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::event_facts::EventFacts;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html,
+    redirect,
+};
 use crate::texts::{HolderTexts, PageTexts};
 
 /// Tickets of one order.
@@ -72,7 +66,6 @@ pub struct Choice<'a> {
 impl Holders {
     /// `None` if the organizer asks nothing. `buyer` is the visitor's own name.
     pub async fn load(
-        shop: &Shop,
         visitor: &Visitor,
         order: &OrderView,
         event: &EventView,
@@ -82,7 +75,7 @@ impl Holders {
             return Ok(None);
         }
         let call = calls::order_answers(&order.order_id);
-        let loaded = shop.api.send(visitor.caller(), call).await?;
+        let loaded = visitor.caller().send(call).await?;
         Ok(Some(Self::new(visitor.language, &loaded, buyer)))
     }
 
@@ -253,7 +246,7 @@ pub fn read(form: &Form) -> Option<Vec<BTreeMap<String, String>>> {
 }
 
 /// Stores the answers that a form contains. What the organizer has changed or removed meanwhile is left out.
-pub async fn save(shop: &Shop, caller: &Caller, order: &str, form: &Form) -> Result<(), Refusal> {
+pub async fn save(caller: &Caller, order: &str, form: &Form) -> Result<(), Refusal> {
     let Some(tickets) = read(form) else {
         return Ok(());
     };
@@ -264,7 +257,7 @@ pub async fn save(shop: &Shop, caller: &Caller, order: &str, form: &Form) -> Res
     };
     loop {
         let call = calls::order_answers_change(order, &request);
-        match shop.api.send(caller, call).await {
+        match caller.send(call).await {
             Ok(_) => return Ok(()),
             Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => return Err(refusal),
             Err(refusal) => {
@@ -309,23 +302,22 @@ pub struct AnswersQuery {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<AnswersQuery>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let caller = visitor.person()?;
-    let event = super::pass_on::event_of_order(&shop, caller, &id).await?;
-    let event = shop.api.send(caller, calls::event_show(&event)).await?;
-    let loaded = shop.api.send(caller, calls::order_answers(&id)).await?;
+    let event = super::pass_on::event_of_order(caller, &id).await?;
+    let event = caller.send(calls::event_show(&event)).await?;
+    let loaded = caller.send(calls::order_answers(&id)).await?;
     if loaded.questions.is_empty() && loaded.order_questions.is_empty() {
         return Err(Failure::NotFound);
     }
     let holders = Holders::new(visitor.language, &loaded, None);
     Ok(private_html(&AnswersPage {
         frame: visitor
-            .frame(&shop, holders.h.title)
-            .of_event(&shop, &event),
+            .frame(holders.h.title)
+            .of_event(&visitor.shop, &event),
         event: EventFacts::of(visitor.language, &event),
         tickets: format!("/o/{id}"),
         holders: Some(holders.incomplete(query.unanswered)),
@@ -333,14 +325,9 @@ pub async fn show(
     }))
 }
 
-pub async fn change(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn change(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let own = format!("/o/{id}/answers");
-    match save(&shop, visitor.person()?, &id, &form).await {
+    match save(visitor.person()?, &id, &form).await {
         Ok(()) => Ok(redirect(&format!("{own}?saved=true"))),
         // A needed answer was deleted.
         Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => {

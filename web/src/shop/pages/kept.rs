@@ -9,8 +9,7 @@ use catalogue::text;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
-use crate::shop::assets;
-use crate::shop::texts::Language;
+use crate::shop::{Language, assets};
 
 /// A phone keeps the tickets of this many orders.
 const ORDERS_MAX: usize = 10;

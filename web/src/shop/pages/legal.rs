@@ -3,16 +3,11 @@
 
 use api_types::client::calls;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
+use axum::extract::MatchedPath;
 use services::legal::{LegalPage, Statement};
 
-use super::Id;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::render::{html, redirect};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::render::html;
+use crate::shop::{Failure, Frame, Id, PageResult, Visitor, redirect};
 
 #[derive(Template)]
 #[template(path = "shop/legal.html")]
@@ -22,38 +17,25 @@ struct TextPage<'a> {
     paragraphs: Vec<&'a str>,
 }
 
-pub async fn show(
-    page: LegalPage,
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    let statement = shop.state.config.shop.legal.get(page);
+pub async fn show(visitor: &Visitor, route: MatchedPath) -> PageResult {
+    let page = page_at(&route)?;
+    let statement = visitor.shop.state.config.shop.legal.get(page);
     let text = match statement.ok_or(Failure::NotFound)? {
         Statement::At(address) => return Ok(redirect(address)),
         Statement::Text(text) => text,
     };
     let title = page.title(visitor.language);
     Ok(html(&TextPage {
-        frame: visitor.frame(&shop, title),
+        frame: visitor.frame(title),
         title,
         paragraphs: text.split("\n\n").collect(),
     }))
 }
 
-pub async fn of_event(
-    page: LegalPage,
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let event = shop
-        .api
-        .send(visitor.caller(), calls::event_show(&id))
-        .await?;
-    let house = shop
-        .api
-        .send(visitor.caller(), calls::house_of_event(&id))
-        .await?;
+pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> PageResult {
+    let page = page_at(&route)?;
+    let event = visitor.caller().send(calls::event_show(&id)).await?;
+    let house = visitor.caller().send(calls::house_of_event(&id)).await?;
     let text = match page {
         LegalPage::Imprint => house.imprint,
         LegalPage::Privacy => house.privacy,
@@ -68,8 +50,17 @@ pub async fn of_event(
     };
     let title = page.title(visitor.language);
     Ok(html(&TextPage {
-        frame: visitor.frame(&shop, title).of_event(&shop, &event),
+        frame: visitor.frame(title).of_event(&visitor.shop, &event),
         title,
         paragraphs: text.split("\n\n").collect(),
     }))
+}
+
+/// The page that the last segment of a route names.
+fn page_at(route: &MatchedPath) -> Result<LegalPage, Failure> {
+    let name = route.as_str().rsplit('/').next();
+    let mut pages = LegalPage::ALL.into_iter();
+    pages
+        .find(|page| Some(page.name()) == name)
+        .ok_or(Failure::NotFound)
 }

@@ -3,14 +3,8 @@
 use api_types::accounts::MailView;
 use api_types::client::calls;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, PageResult, Visitor, private_html};
 use crate::texts::PageTexts;
 
 #[derive(Template)]
@@ -20,16 +14,13 @@ struct MailboxPage {
     mails: Vec<MailView>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    if !shop.config.dev_mailbox {
+pub async fn show(visitor: &Visitor) -> PageResult {
+    if !visitor.shop.config.dev_mailbox {
         return Err(Failure::NotFound);
     }
-    let list = shop.api.send(visitor.caller(), calls::dev_mails()).await?;
+    let list = visitor.caller().send(calls::dev_mails()).await?;
     Ok(private_html(&MailboxPage {
-        frame: visitor.frame(&shop, PageTexts::of(visitor.language).development_mailbox),
+        frame: visitor.frame(PageTexts::of(visitor.language).development_mailbox),
         mails: list.mails,
     }))
 }

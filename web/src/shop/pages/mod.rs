@@ -51,18 +51,11 @@ mod wallets;
 
 use api_types::history::ListQuery;
 use axum::Router;
-use axum::extract::{FromRequestParts, Path, Query};
-use axum::routing::{get, post};
-use catalogue::text;
 use http::StatusCode;
-use http::request::Parts;
-use serde::de::DeserializeOwned;
 use services::legal::LegalPage;
 
-use super::Shop;
-use super::api_client::Refusal;
-use super::texts::{Language, problem_text};
-use super::visitor::Failure;
+use super::texts::problem_text;
+use crate::shop::{Failure, Language, Pages, Refusal, Shop};
 
 /// The longest page of a buyer's orders or tickets that the API allows.
 const LONGEST_PAGE: ListQuery = ListQuery {
@@ -70,95 +63,77 @@ const LONGEST_PAGE: ListQuery = ListQuery {
     limit: Some(1_000),
 };
 
-pub fn routes() -> Router<Shop> {
-    let routes = Router::new();
+pub fn routes() -> Pages {
+    let mut pages = Pages::default();
     #[cfg(not(madsim))]
-    let routes = routes
-        .route("/signin/oidc/{id}", get(provider::begin))
-        .route("/signin/oidc/{id}/callback", get(provider::finish));
-    LegalPage::ALL
-        .into_iter()
-        .fold(routes, |routes, page| {
-            let path = format!("/{}", page.name());
-            let routes = routes.route(
-                &path,
-                get(move |shop, visitor| legal::show(page, shop, visitor)),
-            );
-            routes.route(
-                &format!("/e/{{id}}{path}"),
-                get(move |shop, visitor, id| legal::of_event(page, shop, visitor, id)),
-            )
-        })
-        .route("/", get(events::show))
-        .route("/e/{id}", get(event::show))
-        .route("/e/{id}/opening.ics", get(opening::calendar))
-        .route("/e/{id}/code", get(code::show))
-        .route("/e/{id}/queue", get(queue::show).post(queue::join))
-        .route("/e/{id}/standby", get(standby::show).post(standby::act))
-        .route("/e/{id}/draw", get(draw::show))
-        .route("/e/{id}/seats", get(seats::show))
-        .route("/e/{id}/reserve", get(seats::back).post(seats::reserve))
-        .route("/o/{id}", get(order::show).post(order::act))
-        .route("/o/{id}/answers", get(holders::show).post(holders::change))
-        .route("/o/{id}/found", get(found::show))
-        .route("/o/{id}/pass-on", get(pass_on::show).post(pass_on::act))
-        .route("/o/{id}/resell", get(resell::show).post(resell::act))
-        .route("/o/{id}/return", get(give_back::show).post(give_back::act))
-        .route("/offers", get(offers::show).post(offers::act))
-        .route("/o/{id}/bank", get(order::bank))
-        .route("/o/{id}/tickets.pdf", get(files::tickets))
-        .route("/o/{id}/event.ics", get(files::calendar))
-        .route("/o/{id}/apple-wallet", get(wallets::apple))
-        .route("/t/{id}/google-wallet", get(wallets::google))
-        .route(
-            "/o/{id}/receipts",
-            get(receipts::show).post(receipts::change),
-        )
-        .route("/o/{id}/receipt.pdf", get(files::receipt))
-        .route("/o/{id}/receipt.xml", get(files::structured))
-        .route("/my", get(my::show))
-        .route("/T/{code}", get(ticket_code::show))
-        .route("/T/{code}/{digits}", get(ticket_code::show_changing))
-        .route("/signin", get(signin::show).post(signin::act))
-        .route("/resume", get(resume::show))
-        .route("/signin/link", get(signin::link))
-        .route("/account", get(account::show).post(account::act))
-        .route("/account/data", get(account::data))
-        .route("/dev/mail", get(mailbox::show))
-        .route("/language", post(language::choose))
+    {
+        pages = pages
+            .page("/signin/oidc/{id}", provider::begin)
+            .page("/signin/oidc/{id}/callback", provider::finish);
+    }
+    for name in LegalPage::ALL.map(LegalPage::name) {
+        pages = pages
+            .page(&format!("/{name}"), legal::show)
+            .page(&format!("/e/{{id}}/{name}"), legal::of_event);
+    }
+    pages
+        .page("/", events::show)
+        .page("/e/{id}", event::show)
+        .page("/e/{id}/opening.ics", opening::calendar)
+        .page("/e/{id}/code", code::show)
+        .page("/e/{id}/queue", queue::show)
+        .form(queue::join)
+        .page("/e/{id}/standby", standby::show)
+        .form(standby::act)
+        .page("/e/{id}/draw", draw::show)
+        .page("/e/{id}/seats", seats::show)
+        .page("/e/{id}/reserve", seats::back)
+        .form(seats::reserve)
+        .page("/o/{id}", order::show)
+        .form(order::act)
+        .page("/o/{id}/answers", holders::show)
+        .form(holders::change)
+        .page("/o/{id}/found", found::show)
+        .page("/o/{id}/pass-on", pass_on::show)
+        .form(pass_on::act)
+        .page("/o/{id}/resell", resell::show)
+        .form(resell::act)
+        .page("/o/{id}/return", give_back::show)
+        .form(give_back::act)
+        .page("/offers", offers::show)
+        .form(offers::act)
+        .page("/o/{id}/bank", order::bank)
+        .page("/o/{id}/tickets.pdf", files::tickets)
+        .page("/o/{id}/event.ics", files::calendar)
+        .page("/o/{id}/apple-wallet", wallets::apple)
+        .page("/t/{id}/google-wallet", wallets::google)
+        .page("/o/{id}/receipts", receipts::show)
+        .form(receipts::change)
+        .page("/o/{id}/receipt.pdf", files::receipt)
+        .page("/o/{id}/receipt.xml", files::structured)
+        .page("/my", my::show)
+        .page("/T/{code}", ticket_code::show)
+        .page("/T/{code}/{digits}", ticket_code::show_changing)
+        .page("/signin", signin::show)
+        .form(signin::act)
+        .page("/resume", resume::show)
+        .page("/signin/link", signin::link)
+        .page("/account", account::show)
+        .form(account::act)
+        .page("/account/data", account::data)
+        .page("/dev/mail", mailbox::show)
+        .post("/language", language::choose)
 }
 
 /// Paths to which other sites send forms. They have no visitor: browsers send no cookies with such a form.
 pub fn foreign_forms() -> Router<Shop> {
     let routes = Router::new();
     #[cfg(not(madsim))]
-    let routes = routes.route("/signin/oidc/{id}/callback", post(provider::finish_by_form));
+    let routes = routes.route(
+        "/signin/oidc/{id}/callback",
+        axum::routing::post(provider::finish_by_form),
+    );
     routes
-}
-
-/// The id in a path, in the form in which the API writes it. Anything else is answered like an unknown path.
-pub(crate) struct Id(pub(crate) String);
-
-impl FromRequestParts<Shop> for Id {
-    type Rejection = Failure;
-
-    async fn from_request_parts(parts: &mut Parts, shop: &Shop) -> Result<Self, Failure> {
-        let path = Path::<String>::from_request_parts(parts, shop).await;
-        let id = path.ok().and_then(|Path(id)| text::parse_id(&id));
-        id.map(|id| Self(text::id(id))).ok_or(Failure::NotFound)
-    }
-}
-
-/// The query of a page's address. Parameters that cannot be read count as absent.
-pub(crate) struct Params<T>(pub(crate) T);
-
-impl<T: DeserializeOwned + Default> FromRequestParts<Shop> for Params<T> {
-    type Rejection = Failure;
-
-    async fn from_request_parts(parts: &mut Parts, shop: &Shop) -> Result<Self, Failure> {
-        let query = Query::<T>::from_request_parts(parts, shop).await;
-        Ok(Self(query.map(|Query(query)| query).unwrap_or_default()))
-    }
 }
 
 /// The status of a refusal, and its words for the page that was sent.

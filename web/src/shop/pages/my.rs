@@ -11,25 +11,17 @@ use api_types::problem::Code;
 use api_types::standby::StandbyState;
 use api_types::tickets::TicketState;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 
 use super::kept::{Keep, KeptQuery};
-use super::offers::{self};
-use super::{LONGEST_PAGE, Params, refunds, standby};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
+use super::{LONGEST_PAGE, offers, refunds, standby};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Time, event_time};
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{Caller, Frame, Language, PageResult, Params, Refusal, Visitor, private_html};
 use crate::texts::{OfferTexts, PageTexts, ReturnTexts, StandbyTexts};
 
 /// The page shows this many of the newest orders.
@@ -140,33 +132,32 @@ pub struct Done {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Params(KeptQuery { kept }): Params<KeptQuery>,
     Params(Done { done, event }): Params<Done>,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let caller = visitor.person()?;
     let t = PageTexts::of(visitor.language);
     let call = calls::orders_list().query(&LONGEST_PAGE);
-    let mut orders = shop.api.send(caller, call).await?;
+    let mut orders = caller.send(call).await?;
     let call = calls::tickets_list().query(&LONGEST_PAGE);
-    let tickets = shop.api.send(caller, call).await?;
+    let tickets = caller.send(call).await?;
     orders.orders.retain(|order| !is_over(order.state()));
     let received = received(&orders, &tickets);
     orders.orders.extend(received);
     // RFC 3339 times in UTC are in the order of their text.
     orders.orders.sort_by(|a, b| b.at.cmp(&a.at));
     orders.orders.truncate(ORDERS_MAX);
-    let archived = take_archived(visitor.language, shop.now(), &mut orders, &tickets);
-    let events = events(&shop, caller, &orders).await?;
-    let frame = visitor.frame(&shop, t.my_tickets).with_script("kept.js");
+    let archived = take_archived(visitor.language, visitor.shop.now(), &mut orders, &tickets);
+    let events = events(caller, &orders).await?;
+    let frame = visitor.frame(t.my_tickets).with_script("kept.js");
     let mut page = MyPage {
         frame: if kept { frame.kept() } else { frame },
-        offers: match kept || offers::load(&shop, caller).await?.is_empty() {
+        offers: match kept || offers::load(caller).await?.is_empty() {
             true => "",
             false => OfferTexts::of(visitor.language).title,
         },
-        done_for: facts_of(&shop, &visitor, &event).await?,
+        done_for: facts_of(visitor, &event).await?,
         done: match done.as_str() {
             "accept" => OfferTexts::of(visitor.language).accepted,
             "return" => ReturnTexts::of(visitor.language).returned,
@@ -175,13 +166,13 @@ pub async fn show(
         },
         credit: match kept {
             true => Vec::new(),
-            false => super::credit::sentences(&shop, &visitor).await?,
+            false => super::credit::sentences(visitor).await?,
         },
         s: StandbyTexts::of(visitor.language),
         open: Vec::new(),
         waiting: match kept {
             true => Vec::new(),
-            false => waiting(&shop, &visitor, caller).await?,
+            false => waiting(visitor, caller).await?,
         },
         coming: Vec::new(),
         returned: Vec::new(),
@@ -209,7 +200,7 @@ pub async fn show(
         (starts_at.is_none(), starts_at)
     });
     for line in &lines {
-        let is_past = line.is_past(shop.now());
+        let is_past = line.is_past(visitor.shop.now());
         let is_cancelled = line.event.sale() == SaleState::Cancelled;
         // A payment that goes back is processed like one that comes, and only the first one has tickets.
         let is_returning = line.status == OrderState::Processing && !line.tickets.is_empty();
@@ -222,7 +213,7 @@ pub async fn show(
                     .filter(|ticket| ticket.state() != TicketState::Void);
                 let codes = tickets.map(|ticket| &*ticket.short_code);
                 keep.add(visitor.language, line.event, &line.id, codes);
-                page.coming.push(evening(&visitor, line));
+                page.coming.push(evening(visitor, line));
             }
             // What is kept says nothing about money, which would be out of date.
             _ if kept => {}
@@ -236,7 +227,7 @@ pub async fn show(
             {
                 // For a cancelled event there is nothing to pay.
                 if !is_cancelled {
-                    page.open.extend(open(&shop, &visitor, line).await?);
+                    page.open.extend(open(visitor, line).await?);
                 }
             }
             OrderState::Paid if !is_cancelled => page.returned.push(Returned {
@@ -245,7 +236,7 @@ pub async fn show(
                 what: t.tickets_gone,
                 money: t.tickets_gone_more.to_owned(),
             }),
-            _ => page.returned.push(returned(&shop, &visitor, line).await?),
+            _ => page.returned.push(returned(visitor, line).await?),
         }
     }
     page.past.reverse();
@@ -313,8 +304,8 @@ fn received(orders: &OrderList, tickets: &TicketList) -> Vec<OrderSummary> {
 }
 
 /// Whoever has an offer finds it among the seats that are still to be paid.
-async fn waiting(shop: &Shop, visitor: &Visitor, caller: &Caller) -> Result<Vec<Waiting>, Refusal> {
-    let entries = match standby::entries(shop, caller).await {
+async fn waiting(visitor: &Visitor, caller: &Caller) -> Result<Vec<Waiting>, Refusal> {
+    let entries = match standby::entries(caller).await {
         Ok(entries) => entries.into_iter(),
         // Tickets are shown also while the cluster elects a leader.
         Err(refusal) if refusal.is_temporary() => return Ok(Vec::new()),
@@ -325,7 +316,7 @@ async fn waiting(shop: &Shop, visitor: &Visitor, caller: &Caller) -> Result<Vec<
         if entry.state() == StandbyState::Offered {
             continue;
         }
-        let facts = facts_of(shop, visitor, &entry.event_id).await?;
+        let facts = facts_of(visitor, &entry.event_id).await?;
         waiting.push(Waiting {
             when: facts.map_or(String::new(), |facts| facts.when),
             tickets: standby::tickets(&entry, visitor.language),
@@ -338,11 +329,11 @@ async fn waiting(shop: &Shop, visitor: &Visitor, caller: &Caller) -> Result<Vec<
 }
 
 /// `None` if there is no event with this id.
-async fn facts_of(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Option<EventFacts>, Refusal> {
+async fn facts_of(visitor: &Visitor, id: &str) -> Result<Option<EventFacts>, Refusal> {
     if text::parse_event(id).is_none() {
         return Ok(None);
     }
-    match shop.api.send(visitor.caller(), calls::event_show(id)).await {
+    match visitor.caller().send(calls::event_show(id)).await {
         Ok(event) => Ok(Some(EventFacts::of(visitor.language, &event))),
         Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => Ok(None),
         Err(refusal) => Err(refusal),
@@ -358,18 +349,13 @@ fn is_over(state: OrderState) -> bool {
 
 /// The events of the orders, except deleted ones.
 async fn events(
-    shop: &Shop,
     caller: &Caller,
     orders: &OrderList,
 ) -> Result<BTreeMap<String, EventView>, Refusal> {
     let mut events = BTreeMap::new();
     for order in &orders.orders {
         if !events.contains_key(&order.event_id) {
-            match shop
-                .api
-                .send(caller, calls::event_show(&order.event_id))
-                .await
-            {
+            match caller.send(calls::event_show(&order.event_id)).await {
                 Ok(event) => events.insert(order.event_id.clone(), event),
                 Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => None,
                 Err(refusal) => return Err(refusal),
@@ -380,21 +366,17 @@ async fn events(
 }
 
 /// `None` if the order has ended since the list was made.
-async fn order(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Option<OrderView>, Refusal> {
-    match shop.api.send(visitor.caller(), calls::order_show(id)).await {
+async fn order(visitor: &Visitor, id: &str) -> Result<Option<OrderView>, Refusal> {
+    match visitor.caller().send(calls::order_show(id)).await {
         Ok(order) => Ok(Some(order)),
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Ok(None),
         Err(refusal) => Err(refusal),
     }
 }
 
-async fn open(
-    shop: &Shop,
-    visitor: &Visitor,
-    line: &Line<'_>,
-) -> Result<Option<OpenOrder>, Refusal> {
+async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, Refusal> {
     let t = PageTexts::of(visitor.language);
-    let order = order(shop, visitor, &line.id).await?;
+    let order = order(visitor, &line.id).await?;
     let Some(order) = order.filter(|order| !is_over(order.state())) else {
         return Ok(None);
     };
@@ -422,7 +404,7 @@ async fn open(
         facts: EventFacts::of(visitor.language, line.event),
         plates: plates.collect(),
         state,
-        until: until.map(|until| Time::of_hold(visitor.language, until, shop.now())),
+        until: until.map(|until| Time::of_hold(visitor.language, until, visitor.shop.now())),
         button,
     }))
 }
@@ -437,9 +419,9 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
     }
 }
 
-async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
+async fn returned(visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
     let t = PageTexts::of(visitor.language);
-    let order = order(shop, visitor, &line.id).await?;
+    let order = order(visitor, &line.id).await?;
     let is_cancelled = line.event.sale() == SaleState::Cancelled;
     let is_exchanged = order.as_ref().is_some_and(|order| order.exchanged);
     let has_failed = order.as_ref().is_some_and(OrderView::has_payment_bounced);

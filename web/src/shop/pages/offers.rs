@@ -11,26 +11,22 @@ use api_types::after_sale::{
 use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use locale::format::fill;
 use serde::Deserialize;
 use services::accounts::codes::is_own_path;
 
+use super::explained;
 use super::holders::{self, Holders};
 use super::ticket_card::Stub;
 use super::tickets::asks_for_names;
-use super::{Params, explained};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::letter_of;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::deadline;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Visitor, private_html,
+    private_html_with, redirect,
+};
 use crate::texts::{AccountTexts, OfferTexts};
 
 #[derive(Template)]
@@ -82,14 +78,14 @@ pub struct LinkQuery {
 }
 
 /// What others offer to a person.
-pub async fn load(shop: &Shop, caller: &Caller) -> Result<Vec<OfferView>, Refusal> {
-    let loaded = shop.api.send(caller, calls::ticket_offers_list()).await?;
+pub async fn load(caller: &Caller) -> Result<Vec<OfferView>, Refusal> {
+    let loaded = caller.send(calls::ticket_offers_list()).await?;
     Ok(loaded.offers)
 }
 
 /// `None` for an account without an email address.
-pub async fn own_profile(shop: &Shop, caller: &Caller) -> Result<Option<MeView>, Refusal> {
-    match shop.api.send(caller, calls::me_show()).await {
+pub async fn own_profile(caller: &Caller) -> Result<Option<MeView>, Refusal> {
+    match caller.send(calls::me_show()).await {
         Ok(person) => Ok(Some(person)),
         Err(refusal) if refusal.is_final() => Ok(None),
         Err(refusal) => Err(refusal),
@@ -101,15 +97,11 @@ fn sent_by(visitor: &Visitor, sender: Option<&str>, count: usize) -> String {
     fill(o.from, &[sender.unwrap_or(o.somebody), &count.to_string()])
 }
 
-async fn groups(
-    shop: &Shop,
-    visitor: &Visitor,
-    own: Option<&MeView>,
-) -> Result<Vec<Group>, Failure> {
+async fn groups(visitor: &Visitor, own: Option<&MeView>) -> Result<Vec<Group>, Failure> {
     let (caller, language) = (visitor.person()?, visitor.language);
     let name = own.and_then(|own| own.name.as_deref());
     let mut by_event: BTreeMap<(String, Option<String>), Vec<OfferView>> = BTreeMap::new();
-    for offer in load(shop, caller).await? {
+    for offer in load(caller).await? {
         let key = (offer.event_id.clone(), offer.from.clone());
         by_event.entry(key).or_default().push(offer);
     }
@@ -117,7 +109,7 @@ async fn groups(
     for ((event, from), mut offers) in by_event {
         // Seat 9 comes before seat 10.
         offers.sort_by_key(|offer| (offer.place.len(), offer.place.clone()));
-        let event = shop.api.send(caller, calls::event_show(&event)).await?;
+        let event = caller.send(calls::event_show(&event)).await?;
         // RFC 3339 times in UTC are in the order of their text.
         let until = offers.iter().map(|offer| offer.until.as_str()).min();
         let zone = event.about.time_zone.as_deref();
@@ -142,7 +134,7 @@ async fn groups(
 }
 
 impl OffersPage {
-    async fn load(shop: &Shop, visitor: &Visitor, token: &str) -> Result<Self, Failure> {
+    async fn load(visitor: &Visitor, token: &str) -> Result<Self, Failure> {
         let o = OfferTexts::of(visitor.language);
         let link = format!("/offers?transfer={}", encode(token));
         // A long message can exceed the limit for return addresses.
@@ -151,7 +143,7 @@ impl OffersPage {
             false => "/offers".to_owned(),
         };
         let mut page = Self {
-            frame: visitor.frame(shop, o.title),
+            frame: visitor.frame(o.title),
             o,
             a: AccountTexts::of(visitor.language),
             groups: Vec::new(),
@@ -160,12 +152,12 @@ impl OffersPage {
             signed_in_as: String::new(),
             other_account: format!("/signin?change=1&return_to={}", encode(&return_to)),
             return_to,
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
             wrong: String::new(),
         };
         if visitor.is_signed_in() || token.is_empty() {
-            let own = own_profile(shop, visitor.person()?).await?;
-            page.groups = groups(shop, visitor, own.as_ref()).await?;
+            let own = own_profile(visitor.person()?).await?;
+            page.groups = groups(visitor, own.as_ref()).await?;
             page.signed_in_as =
                 own.map_or(String::new(), |own| fill(o.signed_in_as, &[&own.email]));
         }
@@ -174,9 +166,9 @@ impl OffersPage {
         }
         let transfer = token.to_owned();
         let call = calls::ticket_offer_preview().query(&OfferLinkQuery { transfer });
-        match shop.api.send(visitor.caller(), call).await {
+        match visitor.caller().send(call).await {
             Err(refusal) if refusal.is(Code::OFFER_ENDED) => page.has_link_ended = true,
-            transfer => page.add_transfer(shop, visitor, transfer?).await?,
+            transfer => page.add_transfer(visitor, transfer?).await?,
         }
         Ok(page)
     }
@@ -184,13 +176,12 @@ impl OffersPage {
     /// Adds the message for the transfer's recipient, and the preview for any other visitor.
     async fn add_transfer(
         &mut self,
-        shop: &Shop,
         visitor: &Visitor,
         transfer: OfferPreview,
     ) -> Result<(), Failure> {
         let call = calls::event_show(&transfer.event_id);
-        let event = shop.api.send(visitor.caller(), call).await?;
-        self.frame = visitor.frame(shop, self.o.title).of_event(shop, &event);
+        let event = visitor.caller().send(call).await?;
+        self.frame = visitor.frame(self.o.title).of_event(&visitor.shop, &event);
         let (ids, count) = (transfer.ticket_ids, transfer.ticket_types.len());
         let is_linked = |group: &Group| group.tickets.iter().any(|(id, _)| ids.contains(id));
         if let Some(at) = self.groups.iter().position(is_linked) {
@@ -211,38 +202,29 @@ impl OffersPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(link): Params<LinkQuery>,
-) -> Result<Response, Failure> {
-    let page = OffersPage::load(&shop, &visitor, &link.transfer).await?;
+pub async fn show(visitor: &Visitor, Params(link): Params<LinkQuery>) -> PageResult {
+    let page = OffersPage::load(visitor, &link.transfer).await?;
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Params(link): Params<LinkQuery>,
-) -> Result<Response, Failure> {
-    let Err(refusal) = respond(&shop, visitor.person()?, &form).await else {
+pub async fn act(visitor: &Visitor, form: Form, Params(link): Params<LinkQuery>) -> PageResult {
+    let Err(refusal) = respond(visitor.person()?, &form).await else {
         return Ok(redirect(match form.get("action") {
             "accept" => "/my?done=accept",
             _ => "/my",
         }));
     };
     let (status, wrong) = explained(visitor.language, refusal)?;
-    let page = OffersPage::load(&shop, &visitor, &link.transfer).await?;
-    Ok((status, private_html(&OffersPage { wrong, ..page })).into_response())
+    let page = OffersPage::load(visitor, &link.transfer).await?;
+    Ok(private_html_with(status, &OffersPage { wrong, ..page }))
 }
 
 /// Accepts or declines the tickets of a form.
-async fn respond(shop: &Shop, caller: &Caller, form: &Form) -> Result<(), Refusal> {
-    let ticket_ids: Vec<String> = form.all("ticket").map(str::to_owned).collect();
+async fn respond(caller: &Caller, form: &Form) -> Result<(), Refusal> {
+    let ticket_ids = form.list("ticket");
     if form.get("action") != "accept" {
         let call = calls::ticket_offer_withdraw(&OfferedTickets { ticket_ids });
-        return shop.api.send(caller, call).await;
+        return caller.send(call).await;
     }
     // Before accepting, because that sends the PDF.
     if form.get("name") != form.get("known_name") {
@@ -251,7 +233,7 @@ async fn respond(shop: &Shop, caller: &Caller, form: &Form) -> Result<(), Refusa
             language: None,
             news_consent: None,
         };
-        shop.api.send(caller, calls::me_change(&change)).await?;
+        caller.send(calls::me_change(&change)).await?;
     }
     let mut answers = holders::read(form).unwrap_or_default().into_iter();
     let tickets = ticket_ids.into_iter().map(|ticket_id| AcceptedTicket {
@@ -261,5 +243,5 @@ async fn respond(shop: &Shop, caller: &Caller, form: &Form) -> Result<(), Refusa
     let call = calls::ticket_offer_accept(&AcceptRequest {
         tickets: tickets.collect(),
     });
-    shop.api.send(caller, call).await
+    caller.send(call).await
 }

@@ -2,29 +2,19 @@
 
 use api_types::client::calls;
 use api_types::events::SaleState;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::IntoResponse;
 use catalogue::text;
 use http::header;
 use locale::format::calendar_time;
 use ticket_files::calendar::Entry;
 
-use super::Id;
-use crate::shop::Shop;
 use crate::shop::texts::fill;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Id, PageResult, Visitor};
 use crate::texts::PageTexts;
 
-pub async fn calendar(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let event = shop
-        .api
-        .send(visitor.caller(), calls::event_show(&id))
-        .await?;
+pub async fn calendar(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let shop = &visitor.shop;
+    let event = visitor.caller().send(calls::event_show(&id)).await?;
     let opens_at = text::parse_time(&event.opens_at).ok_or(Failure::NotFound)?;
     let page = shop.config.public_url.as_ref();
     let entry = Entry {

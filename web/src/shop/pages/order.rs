@@ -11,8 +11,6 @@ use api_types::orders::{
 use api_types::problem::Code;
 use api_types::vouchers::VoucherCodeRequest;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
 use axum::response::Response;
 use catalogue::text;
 use http::HeaderMap;
@@ -25,17 +23,17 @@ use super::checkout::{ProviderForm, checkout};
 use super::code::is_about_code;
 use super::current_order::{self, CurrentOrder};
 use super::tickets::{self, Showing};
-use super::{Id, Params, changed_reservation, holders, order_over};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
+use super::{changed_reservation, holders, order_over};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Form, ProviderOrigins, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::visitor::ProviderOrigins;
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor,
+    private_html, redirect,
+};
 use crate::texts::PageTexts;
 
 const ASKING_REFRESH_S: u32 = 3;
@@ -131,25 +129,24 @@ pub struct SeatLine {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(chosen): Params<Chosen>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
+) -> PageResult {
+    let shop = &visitor.shop;
     let caller = visitor.person()?;
     let showing = Showing {
         is_mailed: chosen.mailed,
         is_kept: chosen.kept,
         past: text::parse_ticket(&chosen.history),
     };
-    let order = match load(&shop, caller, &id).await {
+    let order = match load(shop, caller, &id).await {
         // The tickets were transferred to the visitor, or the ledger has forgotten a replaced reservation.
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
-            return match tickets::received(&shop, &visitor, &id, showing).await {
+            return match tickets::received(visitor, &id, showing).await {
                 Err(Failure::NotFound) if !chosen.kept => {
-                    let successor =
-                        changed_reservation::redirection(&shop, caller, &id, false).await;
+                    let successor = changed_reservation::redirection(caller, &id, false).await;
                     successor.ok_or(Failure::NotFound)
                 }
                 page => page,
@@ -162,19 +159,13 @@ pub async fn show(
             let request = ResumeRequest {
                 proof: String::new(),
             };
-            let resumed = shop
-                .api
-                .send(caller, calls::order_pay_resume(&id, &request))
-                .await;
+            let resumed = caller.send(calls::order_pay_resume(&id, &request)).await;
             resumed.map(|_| ()).or_else(shown_by_the_order)?;
         }
         // So that a reload does not ask the provider again.
         return Ok(redirect(&format!("/o/{id}")));
     }
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
+    let event = caller.send(calls::event_show(&order.event_id)).await?;
     if chosen.kept && (order.state() != OrderState::Paid || event.sale() == SaleState::Cancelled) {
         return Err(Failure::NotFound);
     }
@@ -183,20 +174,20 @@ pub async fn show(
         OrderState::Pending | OrderState::Paid | OrderState::Processing
             if event.sale() == SaleState::Cancelled =>
         {
-            Ok(order_over::page(&shop, &visitor, &order, &event, Vec::new()).await?)
+            Ok(order_over::page(visitor, &order, &event, Vec::new()).await?)
         }
         // The order has its money from the sale on, so this is a refund that is pending or owed.
         OrderState::Processing if order.money.is_some() => {
-            Ok(order_over::page(&shop, &visitor, &order, &event, Vec::new()).await?)
+            Ok(order_over::page(visitor, &order, &event, Vec::new()).await?)
         }
-        OrderState::Pending => checkout(&shop, &visitor, &order, &event, &chosen, None).await,
+        OrderState::Pending => checkout(visitor, &order, &event, &chosen, None).await,
         OrderState::Processing => {
             let t = PageTexts::of(visitor.language);
             let (title, explanation) = match order.price.amount {
                 0 => (t.getting_tickets, t.getting_tickets_more),
                 _ => (t.asking_bank, t.asking_bank_more),
             };
-            let frame = visitor.frame(&shop, title).of_event(&shop, &event);
+            let frame = visitor.frame(title).of_event(shop, &event);
             Ok(private_html(&AskingPage {
                 frame: frame
                     .with_script("order.js")
@@ -207,29 +198,29 @@ pub async fn show(
                 lines: lines(visitor.language, &order, &event),
             }))
         }
-        OrderState::ActionRequired => Ok(confirm(&shop, &visitor, &order, &event)),
-        OrderState::Paid => tickets::of_order(&shop, &visitor, &order, &event, showing).await,
+        OrderState::ActionRequired => Ok(confirm(visitor, &order, &event)),
+        OrderState::Paid => tickets::of_order(visitor, &order, &event, showing).await,
         _ => {
             let is_expired = order.state() == OrderState::Expired;
             if (is_expired || order.state() == OrderState::Cancelled)
                 && let Some(successor) =
-                    changed_reservation::redirection(&shop, caller, &id, is_expired).await
+                    changed_reservation::redirection(caller, &id, is_expired).await
             {
                 return Ok(successor);
             }
             // The back button leads to orders that the visitor has changed.
-            let current = current_order::held(&shop, &visitor, &headers, &order.event_id).await?;
+            let current = current_order::held(visitor, &headers, &order.event_id).await?;
             if let Some(current) = current {
                 return Ok(redirect(&format!("/o/{}", current.order_id)));
             }
-            let known = CurrentOrder::read(&shop, &headers, &order.event_id);
+            let known = CurrentOrder::read(shop, &headers, &order.event_id);
             let known = known.filter(|known| known.id == order.order_id);
             let in_address = chosen.seats.split(',').filter(|seat| !seat.is_empty());
             let mut seats: Vec<String> = in_address.map(str::to_owned).collect();
             if seats.is_empty() {
                 seats = known.map_or(Vec::new(), |known| known.seats);
             }
-            Ok(order_over::page(&shop, &visitor, &order, &event, seats).await?)
+            Ok(order_over::page(visitor, &order, &event, seats).await?)
         }
     }
 }
@@ -240,7 +231,7 @@ pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<OrderView, R
     let deadline = Instant::now() + CHANGES_WITHIN;
     let mut pause = Duration::from_millis(5);
     loop {
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
+        let order = caller.send(calls::order_show(id)).await?;
         let is_complete = order.state() != OrderState::Pending || !order.seats.is_empty();
         let is_late = order.state() == OrderState::Pending && held_until(&order) <= shop.now();
         match Instant::now() > deadline {
@@ -265,13 +256,15 @@ pub fn held_until(order: &OrderView) -> Timestamp {
     until.unwrap_or(Timestamp(0))
 }
 
-fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView) -> Response {
+fn confirm(visitor: &Visitor, order: &OrderView, event: &EventView) -> Response {
     let t = PageTexts::of(visitor.language);
     let (url, until) = order.action.as_ref().map_or(("", None), |action| {
         (action.url.as_str(), text::parse_time(&action.until))
     });
     let until = Time::new(visitor.language, until.unwrap_or(Timestamp(0)), Show::Clock);
-    let frame = visitor.frame(shop, t.confirm_title).of_event(shop, event);
+    let frame = visitor
+        .frame(t.confirm_title)
+        .of_event(&visitor.shop, event);
     let frame = frame.with_script("order.js");
     private_html(&ConfirmPage {
         frame: frame.refreshed_without_scripts(CONFIRM_REFRESH_S),
@@ -285,22 +278,14 @@ fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView)
 
 /// `/o/{order}/bank`: where a provider's script lets the buyer confirm the payment. The address contains the payment's
 /// secret behind `#`, which only the script sees.
-pub async fn bank(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let Checkout::Form(form) = shop.state.gateway.checkout() else {
+pub async fn bank(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let Checkout::Form(form) = visitor.shop.state.gateway.checkout() else {
         return Err(Failure::NotFound);
     };
-    let frame = visitor.frame(&shop, PageTexts::of(visitor.language).confirm_title);
+    let frame = visitor.frame(PageTexts::of(visitor.language).confirm_title);
     let caller = visitor.caller();
-    let event = match shop.api.send(caller, calls::order_show(&id)).await {
-        Ok(order) => Some(
-            shop.api
-                .send(caller, calls::event_show(&order.event_id))
-                .await?,
-        ),
+    let event = match caller.send(calls::order_show(&id)).await {
+        Ok(order) => Some(caller.send(calls::event_show(&order.event_id)).await?),
         Err(refusal) if refusal.is_final() => None,
         Err(refusal) => return Err(refusal.into()),
     };
@@ -348,35 +333,25 @@ pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<Se
 }
 
 /// Sets the ticket types that the form contains. Returns the new price in minor units; `None` if the form has no types.
-async fn choose_types(
-    shop: &Shop,
-    caller: &Caller,
-    id: &str,
-    form: &Form,
-) -> Result<Option<u64>, Refusal> {
-    let types: Vec<String> = form.all("type").map(str::to_owned).collect();
+async fn choose_types(caller: &Caller, id: &str, form: &Form) -> Result<Option<u64>, Refusal> {
+    let types = form.list("type");
     if types.is_empty() {
         return Ok(None);
     }
     let call = calls::order_ticket_types(id, &TicketTypesRequest { types });
-    let order = shop.api.send(caller, call).await?;
+    let order = caller.send(call).await?;
     Ok(Some(order.price.amount))
 }
 
 /// Pays the order, or gives its seats back.
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let own = format!("/o/{id}");
-    if let Err(refusal) = holders::save(&shop, caller, &id, &form).await {
+    if let Err(refusal) = holders::save(caller, &id, &form).await {
         shown_by_the_order(refusal)?;
         return Ok(redirect(&own));
     }
-    let price = match choose_types(&shop, caller, &id, &form).await {
+    let price = match choose_types(caller, &id, &form).await {
         Ok(price) => price,
         Err(refusal)
             if refusal
@@ -395,7 +370,7 @@ pub async fn act(
             return Ok(redirect(&own));
         }
     };
-    match super::buyer_name::save(&shop, caller, &form).await {
+    match super::buyer_name::save(caller, &form).await {
         Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
             return Ok(redirect(&format!("{own}?wrong_name=true#buyer")));
         }
@@ -403,11 +378,11 @@ pub async fn act(
     }
     let code = form.get("code").trim();
     if form.get("action") == "no_code" || !code.is_empty() {
-        return use_code(&shop, caller, &id, code).await;
+        return use_code(caller, &id, code).await;
     }
     match form.get("action") {
         action @ ("credit" | "no_credit") => {
-            super::credit::act(&shop, caller, &id, action == "credit").await
+            super::credit::act(caller, &id, action == "credit").await
         }
         // Nobody pays another price than the page has shown.
         "pay" if price.is_some_and(|price| price.to_string() != form.get("amount")) => {
@@ -425,7 +400,7 @@ pub async fn act(
                 }),
             };
             let call = calls::order_pay(&id, &request).key(form.get("key"));
-            match shop.api.send(caller, call).await {
+            match caller.send(call).await {
                 // The order costs something by now, and its page asks for a card.
                 Err(refusal) if method.is_none() && refusal.is(Code::BODY_INVALID) => {
                     Ok(redirect(&own))
@@ -444,17 +419,17 @@ pub async fn act(
         }
         "types" | "code" => Ok(redirect(&own)),
         "mail" => {
-            shop.api.send(caller, calls::order_mail(&id)).await?;
+            caller.send(calls::order_mail(&id)).await?;
             Ok(redirect(&format!("{own}?mailed=true#mailed")))
         }
         "abandon" => {
-            let abandoned = shop.api.send(caller, calls::order_pay_abandon(&id)).await;
+            let abandoned = caller.send(calls::order_pay_abandon(&id)).await;
             abandoned.map(|_| ()).or_else(shown_by_the_order)?;
             Ok(redirect(&own))
         }
         "release" => {
-            let order = shop.api.send(caller, calls::order_show(&id)).await?;
-            let to = match shop.api.send(caller, calls::order_cancel(&id)).await {
+            let order = caller.send(calls::order_show(&id)).await?;
+            let to = match caller.send(calls::order_cancel(&id)).await {
                 Ok(_) => format!("/e/{}/seats", order.event_id),
                 Err(refusal) => shown_by_the_order(refusal).map(|()| own)?,
             };
@@ -465,16 +440,12 @@ pub async fn act(
 }
 
 /// Uses a voucher, or none if `code` is empty. The page then shows the new price, also to somebody who wanted to pay at once.
-async fn use_code(shop: &Shop, caller: &Caller, id: &str, code: &str) -> Result<Response, Failure> {
+async fn use_code(caller: &Caller, id: &str, code: &str) -> PageResult {
     let code = Some(code).filter(|code| !code.is_empty());
     let request = VoucherCodeRequest {
         code: code.map(str::to_owned),
     };
-    match shop
-        .api
-        .send(caller, calls::order_voucher(id, &request))
-        .await
-    {
+    match caller.send(calls::order_voucher(id, &request)).await {
         Ok(_) => {}
         Err(refusal) if is_about_code(&refusal) => {
             let (code, why) = (encode(code.unwrap_or_default()), &refusal.error);

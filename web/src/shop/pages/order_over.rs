@@ -13,14 +13,10 @@ use catalogue::text;
 use ledger::Timestamp;
 
 use super::{credit, refunds};
-use crate::shop::api_client::Refusal;
 use crate::shop::event_facts::EventFacts;
-use crate::shop::frame::Frame;
 use crate::shop::places::names;
-use crate::shop::render::private_html;
 use crate::shop::texts::{ProblemText, fill, problem_text};
-use crate::shop::visitor::Visitor;
-use crate::shop::{Shop, places};
+use crate::shop::{Frame, Refusal, Visitor, places, private_html};
 use crate::texts::{PageTexts, ReceiptTexts};
 
 const FREED_WITHIN: Duration = Duration::from_millis(200);
@@ -58,12 +54,12 @@ enum Seats {
 
 /// `seats`: the ids of the order's seats, which the API does not keep.
 pub async fn page(
-    shop: &Shop,
     visitor: &Visitor,
     order: &OrderView,
     event: &EventView,
     seats: Vec<String>,
 ) -> Result<Response, Refusal> {
+    let shop = &visitor.shop;
     let t = PageTexts::of(visitor.language);
     let is_cancelled = event.sale() == SaleState::Cancelled;
     let is_refunded = (order.money.as_ref()).is_some_and(|money| money.returned.amount > 0);
@@ -87,12 +83,12 @@ pub async fn page(
     let places: Vec<PlaceView> = places.collect::<Option<_>>().unwrap_or_default();
     let is_offered = order.state() == OrderState::Expired && is_on_sale && !places.is_empty();
     let state = match is_offered {
-        true => Some(state_of(shop, visitor, order, event, &seats).await?),
+        true => Some(state_of(visitor, order, event, &seats).await?),
         false => None,
     };
     let named = names(t, &places);
     Ok(private_html(&OverPage {
-        frame: visitor.frame(shop, title).of_event(shop, event),
+        frame: visitor.frame(title).of_event(shop, event),
         event: EventFacts::of(visitor.language, event),
         event_id: order.event_id.clone(),
         is_on_sale,
@@ -147,7 +143,6 @@ fn rows(places: Vec<PlaceView>) -> Vec<(String, Vec<String>)> {
 }
 
 async fn state_of(
-    shop: &Shop,
     visitor: &Visitor,
     order: &OrderView,
     event: &EventView,
@@ -168,7 +163,7 @@ async fn state_of(
     sections.dedup();
     // Other shards free their seats a moment after the order has ended.
     let mut pause = Duration::from_millis(20);
-    while !are_free(shop, visitor, event, &sections, seats).await? {
+    while !are_free(visitor, event, &sections, seats).await? {
         if pause > FREED_WITHIN {
             return Ok(Seats::Taken);
         }
@@ -179,7 +174,6 @@ async fn state_of(
 }
 
 async fn are_free(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
     sections: &[&str],
@@ -191,10 +185,7 @@ async fn are_free(
             consistency: None,
         };
         let call = calls::seats(&event.event_id).query(&query);
-        let map: SeatMap = shop
-            .api
-            .send(visitor.caller(), call.answered_with())
-            .await?;
+        let map: SeatMap = visitor.caller().send(call.answered_with()).await?;
         if seats.iter().any(|id| map.is_free(id) == Some(false)) {
             return Ok(false);
         }

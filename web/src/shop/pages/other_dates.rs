@@ -11,10 +11,7 @@ use ledger::Timestamp;
 use locale::format::LocalTime;
 use tokio::time::timeout;
 
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::texts::Language;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Language, Refusal, Visitor};
 use crate::texts::PageTexts;
 
 /// A longer list is folded.
@@ -80,21 +77,17 @@ impl DateLink {
 }
 
 /// The upcoming ones. `None` also while the node is too busy to search.
-pub async fn of(
-    shop: &Shop,
-    visitor: &Visitor,
-    event: &EventView,
-) -> Result<Option<OtherDates>, Refusal> {
+pub async fn of(visitor: &Visitor, event: &EventView) -> Result<Option<OtherDates>, Refusal> {
     if event.about.starts_at.is_none() {
         return Ok(None);
     }
-    let found = match timeout(WAIT_MAX, find(shop, visitor, event)).await {
+    let found = match timeout(WAIT_MAX, find(visitor, event)).await {
         Ok(Ok(found)) => found,
         Ok(Err(refusal)) if !refusal.is_temporary() => return Err(refusal),
         _ => return Ok(None),
     };
     let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
-    let year = LocalTime::new(shop.now(), zone.unwrap_or_default())
+    let year = LocalTime::new(visitor.shop.now(), zone.unwrap_or_default())
         .civil_date()
         .year();
     let link = |date| DateLink::new(language, year, date, [&event.name, &event.venue]);
@@ -105,17 +98,13 @@ pub async fn of(
     ))
 }
 
-async fn find(
-    shop: &Shop,
-    visitor: &Visitor,
-    event: &EventView,
-) -> Result<Vec<EventSummary>, Refusal> {
+async fn find(visitor: &Visitor, event: &EventView) -> Result<Vec<EventSummary>, Refusal> {
     let production = ListQuery {
         production: Some(event.production_id.clone()),
         limit: Some(PRODUCTION_DATES_MAX),
         ..ListQuery::default()
     };
-    let dates = upcoming(shop, visitor, event, production).await?;
+    let dates = upcoming(visitor, event, production).await?;
     if !dates.is_empty() || event.production_id != event.event_id {
         return Ok(dates);
     }
@@ -125,19 +114,18 @@ async fn find(
         search: Some(event.name.chars().take(SEARCH_CHARS_MAX).collect()),
         ..ListQuery::default()
     };
-    let mut dates = upcoming(shop, visitor, event, name).await?;
+    let mut dates = upcoming(visitor, event, name).await?;
     dates.retain(|it| it.name == event.name && it.production_id == it.event_id);
     Ok(dates)
 }
 
 /// Matching events other than `event`, the next one first.
 async fn upcoming(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
     filter: ListQuery,
 ) -> Result<Vec<EventSummary>, Refusal> {
-    let now = shop.now();
+    let now = visitor.shop.now();
     let filter = ListQuery {
         order: Some("start".to_owned()),
         // All visitors within an hour ask the same, and share the answer.
@@ -145,7 +133,7 @@ async fn upcoming(
         ..filter
     };
     let call = calls::events_list().query(&filter);
-    let mut found = shop.api.send(visitor.caller(), call).await?.events;
+    let mut found = visitor.caller().send(call).await?.events;
     found.retain(|other| {
         let starts_at = other.starts_at.as_deref().and_then(text::parse_time);
         other.event_id != event.event_id && starts_at > Some(now)

@@ -7,25 +7,19 @@ use api_types::client::calls;
 use api_types::problem::Code;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill};
 use people::address::Address;
-use serde::Deserialize;
 
 use super::signin::wrong_address;
-use super::{Id, LONGEST_PAGE, Params, explained};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
+use super::{LONGEST_PAGE, explained};
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::EventFacts;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor,
+    private_html, private_html_with, redirect,
+};
 use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
 #[derive(Template)]
@@ -55,35 +49,21 @@ struct Line {
     is_chosen: bool,
 }
 
-#[derive(Default, Deserialize)]
-pub struct Done {
-    #[serde(default)]
-    done: String,
-}
-
 /// The visitor's tickets of an order, which can be that of somebody else, as long as nobody has come in with them.
-pub async fn own_tickets(
-    shop: &Shop,
-    caller: &Caller,
-    order: &str,
-) -> Result<Vec<TicketView>, Refusal> {
-    let mut tickets = held_tickets(shop, caller, order).await?;
+pub async fn own_tickets(caller: &Caller, order: &str) -> Result<Vec<TicketView>, Refusal> {
+    let mut tickets = held_tickets(caller, order).await?;
     tickets.retain(|ticket| ticket.state() == TicketState::Valid);
     Ok(tickets)
 }
 
 /// The same with those that were used.
-pub async fn held_tickets(
-    shop: &Shop,
-    caller: &Caller,
-    order: &str,
-) -> Result<Vec<TicketView>, Refusal> {
+pub async fn held_tickets(caller: &Caller, order: &str) -> Result<Vec<TicketView>, Refusal> {
     // The list of tickets follows a moment after a purchase, and the order knows them at once.
-    let ids = match shop.api.send(caller, calls::order_show(order)).await {
+    let ids = match caller.send(calls::order_show(order)).await {
         Ok(own) => own.ticket_ids,
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
             let call = calls::tickets_list().query(&LONGEST_PAGE);
-            let all = shop.api.send(caller, call).await?;
+            let all = caller.send(call).await?;
             let received = all.tickets.into_iter();
             let received = received
                 .filter(|ticket| ticket.order_id == order && ticket.state() == TicketState::Valid);
@@ -93,7 +73,7 @@ pub async fn held_tickets(
     };
     let mut tickets: Vec<TicketView> = Vec::new();
     for id in ids {
-        tickets.push(shop.api.send(caller, calls::ticket_show(&id)).await?);
+        tickets.push(caller.send(calls::ticket_show(&id)).await?);
     }
     tickets.retain(|ticket| matches!(ticket.state(), TicketState::Valid | TicketState::Used));
     tickets.sort_by(|a: &TicketView, b| a.seat_order().cmp(&b.seat_order()));
@@ -101,10 +81,10 @@ pub async fn held_tickets(
 }
 
 /// Id of the event of an order that the caller has bought, or has received tickets of.
-pub async fn event_of_order(shop: &Shop, caller: &Caller, order: &str) -> Result<String, Refusal> {
-    match shop.api.send(caller, calls::order_show(order)).await {
+pub async fn event_of_order(caller: &Caller, order: &str) -> Result<String, Refusal> {
+    match caller.send(calls::order_show(order)).await {
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
-            let received = held_tickets(shop, caller, order).await?.pop();
+            let received = held_tickets(caller, order).await?.pop();
             received.map(|ticket| ticket.event_id).ok_or(refusal)
         }
         own => Ok(own?.event_id),
@@ -144,14 +124,11 @@ fn refused(
 }
 
 impl PassOnPage {
-    async fn load(shop: &Shop, visitor: &Visitor, order: &str) -> Result<Self, Failure> {
+    async fn load(visitor: &Visitor, order: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        let tickets = own_tickets(shop, caller, order).await?;
+        let tickets = own_tickets(caller, order).await?;
         let first = tickets.first().ok_or(Failure::NotFound)?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&first.event_id))
-            .await?;
+        let event = caller.send(calls::event_show(&first.event_id)).await?;
         let p = PassOnTexts::of(visitor.language);
         let zone = event.about.time_zone.as_deref().unwrap_or_default();
         let is_single = tickets.len() == 1;
@@ -169,7 +146,7 @@ impl PassOnPage {
         Ok(Self {
             for_sale: for_sale.into_iter().map(line).collect(),
             for_sale_title: ResellTexts::of(visitor.language).on_sale,
-            frame: visitor.frame(shop, p.title).of_event(shop, &event),
+            frame: visitor.frame(p.title).of_event(&visitor.shop, &event),
             p,
             own,
             offered,
@@ -183,13 +160,8 @@ impl PassOnPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(done): Params<Done>,
-) -> Result<Response, Failure> {
-    let mut page = PassOnPage::load(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(done): Params<Done>) -> PageResult {
+    let mut page = PassOnPage::load(visitor, &id).await?;
     page.message = match done.done.as_str() {
         "offer" => page.p.sent,
         "withdraw" => page.p.withdrawn,
@@ -198,18 +170,13 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
-    let tickets: Vec<String> = form.all("ticket").map(str::to_owned).collect();
+    let tickets = form.list("ticket");
     if form.get("withdraw").is_empty() && tickets.is_empty() {
         let nothing = PassOnTexts::of(visitor.language).nothing.to_owned();
         let why = (StatusCode::UNPROCESSABLE_ENTITY, nothing);
-        return again(&shop, &visitor, &id, &form, why).await;
+        return again(visitor, &id, &form, why).await;
     }
     let (action, call) = match form.get("withdraw") {
         "" => {
@@ -228,29 +195,28 @@ pub async fn act(
             ("withdraw", calls::ticket_offer_withdraw(&request))
         }
     };
-    match shop.api.send(caller, call).await {
+    match caller.send(call).await {
         Ok(()) => Ok(redirect(&format!("/o/{id}/pass-on?done={action}"))),
         Err(refusal) => {
             let why = refused(visitor.language, refusal, form.get("email"))?;
-            again(&shop, &visitor, &id, &form, why).await
+            again(visitor, &id, &form, why).await
         }
     }
 }
 
 /// The page with what the visitor has typed and chosen, and why it was refused.
 async fn again(
-    shop: &Shop,
     visitor: &Visitor,
     order: &str,
     form: &Form,
     (status, wrong): (StatusCode, String),
-) -> Result<Response, Failure> {
-    let mut page = PassOnPage::load(shop, visitor, order).await?;
+) -> PageResult {
+    let mut page = PassOnPage::load(visitor, order).await?;
     page.wrong = wrong;
     page.email = form.get("email").to_owned();
     page.words = form.get("words").to_owned();
     for line in &mut page.own {
         line.is_chosen = form.all("ticket").any(|id| id == line.id);
     }
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }

@@ -6,7 +6,6 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use api_types::problem::Code;
-use axum::Extension;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
@@ -16,14 +15,11 @@ use oidc::{Login, Provider, SignInError};
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
-use super::{Params, hand_over};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
+use super::hand_over;
 use crate::shop::own_path::{encode, own_path};
-use crate::shop::render::redirect;
 use crate::shop::texts::PageProblem;
 use crate::shop::visitor::session::{self, Area, ORGANIZER};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, PageResult, Params, Refusal, Shop, Visitor, redirect};
 
 /// Far above the answers of providers, and below the 4 kB of headers that proxies read.
 const CALLBACK_BYTES_MAX: usize = 3_500;
@@ -56,18 +52,19 @@ pub struct Answer {
 
 /// Sends the browser to the provider.
 pub async fn begin(
-    State(shop): State<Shop>,
+    visitor: &Visitor,
     Path(id): Path<String>,
     Params(query): Params<LoginQuery>,
-) -> Result<Response, Failure> {
-    let provider = find(&shop, &id)?;
+) -> PageResult {
+    let shop = &visitor.shop;
+    let provider = find(shop, &id)?;
     let pending = Pending {
         login: Login::new(&shop.state.random_bytes()),
         return_to: own_path(query.return_to.as_deref().unwrap_or("/")).to_owned(),
         until_ms: shop.now().plus_ms(LIFETIME_S * 1_000).0,
         provider: id,
     };
-    let back = redirect_uri(&shop, &pending.provider)?;
+    let back = redirect_uri(shop, &pending.provider)?;
     let url = provider.login_url(&pending.login, &back).await;
     let mut response = redirect(&url.map_err(|error| failed(&provider, &error))?);
     let plain = serde_json::to_vec(&pending).map_err(|_| Failure::Internal)?;
@@ -84,14 +81,14 @@ pub async fn begin(
 
 /// The provider has sent the browser back.
 pub async fn finish(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Path(id): Path<String>,
     Params(answer): Params<Answer>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
-    let provider = find(&shop, &id)?;
-    let pending = read_pending(&shop, &headers);
+) -> PageResult {
+    let shop = &visitor.shop;
+    let provider = find(shop, &id)?;
+    let pending = read_pending(shop, &headers);
     let is_ours = |pending: &Pending| pending.provider == id && pending.login.state == answer.state;
     // The back button and a second tab lead here again, after the cookie was removed.
     let Some(pending) = pending.filter(is_ours) else {
@@ -105,7 +102,7 @@ pub async fn finish(
         let back = encode(&pending.return_to);
         return Ok(redirect(&format!("/signin?change=1&return_to={back}")));
     }
-    let uri = redirect_uri(&shop, &id)?;
+    let uri = redirect_uri(shop, &id)?;
     let identity = provider.finish(&pending.login, &answer.code, &uri, shop.now().0 / 1_000);
     let identity = identity.await.map_err(|error| failed(&provider, &error))?;
     if identity.verified_email.is_none() {
@@ -126,12 +123,12 @@ pub async fn finish(
         started = start(None).await;
     }
     let started = started.map_err(|problem| Failure::Refused(Refusal::of(&problem)))?;
-    let mut response = match hand_over::after_sign_in(&shop, &visitor, &started, return_to).await {
+    let mut response = match hand_over::after_sign_in(visitor, &started, return_to).await {
         ControlFlow::Continue(response) => response,
         ControlFlow::Break(response) => return Ok(response),
     };
     let (cookies, now) = (shop.cookies(), shop.now());
-    let menu = session::menu(&shop.api, cookies, visitor.caller(), &started, now).await;
+    let menu = session::menu(cookies, visitor.caller(), &started, now).await;
     let removed = cookies.write(COOKIE, "", 0);
     let cookies = session::begin(cookies, area, &started, now);
     let cookies = cookies.into_iter().chain(menu).chain(removed);

@@ -8,23 +8,17 @@ use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
 use api_types::queue::{JoinQuery, Odds, QueueState, QueueStatusAnswer};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use http::{HeaderMap, header};
 use serde_json::json;
 
-use super::Id;
 use super::challenge::{self, Why};
 use super::event::{Opening, cancelled};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{event_time, number};
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, ProblemText, fill, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::{ProblemText, fill, problem_text};
+use crate::shop::{
+    Form, Frame, Id, Language, PageResult, Refusal, Visitor, private_html, redirect,
+};
 use crate::texts::{DrawTexts, PageTexts};
 
 /// Longer than any sale with a waiting room.
@@ -104,23 +98,15 @@ pub fn cookie_name(event: &str) -> String {
     format!("queue-{event}")
 }
 
-pub async fn join(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(event): Id,
-) -> Result<Response, Failure> {
-    let caller = challenge::with_answer(&shop, visitor.person()?, &form);
+pub async fn join(visitor: &Visitor, form: Form, Id(event): Id) -> PageResult {
+    let caller = challenge::with_answer(&visitor.shop, visitor.person()?, &form);
     let call = calls::queue_join().query(&JoinQuery {
         event_id: event.clone(),
     });
-    let joined = match shop.api.send(&caller, call).await {
+    let joined = match caller.send(call).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
-            let event = shop
-                .api
-                .send(visitor.caller(), calls::event_show(&event))
-                .await?;
+            let event = visitor.caller().send(calls::event_show(&event)).await?;
             let why = Why {
                 event: Some(EventFacts::of(visitor.language, &event)),
                 title: d.joining,
@@ -128,12 +114,12 @@ pub async fn join(
                 show_person: d.show_person,
                 later: d.join_later,
             };
-            return Ok(challenge::page(&shop, &visitor, &refusal, why, &[]));
+            return Ok(challenge::page(visitor, &refusal, why, &[]));
         }
         joined => joined?,
     };
     let mut response = redirect(&format!("/e/{event}/queue"));
-    let cookies = shop.cookies();
+    let cookies = visitor.shop.cookies();
     let name = cookie_name(&event);
     if let Some(cookie) = cookies.write(&name, &joined.queue_token, TOKEN_LIFETIME_S) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
@@ -141,29 +127,24 @@ pub async fn join(
     Ok(response)
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResult {
     let caller = visitor.person()?;
-    let event = shop.api.send(caller, calls::event_show(&id)).await?;
+    let event = caller.send(calls::event_show(&id)).await?;
     if event.queue.is_none() {
         return Ok(redirect(&format!("/e/{id}/seats")));
     }
-    let token = shop.cookies().read(&headers, &cookie_name(&id));
+    let token = visitor.shop.cookies().read(&headers, &cookie_name(&id));
     let position = match token {
         None => None,
         Some(token) => {
             let caller = caller.with_token(token);
-            let position = shop.api.send(&caller, calls::queue_status()).await;
+            let position = caller.send(calls::queue_status()).await;
             known_position(position)?
         }
     };
     let t = PageTexts::of(visitor.language);
-    let frame = visitor.frame(&shop, t.waiting_room);
-    let mut frame = frame.of_event(&shop, &event);
+    let frame = visitor.frame(t.waiting_room);
+    let mut frame = frame.of_event(&visitor.shop, &event);
     let mut poll = None;
     let about = &event.about;
     let when = event_time(
@@ -180,7 +161,7 @@ pub async fn show(
             // A turn that has ended begins again when nobody waits.
             let mut people = 0;
             if matches!(position.state(), QueueState::Waiting | QueueState::Expired) {
-                people = people_of(&shop, &visitor, &id).await;
+                people = people_of(visitor, &id).await;
                 let after_s = u32::try_from(position.poll_after_ms / 1_000).unwrap_or(60);
                 frame = frame
                     .with_script("queue.js")
@@ -192,7 +173,7 @@ pub async fn show(
                     endings: endings(visitor.language, &event),
                 });
             }
-            view(&visitor, &event, &position, people)
+            view(visitor, &event, &position, people)
         }
     };
     Ok(private_html(&QueuePage {
@@ -220,11 +201,8 @@ fn known_position(
 }
 
 /// How many have joined. The number is not worth a failure of the page, so it is 0 if it cannot be read.
-async fn people_of(shop: &Shop, visitor: &Visitor, event: &str) -> u64 {
-    let document = shop
-        .api
-        .send(visitor.caller(), calls::queue_document(event))
-        .await;
+async fn people_of(visitor: &Visitor, event: &str) -> u64 {
+    let document = visitor.caller().send(calls::queue_document(event)).await;
     document.map_or(0, |document| document.joined)
 }
 

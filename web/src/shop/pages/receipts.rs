@@ -5,23 +5,16 @@ use api_types::client::calls;
 use api_types::problem::Code;
 use api_types::receipts::{Address, ReceiptView, ReceiptsView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 
-use super::{Id, Params};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::ReceiptTexts;
 
 /// A link to a document.
@@ -68,13 +61,12 @@ pub struct ReceiptsQuery {
 
 /// The documents of an order. `own` is the path under which their files are.
 pub async fn lines(
-    shop: &Shop,
     caller: &Caller,
     (language, zone): (Language, Option<&str>),
     order: &str,
     own: &str,
 ) -> Result<Vec<ReceiptLine>, Refusal> {
-    let loaded = shop.api.send(caller, calls::order_receipts(order)).await?;
+    let loaded = caller.send(calls::order_receipts(order)).await?;
     Ok(links(language, zone, &loaded, own))
 }
 
@@ -176,21 +168,18 @@ fn order_path(visitor: &Visitor, id: &str) -> String {
 }
 
 impl ReceiptsPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&order.event_id))
-            .await?;
-        let loaded = shop.api.send(caller, calls::order_receipts(id)).await?;
+        let order = caller.send(calls::order_show(id)).await?;
+        let event = caller.send(calls::event_show(&order.event_id)).await?;
+        let loaded = caller.send(calls::order_receipts(id)).await?;
         let r = ReceiptTexts::of(visitor.language);
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let until = loaded.address_until.as_deref();
         let until = until.map(|until| day(language, until, zone));
         let own = order_path(visitor, id);
         Ok(Self {
-            frame: visitor.frame(shop, r.title),
+            frame: visitor.frame(r.title),
             r,
             receipts: links(language, zone, &loaded, &own),
             fields: fields(r, loaded.address.as_ref()),
@@ -204,12 +193,11 @@ impl ReceiptsPage {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<ReceiptsQuery>,
-) -> Result<Response, Failure> {
-    let page = ReceiptsPage::read(&shop, &visitor, &id).await?;
+) -> PageResult {
+    let page = ReceiptsPage::read(visitor, &id).await?;
     Ok(private_html(&ReceiptsPage {
         is_saved: query.saved,
         ..page
@@ -217,13 +205,8 @@ pub async fn show(
 }
 
 /// Saves the company's address.
-pub async fn change(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let own = format!("{}/receipts", order_path(&visitor, &id));
+pub async fn change(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let own = format!("{}/receipts", order_path(visitor, &id));
     let field = |name| form.get(name).to_owned();
     let address = Address {
         company: field("company"),
@@ -234,21 +217,20 @@ pub async fn change(
         vat_id: Some(field("vat_id")),
         reference: Some(field("reference")),
     };
-    let saved = shop.api.send(
-        visitor.person()?,
-        calls::order_invoice_address(&id, &address),
-    );
+    let saved = visitor
+        .person()?
+        .send(calls::order_invoice_address(&id, &address));
     match saved.await {
         Ok(_) => Ok(redirect(&format!("{own}?saved=true"))),
         // The page says until when it was possible.
         Err(refusal) if refusal.is(Code::INVOICE_ADDRESS_CLOSED) => Ok(redirect(&own)),
         Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
-            let mut page = ReceiptsPage::read(&shop, &visitor, &id).await?;
+            let mut page = ReceiptsPage::read(visitor, &id).await?;
             for field in &mut page.fields {
                 field.value = form.get(field.name).to_owned();
                 field.is_wrong = refusal.text("field") == Some(field.name);
             }
-            Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+            Ok(invalid_form(&page))
         }
         Err(refusal) => Err(refusal.into()),
     }

@@ -6,8 +6,9 @@ use ledger::journal::OrderMoney;
 use services::mails::order_name;
 use services::orders::refund_notice::{RefundNotice, paragraph};
 
+use crate::shop::Language;
 use crate::shop::format::price;
-use crate::shop::texts::{Language, fill};
+use crate::shop::texts::fill;
 use crate::texts::PageTexts;
 
 /// `None` for an order without money.

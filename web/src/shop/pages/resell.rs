@@ -6,25 +6,19 @@ use api_types::events::EventView;
 use api_types::orders::ExpectedPrice;
 use api_types::tickets::{Resale, TicketView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::{LocalTime, fill, percent};
-use serde::Deserialize;
 
 use super::credit::amounts;
+use super::explained;
 use super::give_back::is_buyer;
 use super::pass_on::{offered_to, own_tickets};
-use super::{Id, Params, explained};
-use crate::shop::Shop;
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::EventFacts;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Done, Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, form_status,
+    private_html, private_html_with, redirect,
+};
 use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
 #[derive(Template)]
@@ -69,25 +63,11 @@ struct Chosen {
     button: String,
 }
 
-#[derive(Default, Deserialize)]
-pub struct Done {
-    #[serde(default)]
-    done: String,
-}
-
-async fn page(
-    shop: &Shop,
-    visitor: &Visitor,
-    order: &str,
-    chosen: &[&str],
-) -> Result<ResellPage, Failure> {
+async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ResellPage, Failure> {
     let caller = visitor.person()?;
-    let tickets = own_tickets(shop, caller, order).await?;
+    let tickets = own_tickets(caller, order).await?;
     let first = tickets.first().ok_or(Failure::NotFound)?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&first.event_id))
-        .await?;
+    let event = caller.send(calls::event_show(&first.event_id)).await?;
     let r = ResellTexts::of(visitor.language);
     let t = PageTexts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
@@ -122,7 +102,7 @@ async fn page(
     // Beside a ticket that is for sale already, a second tap must not sell another one.
     let is_single = others.len() == 1 && on_sale.is_empty();
     let is_chosen = |ticket: &TicketView| is_single || chosen.contains(&ticket.ticket_id.as_str());
-    let is_buyer = is_buyer(shop, caller, order).await?;
+    let is_buyer = is_buyer(caller, order).await?;
     let chosen = others.iter().filter(|t| is_chosen(t));
     let choice = choice(visitor, &event, is_buyer, chosen);
     let lines = others.into_iter().map(|ticket| Line {
@@ -147,7 +127,7 @@ async fn page(
         message: "",
         wrong: String::new(),
         back: format!("/o/{order}"),
-        frame: visitor.frame(shop, r.title).of_event(shop, &event),
+        frame: visitor.frame(r.title).of_event(&visitor.shop, &event),
         event: EventFacts::of(visitor.language, &event),
     })
 }
@@ -217,13 +197,8 @@ fn choice<'a>(
     })
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(done): Params<Done>,
-) -> Result<Response, Failure> {
-    let mut page = page(&shop, &visitor, &id, &[]).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(done): Params<Done>) -> PageResult {
+    let mut page = page(visitor, &id, &[]).await?;
     page.message = match done.done.as_str() {
         "offer" => page.r.offered,
         "withdraw" => page.r.withdrawn,
@@ -232,19 +207,14 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let tickets: Vec<&str> = form.all("ticket").collect();
     let request = match (form.get("withdraw"), form.get("action")) {
         ("", "offer") => {
-            let amount: u64 = form.get("refund").parse().map_err(|_| Failure::BadForm)?;
+            let amount: u64 = form.parse("refund")?;
             let request = ResaleRequest {
-                ticket_ids: form.all("ticket").map(str::to_owned).collect(),
+                ticket_ids: form.list("ticket"),
                 refund: ExpectedPrice {
                     amount,
                     currency: None,
@@ -262,19 +232,16 @@ pub async fn act(
     };
     let mut wrong = String::new();
     if let Some((done, call)) = request {
-        match shop.api.send(caller, call).await {
+        match caller.send(call).await {
             Ok(()) => return Ok(redirect(&format!("/o/{id}/resell?done={done}"))),
             Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
         }
     }
-    let mut page = page(&shop, &visitor, &id, &tickets).await?;
+    let mut page = page(visitor, &id, &tickets).await?;
     if page.chosen.is_none() && wrong.is_empty() {
         wrong = PassOnTexts::of(visitor.language).nothing.to_owned();
     }
-    let status = match wrong.is_empty() {
-        true => StatusCode::OK,
-        false => StatusCode::UNPROCESSABLE_ENTITY,
-    };
+    let status = form_status(!wrong.is_empty());
     page.wrong = wrong;
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }

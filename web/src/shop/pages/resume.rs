@@ -1,18 +1,12 @@
 //! `/resume`: sends the form again that a visitor had sent before signing in.
 
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use http::{HeaderMap, header};
 use serde::Deserialize;
 
-use super::Params;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::own_path;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, PendingForm, Visitor};
+use crate::shop::visitor::PendingForm;
+use crate::shop::{Frame, PageResult, Params, Visitor, private_html, redirect};
 use crate::texts::PageTexts;
 
 #[derive(Template)]
@@ -30,20 +24,19 @@ pub struct ResumeQuery {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Params(query): Params<ResumeQuery>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
+) -> PageResult {
     visitor.person()?;
-    let Some(pending) = PendingForm::read(shop.cookies(), &headers) else {
+    let Some(pending) = PendingForm::read(visitor.shop.cookies(), &headers) else {
         return Ok(redirect(own_path(&query.to)));
     };
     let mut response = private_html(&ResumePage {
-        frame: visitor.frame(&shop, PageTexts::of(visitor.language).signed_in),
+        frame: visitor.frame(PageTexts::of(visitor.language).signed_in),
         pending,
     });
-    let forget = PendingForm::forget(shop.cookies());
+    let forget = PendingForm::forget(visitor.shop.cookies());
     let headers = response.headers_mut();
     headers.extend(forget.map(|cookie| (header::SET_COOKIE, cookie)));
     Ok(response)

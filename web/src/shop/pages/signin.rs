@@ -10,8 +10,6 @@ use api_types::accounts::{CodeRequest, PasskeySignIn, SignInRequest, StartedSess
 use api_types::client::{Call, calls};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -24,16 +22,16 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::challenge::{self, Why};
+use super::hand_over;
 use super::seats::ChosenBefore;
-use super::{Params, hand_over};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::{encode, own_path};
-use crate::shop::render::{html, private_html, redirect};
-use crate::shop::texts::{Language, PageProblem, ProblemText, fill, problem_text};
+use crate::shop::render::html;
+use crate::shop::texts::{PageProblem, ProblemText, fill, problem_text};
 use crate::shop::visitor::session::{self, Area, ORGANIZER};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Language, PageResult, Params, Refusal, Shop, Visitor, private_html,
+    redirect,
+};
 use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 
 const PENDING: &str = "signin";
@@ -129,55 +127,50 @@ pub struct Link {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Params(query): Params<SignInQuery>,
     headers: HeaderMap,
-) -> Response {
+) -> PageResult {
     let return_to = query.return_to.as_deref().map(own_path);
-    let pending = Pending::read(&shop, &headers);
+    let pending = Pending::read(&visitor.shop, &headers);
     // Somebody who is signed in can still take another address.
     let changes = query.change.is_some() || pending.is_some() && return_to.is_none();
     // Buyers sign in again for the organizer's pages.
     let is_for_shop = Area::of(return_to.unwrap_or_default()) == Area::Shop;
     if visitor.is_signed_in() && is_for_shop && !changes {
-        return redirect(return_to.unwrap_or("/"));
+        return Ok(redirect(return_to.unwrap_or("/")));
     }
-    match pending {
+    Ok(match pending {
         // A new `return_to` means that another page has asked for a person.
         Some(pending) if query.change.is_none() && return_to.is_none() => {
-            code_page(&shop, &visitor, pending, "", None).await
+            code_page(visitor, pending, "", None).await
         }
         pending => {
             let known = pending.as_ref();
             let email = known.map_or("", |pending| pending.email.as_str());
             let before = known.map_or("/", |pending| own_path(&pending.return_to));
-            address_page(&shop, &visitor, return_to.unwrap_or(before), email, None).await
+            address_page(visitor, return_to.unwrap_or(before), email, None).await
         }
-    }
+    })
 }
 
 /// The page behind the link in the e-mail. Mail scanners open links, so only its button signs in.
-pub async fn link(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(link): Params<Link>,
-    headers: HeaderMap,
-) -> Response {
-    let has_asked = Pending::read(&shop, &headers).is_some_and(|pending| pending.id == link.id);
-    let address = address_in_link(&shop, &link.id, &link.who).filter(|_| !has_asked);
+pub async fn link(visitor: &Visitor, Params(link): Params<Link>, headers: HeaderMap) -> PageResult {
+    let shop = &visitor.shop;
+    let has_asked = Pending::read(shop, &headers).is_some_and(|pending| pending.id == link.id);
+    let address = address_in_link(shop, &link.id, &link.who).filter(|_| !has_asked);
     if !has_asked && address.is_none() {
-        return redirect("/signin");
+        return Ok(redirect("/signin"));
     }
     let title = PageTexts::of(visitor.language).sign_in;
-    private_html(&LinkPage {
-        chosen: ChosenBefore::read(&shop, &visitor, &link.to).await,
-        frame: visitor.frame(&shop, title),
+    Ok(private_html(&LinkPage {
+        chosen: ChosenBefore::read(visitor, &link.to).await,
+        frame: visitor.frame(title),
         a: AccountTexts::of(visitor.language),
         link,
         address,
         key: shop.new_key(),
-    })
+    }))
 }
 
 fn address_in_link(shop: &Shop, id: &str, who: &str) -> Option<String> {
@@ -185,29 +178,25 @@ fn address_in_link(shop: &Shop, id: &str, who: &str) -> Option<String> {
     shop.state.address_in_link(id, who)
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {
+    let shop = &visitor.shop;
     match form.get("action") {
-        "address" => send_code(&shop, &visitor, &form).await,
+        "address" => send_code(visitor, &form).await,
         "code" => {
             // After ten minutes the code is no longer valid either.
-            let Some(pending) = Pending::read(&shop, &headers) else {
+            let Some(pending) = Pending::read(shop, &headers) else {
                 return Ok(redirect("/signin"));
             };
-            sign_in(&shop, &visitor, pending, form.get("code")).await
+            sign_in(visitor, pending, form.get("code")).await
         }
         "link" => {
             let id = form.get("id");
-            let known = Pending::read(&shop, &headers).filter(|pending| pending.id == id);
+            let known = Pending::read(shop, &headers).filter(|pending| pending.id == id);
             let pending = known.or_else(|| {
                 Some(Pending {
                     id: id.to_owned(),
                     // The page has shown it.
-                    email: address_in_link(&shop, id, form.get("who"))?,
+                    email: address_in_link(shop, id, form.get("who"))?,
                     return_to: own_path(form.get("return_to")).to_owned(),
                     key: form.get("key").to_owned(),
                 })
@@ -215,14 +204,15 @@ pub async fn act(
             let Some(pending) = pending else {
                 return Ok(redirect("/signin"));
             };
-            sign_in(&shop, &visitor, pending, form.get("code")).await
+            sign_in(visitor, pending, form.get("code")).await
         }
-        "passkey" => use_passkey(&shop, &visitor, &form).await,
+        "passkey" => use_passkey(visitor, &form).await,
         _ => Err(Failure::BadForm),
     }
 }
 
-async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Response, Failure> {
+async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
+    let shop = &visitor.shop;
     let email = form.get("email").trim();
     let return_to = own_path(form.get("return_to"));
     let request = CodeRequest {
@@ -232,7 +222,7 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
     };
     let caller = challenge::with_answer(shop, visitor.caller(), form);
     let call = calls::code_request(&request).key(form.get("key"));
-    let sent = match shop.api.send(&caller, call).await {
+    let sent = match caller.send(call).await {
         Ok(sent) => sent,
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
@@ -249,7 +239,7 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
                 ("return_to", return_to),
                 ("key", form.get("key")),
             ];
-            return Ok(challenge::page(shop, visitor, &refusal, why, &fields));
+            return Ok(challenge::page(visitor, &refusal, why, &fields));
         }
         Err(refusal) => {
             let message = match refusal.code() {
@@ -257,7 +247,7 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
                 Some(Code::TOO_MANY_CODES) => problem_text(visitor.language, Code::TOO_MANY_CODES),
                 _ => return Err(refusal.into()),
             };
-            let page = address_page(shop, visitor, return_to, email, Some(message)).await;
+            let page = address_page(visitor, return_to, email, Some(message)).await;
             return Ok(refused(&refusal, page));
         }
     };
@@ -283,12 +273,7 @@ pub fn wrong_address(language: Language, email: &str) -> ProblemText {
     }
 }
 
-async fn sign_in(
-    shop: &Shop,
-    visitor: &Visitor,
-    pending: Pending,
-    code: &str,
-) -> Result<Response, Failure> {
+async fn sign_in(visitor: &Visitor, pending: Pending, code: &str) -> PageResult {
     // People copy the code with spaces.
     let digits: String = code
         .chars()
@@ -302,7 +287,7 @@ async fn sign_in(
         };
         calls::session_start(&request).key(&pending.key)
     };
-    let entered = start(shop, visitor, call, &pending.return_to);
+    let entered = start(visitor, call, &pending.return_to);
     let started = match entered.await {
         Ok(started) => started,
         Err(refusal) if refusal.is_any(&[Code::CODE_WRONG, Code::CODE_EXPIRED]) => {
@@ -315,12 +300,12 @@ async fn sign_in(
                     message.explanation = fill(a.tries_left, &[&left.to_string()]).into();
                 }
             }
-            let page = code_page(shop, visitor, pending, code, Some(message)).await;
+            let page = code_page(visitor, pending, code, Some(message)).await;
             return Ok(refused(&refusal, page));
         }
         Err(refusal) => return Err(refusal.into()),
     };
-    Ok(signed_in(shop, visitor, &started).await)
+    Ok(signed_in(visitor, &started).await)
 }
 
 /// A new session, and where its owner goes on.
@@ -333,7 +318,6 @@ struct Started<'a> {
 /// Starts a session for the page to which its owner returns. Whoever lacks the role for that gets a buyer's session, and the
 /// organizer's first page says so. `call` makes the request for a role.
 async fn start<'a>(
-    shop: &Shop,
     visitor: &Visitor,
     call: impl Fn(Option<String>) -> Call<StartedSession>,
     return_to: &'a str,
@@ -342,7 +326,7 @@ async fn start<'a>(
     let mut role = None;
     if area == Area::Organizer {
         let as_organizer = call(Some("organizer".to_owned()));
-        match shop.api.send(visitor.caller(), as_organizer).await {
+        match visitor.caller().send(as_organizer).await {
             Ok(session) => {
                 return Ok(Started {
                     session,
@@ -358,7 +342,7 @@ async fn start<'a>(
         }
     }
     Ok(Started {
-        session: shop.api.send(visitor.caller(), call(role)).await?,
+        session: visitor.caller().send(call(role)).await?,
         area: Area::Shop,
         return_to: match area {
             Area::Shop => return_to,
@@ -367,7 +351,7 @@ async fn start<'a>(
     })
 }
 
-async fn use_passkey(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Response, Failure> {
+async fn use_passkey(visitor: &Visitor, form: &Form) -> PageResult {
     let field = |name| form.get(name).to_owned();
     let call = |role| {
         calls::passkey_sign_in(&PasskeySignIn {
@@ -380,22 +364,23 @@ async fn use_passkey(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Resp
         })
     };
     let return_to = own_path(form.get("return_to"));
-    let started = start(shop, visitor, call, return_to);
-    Ok(signed_in(shop, visitor, &started.await?).await)
+    let started = start(visitor, call, return_to);
+    Ok(signed_in(visitor, &started.await?).await)
 }
 
-async fn signed_in(shop: &Shop, visitor: &Visitor, started: &Started<'_>) -> Response {
+async fn signed_in(visitor: &Visitor, started: &Started<'_>) -> Response {
+    let shop = &visitor.shop;
     let Started {
         session,
         area,
         return_to,
     } = started;
-    let mut response = match hand_over::after_sign_in(shop, visitor, session, return_to).await {
+    let mut response = match hand_over::after_sign_in(visitor, session, return_to).await {
         ControlFlow::Continue(response) => response,
         ControlFlow::Break(response) => return response,
     };
     let (cookies, now) = (shop.cookies(), shop.now());
-    let menu = session::menu(&shop.api, cookies, visitor.caller(), session, now).await;
+    let menu = session::menu(cookies, visitor.caller(), session, now).await;
     let headers = response.headers_mut();
     for cookie in session::begin(cookies, *area, session, now)
         .into_iter()
@@ -415,25 +400,22 @@ fn refused(refusal: &Refusal, page: Response) -> Response {
 }
 
 async fn address_page(
-    shop: &Shop,
     visitor: &Visitor,
     return_to: &str,
     email: &str,
     message: Option<ProblemText>,
 ) -> Response {
-    let options = shop
-        .api
-        .send(visitor.caller(), calls::passkey_sign_in_options());
+    let options = visitor.caller().send(calls::passkey_sign_in_options());
     let options = options.await.ok().map(|options| json!(options).to_string());
     let title = PageTexts::of(visitor.language).sign_in;
     let a = AccountTexts::of(visitor.language);
     let is_for_organizers = Area::of(return_to) == Area::Organizer;
     let known = match is_for_organizers && email.is_empty() && visitor.is_signed_in() {
-        true => shop.api.send(visitor.caller(), calls::me_show()).await.ok(),
+        true => visitor.caller().send(calls::me_show()).await.ok(),
         false => None,
     };
     html(&AddressPage {
-        frame: visitor.frame(shop, title).with_script("passkeys.js"),
+        frame: visitor.frame(title).with_script("passkeys.js"),
         a,
         why: match is_for_organizers {
             true => a.sign_in_organizer,
@@ -441,17 +423,16 @@ async fn address_page(
         },
         options,
         return_to,
-        chosen: ChosenBefore::read(shop, visitor, return_to).await,
+        chosen: ChosenBefore::read(visitor, return_to).await,
         email: known.as_ref().map_or(email, |person| &person.email),
-        key: shop.new_key(),
+        key: visitor.shop.new_key(),
         message,
-        providers: &shop.state.config.providers,
+        providers: &visitor.shop.state.config.providers,
         return_query: encode(return_to),
     })
 }
 
 async fn code_page(
-    shop: &Shop,
     visitor: &Visitor,
     pending: Pending,
     code: &str,
@@ -459,13 +440,13 @@ async fn code_page(
 ) -> Response {
     let a = AccountTexts::of(visitor.language);
     html(&CodePage {
-        frame: visitor.frame(shop, a.your_code),
+        frame: visitor.frame(a.your_code),
         a,
-        chosen: ChosenBefore::read(shop, visitor, &pending.return_to).await,
+        chosen: ChosenBefore::read(visitor, &pending.return_to).await,
         pending,
         code,
-        key: shop.new_key(),
+        key: visitor.shop.new_key(),
         message,
-        has_mailbox: shop.config.dev_mailbox,
+        has_mailbox: visitor.shop.config.dev_mailbox,
     })
 }

@@ -5,20 +5,15 @@ use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
 use api_types::standby::{StandbyEntryView, StandbyRequest, StandbyState, StandbyView};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 
-use super::Id;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Time, deadline, event_time};
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, private_html,
+    private_html_with, redirect,
+};
 use crate::texts::StandbyTexts;
 
 #[derive(Template)]
@@ -54,8 +49,8 @@ struct OfferView {
 }
 
 /// The waiting lists that the caller has joined.
-pub async fn entries(shop: &Shop, caller: &Caller) -> Result<Vec<StandbyEntryView>, Refusal> {
-    Ok(shop.api.send(caller, calls::standby_own()).await?.entries)
+pub async fn entries(caller: &Caller) -> Result<Vec<StandbyEntryView>, Refusal> {
+    Ok(caller.send(calls::standby_own()).await?.entries)
 }
 
 /// `2 tickets, side by side, Stalls`.
@@ -93,38 +88,29 @@ fn view(entry: &StandbyEntryView, shop: &Shop, language: Language) -> EntryView 
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let page = StandbyPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let page = StandbyPage::read(visitor, &id).await?;
     Ok(private_html(&page))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let page = format!("/e/{id}/standby");
     if form.get("action") == "leave" {
-        shop.api.send(caller, calls::standby_leave(&id)).await?;
+        caller.send(calls::standby_leave(&id)).await?;
         return Ok(redirect(&page));
     }
     let wish = StandbyRequest {
         count: form.get("count").parse().unwrap_or(0),
         together: form.get("together") == "1",
         accessible: form.get("accessible") == "1",
-        categories: form.all("category").map(str::to_owned).collect(),
+        categories: form.list("category"),
     };
-    let joined = shop.api.send(caller, calls::standby_join(&id, &wish));
+    let joined = caller.send(calls::standby_join(&id, &wish));
     let Err(refusal) = joined.await else {
         return Ok(redirect(&page));
     };
-    let mut page = StandbyPage::read(&shop, &visitor, &id).await?;
+    let mut page = StandbyPage::read(visitor, &id).await?;
     page.message = match refusal.code() {
         // The page says it already.
         Some(Code::STANDBY_OFFERED | Code::NOT_SOLD_OUT | Code::STANDBY_CLOSED) => page.message,
@@ -136,17 +122,17 @@ pub async fn act(
         _ => return Err(refusal.into()),
     };
     page.wish = wish;
-    Ok((StatusCode::CONFLICT, private_html(&page)).into_response())
+    Ok(private_html_with(StatusCode::CONFLICT, &page))
 }
 
 impl StandbyPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.caller();
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
-        let list = shop.api.send(caller, calls::standby_show(id)).await?;
+        let event = caller.send(calls::event_show(id)).await?;
+        let list = caller.send(calls::standby_show(id)).await?;
         let mut entry = None;
         if visitor.is_signed_in() {
-            let mut entries = entries(shop, caller).await?.into_iter();
+            let mut entries = entries(caller).await?.into_iter();
             entry = entries.find(|entry| entry.event_id == id);
         }
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
@@ -163,9 +149,9 @@ impl StandbyPage {
             accessible: false,
             categories: Vec::new(),
         };
-        let frame = visitor.frame(shop, s.title);
+        let frame = visitor.frame(s.title);
         Ok(Self {
-            frame: frame.of_event(shop, &event),
+            frame: frame.of_event(&visitor.shop, &event),
             s,
             closes: match &list.closes_at {
                 Some(at) => fill(s.closes, &[&deadline(language, at, zone)]),
@@ -177,7 +163,7 @@ impl StandbyPage {
                 _ => s.closed,
             },
             wish: wish.unwrap_or_else(ordinary),
-            entry: entry.map(|entry| view(&entry, shop, language)),
+            entry: entry.map(|entry| view(&entry, &visitor.shop, language)),
             when: event_time(language, event.about.starts_at.as_deref(), zone),
             event,
             list,

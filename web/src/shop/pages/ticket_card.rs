@@ -8,13 +8,11 @@ use api_types::tickets::{TicketState, TicketView};
 use super::changing_codes::digits;
 use super::pass_on::offered_to;
 use super::ticket_past;
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::letter_of;
 use crate::shop::format::{deadline, event_time};
 use crate::shop::own_path::encode;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{Caller, Failure, Language, Refusal, Visitor};
 use crate::texts::{
     ChangingTexts, NoCodeTexts, PageTexts, PastTexts, ResellTexts, TicketStateTexts,
 };
@@ -80,7 +78,6 @@ impl Stub {
 
 impl TicketCard {
     pub async fn load(
-        shop: &Shop,
         visitor: &Visitor,
         event: &EventView,
         ticket: TicketView,
@@ -95,7 +92,7 @@ impl TicketCard {
         let no_code = match (ticket.state(), &ticket.delivered_at) {
             (TicketState::PassedOn, _) => t.passed_on.to_owned(),
             (TicketState::Void, _) => {
-                let (name, sentence) = what_became(shop, visitor, &ticket).await?;
+                let (name, sentence) = what_became(visitor, &ticket).await?;
                 state = name;
                 sentence.to_owned()
             }
@@ -104,7 +101,7 @@ impl TicketCard {
             _ => String::new(),
         };
         Ok(Self {
-            code: code(shop, visitor.person()?, &ticket).await?,
+            code: code(visitor.person()?, &ticket).await?,
             no_code,
             state,
             tone,
@@ -120,7 +117,11 @@ impl TicketCard {
             position,
             is_later: ticket.delivered_at.is_some(),
             short_code: match &ticket.changing_code {
-                Some(changing) => format!("{}-{}", ticket.short_code, digits(changing, shop.now())),
+                Some(changing) => format!(
+                    "{}-{}",
+                    ticket.short_code,
+                    digits(changing, visitor.shop.now())
+                ),
                 None => ticket.short_code.clone(),
             },
             changing: ticket
@@ -159,13 +160,12 @@ fn state(
 
 /// Why a ticket is void, as a state and as a sentence. The history follows a moment after the ticket.
 async fn what_became(
-    shop: &Shop,
     visitor: &Visitor,
     ticket: &TicketView,
 ) -> Result<(&'static str, &'static str), Failure> {
     let s = TicketStateTexts::of(visitor.language);
     let t = NoCodeTexts::of(visitor.language);
-    let last = ticket_past::last_kind(shop, visitor.person()?, &ticket.ticket_id).await?;
+    let last = ticket_past::last_kind(visitor.person()?, &ticket.ticket_id).await?;
     Ok(match last.as_deref() {
         Some("resold") => (s.resold, t.resold),
         Some("returned") => (s.returned, t.returned),
@@ -178,13 +178,10 @@ pub fn is_own(ticket: &TicketView) -> bool {
     matches!(ticket.state(), TicketState::Valid | TicketState::Used)
 }
 
-async fn code(shop: &Shop, caller: &Caller, ticket: &TicketView) -> Result<String, Refusal> {
+async fn code(caller: &Caller, ticket: &TicketView) -> Result<String, Refusal> {
     if !is_own(ticket) || ticket.printed || ticket.delivered_at.is_some() {
         return Ok(String::new());
     }
-    let svg = shop
-        .api
-        .send(caller, calls::ticket_qr(&ticket.ticket_id))
-        .await?;
+    let svg = caller.send(calls::ticket_qr(&ticket.ticket_id)).await?;
     Ok(String::from_utf8_lossy(&svg).into_owned())
 }

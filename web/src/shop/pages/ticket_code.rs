@@ -4,16 +4,11 @@
 use api_types::client::calls;
 use api_types::events::SaleState;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Path, State};
-use axum::response::Response;
+use axum::extract::Path;
 use catalogue::text;
 
-use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, PageResult, Visitor, private_html};
 use crate::texts::PageTexts;
 
 #[derive(Template)]
@@ -24,32 +19,31 @@ struct TicketCodePage {
     is_cancelled: bool,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Path(code): Path<String>,
-) -> Result<Response, Failure> {
-    page(&shop, &visitor, &code).await
+pub async fn show(visitor: &Visitor, Path(code): Path<String>) -> PageResult {
+    page(visitor, &code).await
 }
 
 /// The same for a code that changes, with its digits behind it.
 pub async fn show_changing(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Path((code, _)): Path<(String, String)>,
-) -> Result<Response, Failure> {
-    page(&shop, &visitor, &code).await
+) -> PageResult {
+    page(visitor, &code).await
 }
 
-async fn page(shop: &Shop, visitor: &Visitor, code: &str) -> Result<Response, Failure> {
-    let event = shop.state.event_of_code(code).ok_or(Failure::NotFound)?;
-    let event = shop
-        .api
-        .send(visitor.caller(), calls::event_show(&text::id(event.0)))
+async fn page(visitor: &Visitor, code: &str) -> PageResult {
+    let event = visitor
+        .shop
+        .state
+        .event_of_code(code)
+        .ok_or(Failure::NotFound)?;
+    let event = visitor
+        .caller()
+        .send(calls::event_show(&text::id(event.0)))
         .await?;
     let t = PageTexts::of(visitor.language);
     Ok(private_html(&TicketCodePage {
-        frame: visitor.frame(shop, t.a_ticket),
+        frame: visitor.frame(t.a_ticket),
         event: EventFacts::of(visitor.language, &event),
         is_cancelled: event.sale() == SaleState::Cancelled,
     }))

@@ -7,10 +7,7 @@ use catalogue::text;
 use ledger::TicketId;
 use locale::format::{LocalTime, fill};
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Caller, Failure, Language, Refusal, Visitor};
 use crate::texts::PastTexts;
 
 pub struct TicketPast {
@@ -26,19 +23,14 @@ pub struct PastLine {
 }
 
 /// What happened to a ticket last, as the API names it; `None` while that is not known.
-pub async fn last_kind(
-    shop: &Shop,
-    caller: &Caller,
-    ticket: &str,
-) -> Result<Option<String>, Refusal> {
-    let history = shop.api.send(caller, calls::ticket_history(ticket)).await?;
+pub async fn last_kind(caller: &Caller, ticket: &str) -> Result<Option<String>, Refusal> {
+    let history = caller.send(calls::ticket_history(ticket)).await?;
     Ok(history.history.last().map(|entry| entry.kind.to_string()))
 }
 
 impl TicketPast {
     /// `None` if no ticket is chosen, or not one of these.
     pub async fn of_chosen(
-        shop: &Shop,
         visitor: &Visitor,
         event: &EventView,
         tickets: &[TicketView],
@@ -52,20 +44,18 @@ impl TicketPast {
             return Ok(None);
         };
         let place = (visitor.language, event.about.time_zone.as_deref());
-        let past = Self::read(shop, visitor.person()?, ticket, place).await?;
+        let past = Self::read(visitor.person()?, ticket, place).await?;
         Ok(Some(past))
     }
 
     /// Times are those of the clock at the place of the event.
     pub async fn read(
-        shop: &Shop,
         caller: &Caller,
         ticket: TicketId,
         (language, zone): (Language, Option<&str>),
     ) -> Result<Self, Refusal> {
-        let history = shop
-            .api
-            .send(caller, calls::ticket_history(&text::id(ticket.0)))
+        let history = caller
+            .send(calls::ticket_history(&text::id(ticket.0)))
             .await?;
         Ok(Self::of(&history, language, zone.unwrap_or_default()))
     }

@@ -7,7 +7,6 @@ use api_types::events::EventView;
 use api_types::orders::OrderView;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
-use axum::response::Response;
 use catalogue::text;
 use ledger::TicketId;
 use services::mails::order_name;
@@ -18,13 +17,10 @@ use super::offers::own_profile;
 use super::pass_on::held_tickets;
 use super::ticket_card::{TicketCard, is_own};
 use super::ticket_past::TicketPast;
-use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::deadline;
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::texts::fill;
+use crate::shop::{Failure, Frame, Language, PageResult, Shop, Visitor, private_html};
 use crate::texts::{
     HolderTexts, NoCodeTexts, PageTexts, PassOnTexts, ReceiptTexts, ResellTexts, ReturnTexts,
     TicketStateTexts,
@@ -86,20 +82,18 @@ pub struct Showing {
 
 /// The page of a paid order.
 pub async fn of_order(
-    shop: &Shop,
     visitor: &Visitor,
     order: &OrderView,
     event: &EventView,
     showing: Showing,
-) -> Result<Response, Failure> {
+) -> PageResult {
     let caller = visitor.person()?;
     let mut tickets: Vec<TicketView> = Vec::new();
     for id in order.ticket_ids.iter().chain(&order.returned_ticket_ids) {
-        tickets.push(shop.api.send(caller, calls::ticket_show(id)).await?);
+        tickets.push(caller.send(calls::ticket_show(id)).await?);
     }
     tickets.sort_by(|a, b| a.seat_order().cmp(&b.seat_order()));
-    let mut page =
-        TicketsPage::load(shop, visitor, &order.order_id, event, tickets, showing).await?;
+    let mut page = TicketsPage::load(visitor, &order.order_id, event, tickets, showing).await?;
     page.note = charged(visitor.language, order);
     page.is_undeliverable = order.is_mail_undeliverable();
     if order.price.amount > 0 {
@@ -117,20 +111,12 @@ fn charged(language: Language, order: &OrderView) -> String {
 }
 
 /// Tickets that somebody else has bought and passed on to the visitor.
-pub async fn received(
-    shop: &Shop,
-    visitor: &Visitor,
-    order: &str,
-    showing: Showing,
-) -> Result<Response, Failure> {
+pub async fn received(visitor: &Visitor, order: &str, showing: Showing) -> PageResult {
     let caller = visitor.person()?;
-    let tickets = held_tickets(shop, caller, order).await?;
+    let tickets = held_tickets(caller, order).await?;
     let first = tickets.first().ok_or(Failure::NotFound)?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&first.event_id))
-        .await?;
-    let mut page = TicketsPage::load(shop, visitor, order, &event, tickets, showing).await?;
+    let event = caller.send(calls::event_show(&first.event_id)).await?;
+    let mut page = TicketsPage::load(visitor, order, &event, tickets, showing).await?;
     if event
         .about
         .questions
@@ -159,13 +145,13 @@ pub async fn received(
 impl TicketsPage {
     /// The page without the parts that only the order's buyer sees.
     async fn load(
-        shop: &Shop,
         visitor: &Visitor,
         order: &str,
         event: &EventView,
         tickets: Vec<TicketView>,
         showing: Showing,
     ) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let (t, no_code) = (PageTexts::of(language), NoCodeTexts::of(language));
         let s = TicketStateTexts::of(language);
@@ -174,13 +160,13 @@ impl TicketsPage {
         let ways = ways(language, order, event, &tickets);
         let later = tickets.iter().find_map(|it| it.delivered_at.as_deref());
         let later = later.map(|at| fill(no_code.later_more, &[&deadline(language, at, zone)]));
-        let past = TicketPast::of_chosen(shop, visitor, event, &tickets, showing.past).await?;
+        let past = TicketPast::of_chosen(visitor, event, &tickets, showing.past).await?;
         let mut keep = Keep::default();
         let own = tickets.iter().filter(|ticket| is_own(ticket));
         keep.add(language, event, order, own.map(|it| &*it.short_code));
-        let mut names = names(shop, visitor, order).await?;
+        let mut names = names(visitor, order).await?;
         let (count, mut cards) = (tickets.len().to_string(), Vec::new());
-        let own_name = own_profile(shop, visitor.person()?)
+        let own_name = own_profile(visitor.person()?)
             .await?
             .and_then(|own| own.name);
         // Tickets keep their numbers when those that are gone move to the end.
@@ -190,7 +176,7 @@ impl TicketsPage {
             let position = fill(t.position, &[&number.to_string(), &count]);
             let name = names.remove(&ticket.ticket_id).or_else(|| own_name.clone());
             let name = name.filter(|_| is_own(&ticket));
-            cards.push(TicketCard::load(shop, visitor, event, ticket, position, name).await?);
+            cards.push(TicketCard::load(visitor, event, ticket, position, name).await?);
         }
         let code_count = cards.iter().filter(|card| !card.code.is_empty()).count();
         let has_files = code_count > 0;
@@ -206,7 +192,7 @@ impl TicketsPage {
             true => t.you_have_seats,
             false => no_code.none_left,
         };
-        let frame = visitor.frame(shop, title).of_event(shop, event);
+        let frame = visitor.frame(title).of_event(shop, event);
         let frame = refreshed(frame.with_script("kept.js"), event);
         Ok(Self {
             frame: if showing.is_kept { frame.kept() } else { frame },
@@ -244,13 +230,9 @@ pub fn asks_for_names(event: &EventView) -> bool {
 }
 
 /// The attendees' names by ticket id. The box office can give them even if the event asks for none.
-async fn names(
-    shop: &Shop,
-    visitor: &Visitor,
-    order: &str,
-) -> Result<BTreeMap<String, String>, Failure> {
+async fn names(visitor: &Visitor, order: &str) -> Result<BTreeMap<String, String>, Failure> {
     let call = calls::order_answers(order);
-    let tickets = shop.api.send(visitor.person()?, call).await?.tickets;
+    let tickets = visitor.person()?.send(call).await?.tickets;
     let names = tickets
         .into_iter()
         .filter_map(|it| it.ticket_id.zip(it.name));

@@ -5,11 +5,9 @@ use api_types::orders::{OrderState, OrderView};
 
 use super::LONGEST_PAGE;
 use super::order::held_until;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::Time;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Refusal, Visitor};
 
 /// Bounds the API calls of one page.
 const ORDERS_MAX: usize = 3;
@@ -21,19 +19,17 @@ pub struct Unpaid {
 }
 
 /// The reservations other than `current`. A failure is only logged, because a reminder must not prevent a payment.
-pub async fn others(shop: &Shop, visitor: &Visitor, current: &OrderView) -> Vec<Unpaid> {
-    load(shop, visitor, current)
-        .await
-        .unwrap_or_else(|refusal| {
-            tracing::info!(error = %refusal.error, "other unpaid reservations could not be read");
-            Vec::new()
-        })
+pub async fn others(visitor: &Visitor, current: &OrderView) -> Vec<Unpaid> {
+    load(visitor, current).await.unwrap_or_else(|refusal| {
+        tracing::info!(error = %refusal.error, "other unpaid reservations could not be read");
+        Vec::new()
+    })
 }
 
-async fn load(shop: &Shop, visitor: &Visitor, current: &OrderView) -> Result<Vec<Unpaid>, Refusal> {
-    let (api, caller) = (&shop.api, visitor.caller());
-    let mut listed = api
-        .send(caller, calls::orders_list().query(&LONGEST_PAGE))
+async fn load(visitor: &Visitor, current: &OrderView) -> Result<Vec<Unpaid>, Refusal> {
+    let caller = visitor.caller();
+    let mut listed = caller
+        .send(calls::orders_list().query(&LONGEST_PAGE))
         .await?
         .orders;
     listed
@@ -42,16 +38,14 @@ async fn load(shop: &Shop, visitor: &Visitor, current: &OrderView) -> Result<Vec
     let mut unpaid = Vec::new();
     for summary in listed {
         // The list can lag behind the order.
-        let order = api
-            .send(caller, calls::order_show(&summary.order_id))
-            .await?;
+        let order = caller.send(calls::order_show(&summary.order_id)).await?;
         let until = held_until(&order);
-        if order.state() == OrderState::Pending && until > shop.now() {
-            let event = api.send(caller, calls::event_show(&order.event_id)).await?;
+        if order.state() == OrderState::Pending && until > visitor.shop.now() {
+            let event = caller.send(calls::event_show(&order.event_id)).await?;
             unpaid.push(Unpaid {
                 order_id: summary.order_id,
                 event: EventFacts::of(visitor.language, &event),
-                until: Time::of_hold(visitor.language, until, shop.now()),
+                until: Time::of_hold(visitor.language, until, visitor.shop.now()),
             });
         }
     }

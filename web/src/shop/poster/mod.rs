@@ -45,7 +45,7 @@ pub async fn poster(
     };
     let (kind, picture) = match format {
         "svg" => ("image/svg+xml", svg::draw(&Poster::new(id, SIZE)).into()),
-        "png" => match pixels_of(&shop, &Caller::of(&request), id).await {
+        "png" => match pixels_of(&shop, &Caller::new(&shop.api, &request), id).await {
             Ok(pixels) => ("image/png", pixels),
             Err(refusal) => return refused(&refusal),
         },
@@ -62,7 +62,7 @@ pub async fn poster(
 /// The pixels take some milliseconds, so they are drawn for events only, and within the API's limits for reading one.
 async fn pixels_of(shop: &Shop, caller: &Caller, id: u128) -> Result<bytes::Bytes, Refusal> {
     let call = calls::event_show(&text::id(id));
-    shop.api.send(caller, call.unparsed()).await?;
+    caller.send(call.unparsed()).await?;
     shop.posters
         .get(id, async || {
             let drawn = blocking::run(move || pixels::draw(id)).await;

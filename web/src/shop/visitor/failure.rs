@@ -10,11 +10,10 @@ use http::{HeaderValue, StatusCode, header};
 
 use super::session::Area;
 use super::{Form, PendingForm, Visitor, session};
-use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::{Frame, Refresh};
 use crate::shop::own_path::encode;
-use crate::shop::render::{html, private_html, redirect};
+use crate::shop::render::{html, redirect};
 use crate::shop::texts::{PageProblem, ProblemText, problem_text};
 use crate::texts::AccountTexts;
 
@@ -76,13 +75,13 @@ struct SignedOutPage<'a> {
 }
 
 impl Failure {
-    pub(super) fn render(self, shop: &Shop, visitor: &Visitor, form: &Form) -> Response {
+    pub(super) fn render(self, visitor: &Visitor, form: &Form) -> Response {
         let explained =
             |refusal: Refusal| (problem_text(visitor.language, refusal.code()), refusal);
         let (text, refusal) = match self {
             Self::SignIn { back } => {
                 let back = back.unwrap_or_else(|| visitor.path.clone());
-                return sign_in(shop, visitor, form, &back);
+                return sign_in(visitor, form, &back);
             }
             Self::Refused(refusal) => explained(refusal),
             Self::Page(status, problem) => {
@@ -101,7 +100,7 @@ impl Failure {
         let is_temporary = refusal.is_temporary();
         let retry_after_s = refusal.retry_after.unwrap_or(2).clamp(1, 60);
         let again = Some(form).filter(|form| is_temporary && !form.0.is_empty());
-        let mut frame = visitor.frame(shop, text.title);
+        let mut frame = visitor.frame(text.title);
         if again.is_some() {
             frame = frame.with_script("page.js");
         } else if is_temporary {
@@ -129,23 +128,23 @@ impl Failure {
 
 /// Leads to the sign-in page and back to the page that was asked for, or sends its form again. A session that the API no
 /// longer accepts ends.
-fn sign_in(shop: &Shop, visitor: &Visitor, form: &Form, back: &str) -> Response {
-    let (path, kept) = PendingForm::keep(shop.cookies(), &visitor.path, form, back);
+fn sign_in(visitor: &Visitor, form: &Form, back: &str) -> Response {
+    let (path, kept) = PendingForm::keep(visitor.shop.cookies(), &visitor.path, form, back);
     if visitor.area == Area::Organizer && kept.is_none() && !form.0.is_empty() {
         let a = AccountTexts::of(visitor.language);
         let page = SignedOutPage {
-            frame: visitor.frame(shop, a.signed_out),
+            frame: visitor.frame(a.signed_out),
             a,
             form,
         };
-        return (StatusCode::UNAUTHORIZED, private_html(&page)).into_response();
+        return private_html_with(StatusCode::UNAUTHORIZED, &page);
     }
     let mut response = redirect(&format!("/signin?return_to={}", encode(&path)));
     response
         .headers_mut()
         .extend(kept.map(|cookie| (header::SET_COOKIE, cookie)));
     if visitor.is_signed_in() {
-        for cookie in session::end(shop.cookies(), visitor.area) {
+        for cookie in session::end(visitor.shop.cookies(), visitor.area) {
             response.headers_mut().append(header::SET_COOKIE, cookie);
         }
     }

@@ -1,9 +1,13 @@
 //! The fields of a submitted form.
 
+use std::str::FromStr;
+
 use api::bodies::BodyRule;
 use api::extract;
 use axum::extract::Request;
 use http::{HeaderMap, HeaderValue, header};
+
+use super::Failure;
 
 /// An organizer's form has two texts of 10,000 letters, of which each takes up to 12 bytes.
 pub(super) const USUAL: BodyRule = BodyRule {
@@ -43,6 +47,19 @@ impl Form {
         let mut fields = self.0.iter();
         let found = fields.find(|(found, _)| found == name);
         found.map_or("", |(_, value)| value)
+    }
+
+    /// The first value of a field that the page itself has filled, such as a revision.
+    ///
+    /// # Errors
+    /// [`Failure::BadForm`] if it is missing or malformed.
+    pub fn parse<T: FromStr>(&self, name: &str) -> Result<T, Failure> {
+        self.get(name).parse().map_err(|_| Failure::BadForm)
+    }
+
+    /// Copies of all values of a field.
+    pub fn list(&self, name: &str) -> Vec<String> {
+        self.all(name).map(str::to_owned).collect()
     }
 
     pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {

@@ -1,6 +1,6 @@
 //! The share of a form in the node's budget for request bodies. It lasts until the page is sent, because a page can repeat its form.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
 use axum::body::{Body, HttpBody};
 use axum::response::Response;
@@ -9,9 +9,8 @@ use http_body_util::BodyExt;
 use services::input::BODY_BYTES_MAX;
 use services::shares::Permit;
 
-/// Clones share their permits.
-#[derive(Clone, Default)]
-pub(super) struct FormMemory(Arc<Mutex<Vec<Permit>>>);
+#[derive(Default)]
+pub(super) struct FormMemory(Mutex<Vec<Permit>>);
 
 struct CountedPage {
     page: Bytes,

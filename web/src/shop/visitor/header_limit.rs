@@ -8,7 +8,6 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
 
 use super::Visitor;
-use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
 use crate::texts::PageTexts;
@@ -24,7 +23,7 @@ struct ForwardPage<'a> {
 }
 
 /// Returns a response whose headers fit, with the same effect in a browser.
-pub(super) fn enforce(shop: &Shop, visitor: &Visitor, mut response: Response) -> Response {
+pub(super) fn enforce(visitor: &Visitor, mut response: Response) -> Response {
     if bytes(response.headers()) <= BYTES_MAX {
         return response;
     }
@@ -32,7 +31,7 @@ pub(super) fn enforce(shop: &Shop, visitor: &Visitor, mut response: Response) ->
         let mut headers = std::mem::take(response.headers_mut());
         headers.remove(header::CONTENT_LENGTH);
         response = private_html(&ForwardPage {
-            frame: visitor.frame(shop, PageTexts::of(visitor.language).continue_),
+            frame: visitor.frame(PageTexts::of(visitor.language).continue_),
             target: &String::from_utf8_lossy(target.as_bytes()),
         });
         headers.extend(std::mem::take(response.headers_mut()));

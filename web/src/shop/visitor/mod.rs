@@ -15,6 +15,7 @@ mod same_origin;
 pub mod session;
 
 use std::panic::AssertUnwindSafe;
+use std::sync::Arc;
 
 use api::bodies::BodyRule;
 use api_types::problem::Problem;
@@ -23,7 +24,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use futures::FutureExt;
-use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
 use services::accounts::codes::stays_at_shop;
 use services::auth::{self, ChosenHouse, Task};
@@ -68,9 +69,9 @@ fn content_security_policy(provider: Option<ProviderOrigins>, data: Option<DataO
 pub const HOUSE_HEADER: &str = "usher-house";
 const HSTS: &str = "max-age=31536000";
 
-/// The sender of a request for a page.
-#[derive(Clone)]
+/// The sender of a request for a page, and the first parameter of its handler.
 pub struct Visitor {
+    pub shop: Shop,
     pub language: Language,
     /// Path and query of the request. A page's form is sent to the page's own path.
     pub path: String,
@@ -85,6 +86,11 @@ pub struct Visitor {
 }
 
 impl Visitor {
+    /// The visitor that the middleware has added to a request.
+    pub fn of(extensions: &Extensions) -> Result<Arc<Self>, Failure> {
+        extensions.get().cloned().ok_or(Failure::Internal)
+    }
+
     /// For requests that need no sign-in.
     pub fn caller(&self) -> &Caller {
         &self.caller
@@ -125,11 +131,11 @@ impl Visitor {
     /// the rule's right needs one.
     pub async fn admit_file(
         &self,
-        shop: &Shop,
         request: &mut Request,
         rule: BodyRule,
         event_id: &str,
     ) -> Result<(), Failure> {
+        let shop = &self.shop;
         let token = self.person()?.token.as_deref().unwrap_or_default();
         let sender = (verified(shop, token).map_err(failure)?, self.house);
         let admitted = shop.http.admit_body(request, rule, Some(sender), event_id);
@@ -138,15 +144,16 @@ impl Visitor {
     }
 
     /// The sender of a form of the back office, if their token is valid. A front cannot tell, and takes only short forms of it.
-    fn staff(&self, shop: &Shop) -> Option<auth::Caller> {
-        if self.area != Area::Organizer || shop.is_front {
+    fn staff(&self) -> Option<auth::Caller> {
+        if self.area != Area::Organizer || self.shop.is_front {
             return None;
         }
-        verified(shop, self.caller.token.as_deref()?).ok()
+        verified(&self.shop, self.caller.token.as_deref()?).ok()
     }
 
     /// What the layout of a page with this title needs.
-    pub fn frame(&self, shop: &Shop, title: impl Into<String>) -> Frame {
+    pub fn frame(&self, title: impl Into<String>) -> Frame {
+        let shop = &self.shop;
         let frame = Frame {
             is_archived: false,
             navigation: None,
@@ -172,14 +179,15 @@ impl Visitor {
             refresh: None,
             script: None,
         };
-        match self.workspace(shop, frame.path_without_query()) {
+        match self.workspace(frame.path_without_query()) {
             Some(workspace) => frame.in_back_office(shop, workspace),
             None => frame,
         }
     }
 
     /// `None` outside the back office, and on a front, which shows only its error pages and has no replica.
-    fn workspace(&self, shop: &Shop, path: &str) -> Option<Workspace> {
+    fn workspace(&self, path: &str) -> Option<Workspace> {
+        let shop = &self.shop;
         if self.area != Area::Organizer || shop.is_front {
             return None;
         }
@@ -202,7 +210,7 @@ fn failure(problem: Problem) -> Failure {
 
 /// The middleware. Handlers find a [`Visitor`], and after a POST a [`Form`], in the request's extensions.
 pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> Response {
-    let mut caller = Caller::of(&request);
+    let mut caller = Caller::new(&shop.api, &request);
     let cookies = shop.cookies();
     // It can be too long to return to after signing in, for example with the ticket ids of a class.
     let path = request.uri().path_and_query().map(|path| path.as_str());
@@ -213,8 +221,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     let area = Area::of(&path);
     let headers = request.headers();
     let language = language::in_region(&shop, language::read(cookies, headers, area), headers);
-    let (session, set_cookies) =
-        session::read(&shop.api, cookies, &caller, headers, shop.now(), area).await;
+    let (session, set_cookies) = session::read(cookies, &caller, headers, shop.now(), area).await;
     let house = session::house(cookies, headers, area);
     if let Some(house) = house {
         caller = caller.with_header(HOUSE_HEADER, house);
@@ -227,7 +234,8 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         Session::SignedOut => Ok(false),
         Session::Unavailable(refusal) => Err(Failure::Refused(refusal)),
     };
-    let visitor = Visitor {
+    let visitor = Arc::new(Visitor {
+        shop,
         language,
         path,
         area,
@@ -236,9 +244,9 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         caller,
         session,
         memory: FormMemory::default(),
-    };
+    });
     let form = match *request.method() {
-        Method::POST => Box::pin(read_form(&shop, &visitor, &mut request)).await,
+        Method::POST => Box::pin(read_form(&visitor, &mut request)).await,
         _ => Ok(Form::default()),
     };
     let (mut response, form) = match form {
@@ -255,7 +263,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         Err(failure) => (failure.into_response(), Form::default()),
     };
     if let Some(failure) = response.extensions_mut().remove::<Failure>() {
-        response = failure.render(&shop, &visitor, &form);
+        response = failure.render(&visitor, &form);
     }
     let provider = response.extensions_mut().remove::<ProviderOrigins>();
     let data = response.extensions_mut().remove::<DataOrigins>();
@@ -265,12 +273,13 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         header::CONTENT_SECURITY_POLICY,
         policy.expect("origins are ASCII"),
     );
-    complete(headers, &shop, set_cookies);
-    let response = header_limit::enforce(&shop, &visitor, response);
+    complete(headers, &visitor.shop, set_cookies);
+    let response = header_limit::enforce(&visitor, response);
     visitor.memory.until_sent(response).await
 }
 
-async fn read_form(shop: &Shop, visitor: &Visitor, request: &mut Request) -> Result<Form, Failure> {
+async fn read_form(visitor: &Visitor, request: &mut Request) -> Result<Form, Failure> {
+    let shop = &visitor.shop;
     let public_url = shop.config.public_url.as_deref();
     if !same_origin::is_same_origin(request.headers(), public_url) {
         return Err(Failure::Page(
@@ -282,7 +291,7 @@ async fn read_form(shop: &Shop, visitor: &Visitor, request: &mut Request) -> Res
     if form::has_file(request.headers()) {
         return Ok(Form::default());
     }
-    let staff = visitor.staff(shop);
+    let staff = visitor.staff();
     let may_change = staff.is_some_and(|caller| {
         let rights = shop.state.rights(&caller);
         let mut tasks = Task::ALL.into_iter();

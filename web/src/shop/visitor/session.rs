@@ -19,7 +19,7 @@ use people::StaffRole;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use crate::shop::api_client::{ApiClient, Caller, Refusal};
+use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::cookies::Cookies;
 
 /// Shows the organizer's pages in the menu. It grants nothing.
@@ -89,7 +89,6 @@ pub enum Session {
 /// Reads the session of a request, and renews it if its access token is about to expire. Also returns the cookies that
 /// the response has to set.
 pub async fn read(
-    api: &ApiClient,
     cookies: Cookies,
     caller: &Caller,
     headers: &HeaderMap,
@@ -108,7 +107,7 @@ pub async fn read(
         renewal_token: renewal.to_owned(),
     };
     // Repeating a renewal returns another token and changes nothing, so it needs no key.
-    match api.send(caller, calls::session_renew(&request)).await {
+    match caller.send(calls::session_renew(&request)).await {
         Ok(StartedSession {
             token, expires_at, ..
         }) => {
@@ -167,7 +166,6 @@ pub fn has_menu(cookies: Cookies, headers: &HeaderMap) -> bool {
 
 /// The cookie that adds the organizer's pages to the menu, if the person has that role.
 pub async fn menu(
-    api: &ApiClient,
     cookies: Cookies,
     caller: &Caller,
     session: &StartedSession,
@@ -175,7 +173,7 @@ pub async fn menu(
 ) -> Option<HeaderValue> {
     let caller = caller.with_token(&session.token);
     // Without an answer, the account's page still leads there.
-    let person = api.send(&caller, calls::me_show()).await.ok()?;
+    let person = caller.send(calls::me_show()).await.ok()?;
     let lifetime = seconds_until(&session.session_until, now);
     let is_organizer = person.is_organizer();
     is_organizer.then(|| cookies.write(MENU, "organizer", lifetime))?

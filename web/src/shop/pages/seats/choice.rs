@@ -18,8 +18,7 @@ use crate::shop::format::event_time;
 use crate::shop::own_path::encode;
 use crate::shop::places::{joined, names};
 use crate::shop::texts::fill;
-use crate::shop::visitor::{Form, Visitor};
-use crate::shop::{Shop, places};
+use crate::shop::{Form, Shop, Visitor, places};
 use crate::texts::PageTexts;
 
 /// Signing in accepts addresses of 1,000 bytes, in which this one is encoded once more.
@@ -85,7 +84,7 @@ impl Choice {
         });
         Self {
             wish: Wish::of(form),
-            seats: form.all("seat").map(str::to_owned).collect(),
+            seats: form.list("seat"),
             standing: places.collect(),
         }
     }
@@ -164,7 +163,7 @@ pub struct ChosenBefore {
 
 impl ChosenBefore {
     /// Reads the choice from the address to which signing in leads; `None` if it leads elsewhere.
-    pub async fn read(shop: &Shop, visitor: &Visitor, return_to: &str) -> Option<Self> {
+    pub async fn read(visitor: &Visitor, return_to: &str) -> Option<Self> {
         #[derive(Deserialize)]
         struct Resume {
             to: String,
@@ -183,20 +182,18 @@ impl ChosenBefore {
         let id = text::id(text::parse_id(id)?);
         let Query(query) = Query::<SeatsQuery>::try_from_uri(&address).ok()?;
         // Signing in does not depend on it.
-        let event = shop
-            .api
-            .send(visitor.caller(), calls::event_show(&id))
-            .await
-            .ok()?;
+        let event = visitor.caller().send(calls::event_show(&id)).await.ok()?;
         Some(Self {
             when: event_time(
                 visitor.language,
                 event.about.starts_at.as_deref(),
                 event.about.time_zone.as_deref(),
             ),
-            seats: query
-                .choice(None)
-                .description(shop, &event, PageTexts::of(visitor.language)),
+            seats: query.choice(None).description(
+                &visitor.shop,
+                &event,
+                PageTexts::of(visitor.language),
+            ),
             event: event.name,
         })
     }

@@ -11,12 +11,11 @@ use api_types::halls::PlaceView;
 use charts::{Feature, Hall, Places, Section};
 
 use super::choice::Choice;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{letter, letter_of};
 use crate::shop::format::{number, ticket_price};
 use crate::shop::own_path::encode;
-use crate::shop::texts::{Language, fill};
-use crate::shop::{Shop, places};
+use crate::shop::texts::fill;
+use crate::shop::{Caller, Language, Refusal, Shop, places};
 use crate::texts::PageTexts;
 
 /// Events with at most this many free seats are listed completely.
@@ -84,7 +83,6 @@ fn lists_everything(event: &EventView) -> bool {
 
 /// The seat map of the sections whose seats the page lists; empty if it lists none.
 pub async fn seat_map(
-    shop: &Shop,
     caller: &Caller,
     event: &EventView,
     opened: Option<&str>,
@@ -98,7 +96,7 @@ pub async fn seat_map(
         query.section = Some(opened.name.clone());
     }
     let call = calls::seats(&event.event_id).query(&query);
-    shop.api.send(caller, call.answered_with()).await
+    caller.send(call.answered_with()).await
 }
 
 /// What the list shows.

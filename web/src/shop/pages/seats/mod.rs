@@ -17,8 +17,6 @@ use api_types::orders::{OrderState, OrderView, TicketTypesRequest};
 use api_types::problem::Code;
 use api_types::queue::QueueState;
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
-use axum::Extension;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderMap, StatusCode};
@@ -30,49 +28,39 @@ use self::choice::{Choice, SeatsQuery};
 use self::page::About;
 pub use self::page::{MapFrame, legend};
 pub use self::wish::Wish;
+use super::LONGEST_PAGE;
 use super::code::Offer;
 use super::current_order::{self, CurrentOrder};
 use super::queue::cookie_name;
-use super::{Id, LONGEST_PAGE, Params};
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
-use crate::shop::render::redirect;
 use crate::shop::texts::{ProblemText, fill, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect};
 use crate::texts::{CodeTexts, PageTexts};
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<SeatsQuery>,
     headers: HeaderMap,
-) -> Result<Response, Failure> {
-    let request = SeatsRequest::new(&shop, &visitor, &id, &headers);
+) -> PageResult {
+    let request = SeatsRequest::new(visitor, &id, &headers);
     let about = About {
         section: query.section.clone(),
         ..About::default()
     };
-    let earlier = CurrentOrder::read(&shop, &headers, &id).and_then(|known| known.wish);
+    let earlier = CurrentOrder::read(&visitor.shop, &headers, &id).and_then(|known| known.wish);
     request.page(query.choice(earlier), about).await
 }
 
 /// Shows the seats to a visitor who had to sign in before the reservation.
-pub async fn back(Id(id): Id) -> Response {
-    redirect(&format!("/e/{id}/seats"))
+pub async fn back(_: &Visitor, Id(id): Id) -> PageResult {
+    Ok(redirect(&format!("/e/{id}/seats")))
 }
 
 /// Reserves the seats that the visitor has chosen, or the best that fit, and continues with the order.
-pub async fn reserve(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
-    let request = SeatsRequest::new(&shop, &visitor, &id, &headers);
+pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) -> PageResult {
+    let request = SeatsRequest::new(visitor, &id, &headers);
     let choice = Choice::of(&form);
     let caller = visitor.person_or_back_to(&choice.path(&id))?;
     if let Some(changed) = request.changed(&form).await? {
@@ -138,7 +126,6 @@ fn request_key(form: &Form, choice: &ReserveRequest, earlier: Option<&OrderView>
 
 /// What the page and its refusals have in common.
 struct SeatsRequest<'a> {
-    shop: &'a Shop,
     visitor: &'a Visitor,
     event: &'a str,
     headers: &'a HeaderMap,
@@ -158,9 +145,8 @@ struct Turn {
 }
 
 impl<'a> SeatsRequest<'a> {
-    fn new(shop: &'a Shop, visitor: &'a Visitor, event: &'a str, headers: &'a HeaderMap) -> Self {
+    fn new(visitor: &'a Visitor, event: &'a str, headers: &'a HeaderMap) -> Self {
         Self {
-            shop,
             visitor,
             event,
             headers,
@@ -168,18 +154,18 @@ impl<'a> SeatsRequest<'a> {
     }
 
     fn queue_token(&self) -> Option<&'a str> {
-        let cookies = self.shop.cookies();
+        let cookies = self.visitor.shop.cookies();
         cookies.read(self.headers, &cookie_name(self.event))
     }
 
     /// The visitor's order for this event that is not paid yet.
     async fn held_order(&self) -> Result<Option<OrderView>, Refusal> {
-        current_order::held(self.shop, self.visitor, self.headers, self.event).await
+        current_order::held(self.visitor, self.headers, self.event).await
     }
 
     /// What the seats of an order were found for, with these seats as the latest that the visitor did not keep.
     fn found_before(&self, order: &OrderView) -> SeatSearch {
-        let known = CurrentOrder::read(self.shop, self.headers, self.event);
+        let known = CurrentOrder::read(&self.visitor.shop, self.headers, self.event);
         let known = known.filter(|known| known.id == order.order_id);
         let (wish, mut seen) = known.map_or((None, Vec::new()), |known| (known.wish, known.seen));
         let seats = order
@@ -205,7 +191,7 @@ impl<'a> SeatsRequest<'a> {
         earlier: Option<&OrderView>,
     ) -> Result<ReserveAnswer, Refusal> {
         // A code that has ended is left out, so that nobody loses seats because of it.
-        let offer = Offer::known(self.shop, self.visitor, self.headers, self.event).await?;
+        let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let code = offer.map(|offer| offer.code);
         let request = async |earlier: Option<&OrderView>| {
             let key = request_key(form, wanted, earlier);
@@ -216,10 +202,7 @@ impl<'a> SeatsRequest<'a> {
                 voucher: code.clone(),
                 ..wanted.clone()
             };
-            self.shop
-                .api
-                .send(caller, calls::reserve(&body).key(&key))
-                .await
+            caller.send(calls::reserve(&body).key(&key)).await
         };
         let order = match request(earlier).await {
             Err(refusal) if refusal.is(Code::ALLOWANCE_EXCEEDED) && earlier.is_none() => {
@@ -236,17 +219,12 @@ impl<'a> SeatsRequest<'a> {
 
     /// The visitor's unpaid order for this event that another browser has reserved. A reservation of the box office is not given up unasked.
     async fn held_elsewhere(&self, caller: &Caller) -> Result<Option<OrderView>, Refusal> {
-        let api = &self.shop.api;
-        let known = api
-            .send(caller, calls::orders_list().query(&LONGEST_PAGE))
-            .await;
+        let known = caller.send(calls::orders_list().query(&LONGEST_PAGE)).await;
         // Without the list, the refusal itself says that reserved tickets count.
         let mut orders = known.map_or(Vec::new(), |known| known.orders);
         orders.retain(|order| order.event_id == self.event && order.state() == OrderState::Pending);
         for listed in orders {
-            let order = api
-                .send(caller, calls::order_show(&listed.order_id))
-                .await?;
+            let order = caller.send(calls::order_show(&listed.order_id)).await?;
             if !order.reserved_by_office {
                 return Ok(Some(order));
             }
@@ -274,7 +252,7 @@ impl<'a> SeatsRequest<'a> {
             wish: Some(found.wish),
             ..CurrentOrder::new(id, &earlier.seats)
         };
-        current.write(self.shop, self.event, &mut response);
+        current.write(&self.visitor.shop, self.event, &mut response);
         Some(response)
     }
 
@@ -286,12 +264,12 @@ impl<'a> SeatsRequest<'a> {
         if let Some(SeatSearch { wish, seen }) = found {
             (current.wish, current.seen) = (Some(wish), seen);
         }
-        current.write(self.shop, self.event, &mut response);
+        current.write(&self.visitor.shop, self.event, &mut response);
         response
     }
 
     /// Shows the page again and says why. Refusals that other pages explain lead there.
-    async fn refused(&self, form: &Form, refusal: Refusal) -> Result<Response, Failure> {
+    async fn refused(&self, form: &Form, refusal: Refusal) -> PageResult {
         match refusal.code() {
             Some(Code::PASS_REQUIRED | Code::QUEUE_TOKEN_INVALID | Code::NOT_ADMITTED_YET) => {
                 return Ok(redirect(&format!("/e/{}/queue", self.event)));
@@ -302,7 +280,13 @@ impl<'a> SeatsRequest<'a> {
         }
         let event = self.event().await?;
         let message = self.explained(&refusal);
-        let instead = taken::instead(self.shop, self.visitor.language, &event, form, &refusal);
+        let instead = taken::instead(
+            &self.visitor.shop,
+            self.visitor.language,
+            &event,
+            form,
+            &refusal,
+        );
         let about = About {
             instead,
             ..About::with(message)
@@ -318,7 +302,7 @@ impl<'a> SeatsRequest<'a> {
         let text = problem_text(self.visitor.language, refusal.code());
         let number = match refusal.code() {
             Some(Code::TOO_MANY_UNPAID) => refusal.time("until").map(|until| {
-                let left_ms = until.0.saturating_sub(self.shop.now().0);
+                let left_ms = until.0.saturating_sub(self.visitor.shop.now().0);
                 (t.reserve_again, left_ms.div_ceil(60_000))
             }),
             Some(Code::VOUCHER_USED_UP) => {
@@ -353,7 +337,7 @@ impl<'a> SeatsRequest<'a> {
         };
         let types = types.into_iter().map(str::to_owned).collect();
         let call = calls::order_ticket_types(&order.order_id, &TicketTypesRequest { types });
-        let chosen = self.shop.api.send(caller, call);
+        let chosen = caller.send(call);
         if let Err(refusal) = chosen.await {
             // The seats are held, and the order's page asks for the types as well.
             tracing::info!(error = %refusal.error, "the types of companions' tickets were not chosen");
@@ -382,9 +366,9 @@ impl<'a> SeatsRequest<'a> {
     }
 
     async fn event(&self) -> Result<EventView, Refusal> {
-        self.shop
-            .api
-            .send(self.visitor.caller(), calls::event_show(self.event))
+        self.visitor
+            .caller()
+            .send(calls::event_show(self.event))
             .await
     }
 
@@ -394,7 +378,7 @@ impl<'a> SeatsRequest<'a> {
             return Ok(None);
         };
         let caller = self.visitor.person()?.with_token(token);
-        let status = self.shop.api.send(&caller, calls::queue_status()).await;
+        let status = caller.send(calls::queue_status()).await;
         let position = match status {
             Err(refusal) if refusal.is_temporary() => return Err(refusal.into()),
             Err(_) => return Ok(None),

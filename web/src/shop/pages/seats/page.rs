@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use api_types::events::{EventView, SectionView};
 use api_types::orders::OrderView;
 use askama::Template;
-use axum::response::Response;
 use catalogue::text;
 
 use super::SeatsRequest;
@@ -17,13 +16,12 @@ use super::wish::COUNT_MAX;
 use crate::shop::categories::{letter, zones};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
-use crate::shop::frame::Frame;
 use crate::shop::pages::code::{self, Offer};
 use crate::shop::pages::current_order::CurrentOrder;
 use crate::shop::places::names_of_order;
-use crate::shop::render::{fresh_html, redirect};
-use crate::shop::texts::{Language, ProblemText};
-use crate::shop::visitor::Failure;
+use crate::shop::render::fresh_html;
+use crate::shop::texts::ProblemText;
+use crate::shop::{Frame, Language, PageResult, redirect};
 use crate::texts::{CodeTexts, PageTexts};
 
 #[derive(Template)]
@@ -121,11 +119,11 @@ impl About {
 
 impl SeatsRequest<'_> {
     /// Renders the page. The seats of the visitor's unpaid order are chosen already, unless the visitor has chosen others.
-    pub async fn page(&self, mut choice: Choice, about: About) -> Result<Response, Failure> {
-        let (shop, language) = (self.shop, self.visitor.language);
+    pub async fn page(&self, mut choice: Choice, about: About) -> PageResult {
+        let (shop, language) = (&self.visitor.shop, self.visitor.language);
         let t = PageTexts::of(language);
         let mut event = self.event().await?;
-        let mut offer = Offer::known(shop, self.visitor, self.headers, self.event).await?;
+        let mut offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
         let until = match event.queue {
             None => None,
@@ -147,7 +145,7 @@ impl SeatsRequest<'_> {
                 .flat_map(|offer| offer.terms.seats.iter().cloned()),
         );
         let section = about.section.as_deref();
-        let mut map = list::seat_map(shop, self.visitor.caller(), &event, section).await?;
+        let mut map = list::seat_map(self.visitor.caller(), &event, section).await?;
         map.set_free(&own);
         // The limits filter by ordinary prices, whose order only a discount on all categories preserves.
         let general = offer
@@ -196,7 +194,7 @@ impl SeatsRequest<'_> {
         };
         let sections = seat_list.sections();
         let others = seat_list.chosen_elsewhere(shop, &sections);
-        let frame = self.visitor.frame(shop, &event.name);
+        let frame = self.visitor.frame(&event.name);
         let frame = frame.of_event(shop, &event);
         let mut response = fresh_html(&SeatsPage {
             frame: match &event.chart_id {
@@ -255,7 +253,7 @@ impl SeatsRequest<'_> {
     fn held(&self, order: &OrderView) -> Held {
         let t = PageTexts::of(self.visitor.language);
         let until = order.held_until.as_deref().and_then(text::parse_time);
-        let known = CurrentOrder::read(self.shop, self.headers, self.event);
+        let known = CurrentOrder::read(&self.visitor.shop, self.headers, self.event);
         let was_found =
             known.is_some_and(|known| known.id == order.order_id && known.wish.is_some());
         let path = format!("/o/{}", order.order_id);

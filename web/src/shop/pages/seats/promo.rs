@@ -3,8 +3,9 @@
 use api_types::events::EventView;
 use api_types::orders::OrderView;
 
+use crate::shop::Language;
 use crate::shop::pages::code::Offer;
-use crate::shop::texts::{Language, fill};
+use crate::shop::texts::fill;
 use crate::texts::CodeTexts;
 
 pub struct Promo {

@@ -7,12 +7,10 @@ use api_types::halls::PlaceView;
 use api_types::problem::Code;
 use catalogue::seat_ids::parse_seat_id;
 
-use crate::shop::api_client::Refusal;
 use crate::shop::format::ticket_price;
 use crate::shop::places::names;
-use crate::shop::texts::{Language, fill};
-use crate::shop::visitor::Form;
-use crate::shop::{Shop, places};
+use crate::shop::texts::fill;
+use crate::shop::{Form, Language, Refusal, Shop, places};
 use crate::texts::PageTexts;
 
 pub struct Instead {

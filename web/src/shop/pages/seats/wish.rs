@@ -5,7 +5,7 @@ use api_types::orders::OrderView;
 use api_types::reserve::{BestAvailable, ReserveRequest};
 use serde::{Deserialize, Serialize};
 
-use crate::shop::visitor::Form;
+use crate::shop::Form;
 
 /// `Find seats for me` searches for at most this many at once.
 pub const COUNT_MAX: u16 = 16;

@@ -12,14 +12,10 @@ use locale::Language;
 use locale::format::fill;
 
 use super::{Choice, Moving, no_seats};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::dated_name;
 use crate::shop::format::price;
-use crate::shop::frame::Frame;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, Frame, Refusal, Shop, Visitor, private_html, redirect};
 use crate::texts::{ExchangeTexts, MoveTexts, PageTexts};
 
 /// An action and the text of its button.
@@ -62,7 +58,7 @@ impl Decision {
         let price = match action {
             "kept" => None,
             "new" | "later" | "cash" | "card" => Some(ExpectedPrice {
-                amount: form.get("after").parse().map_err(|_| Failure::BadForm)?,
+                amount: form.parse("after")?,
                 currency: None,
             }),
             _ => return Ok(None),
@@ -78,7 +74,6 @@ impl Decision {
 impl Moving {
     pub(super) async fn confirm(
         &self,
-        shop: &Shop,
         visitor: &Visitor,
         request: MoveRequest,
         Decision {
@@ -94,7 +89,7 @@ impl Moving {
             ..request
         };
         let call = calls::order_move(&self.order.order_id, &request);
-        let moved = shop.api.send(visitor.caller(), call).await?;
+        let moved = visitor.caller().send(call).await?;
         // A lower price is refunded in the earlier order, whose page shows what to pay out.
         let next = match moved.order_id.filter(|_| pay_out.is_none()) {
             Some(new) => format!("/organizer/orders/{new}"),
@@ -107,18 +102,14 @@ impl Moving {
 
     pub(super) async fn price_page(
         &self,
-        shop: &Shop,
         visitor: &Visitor,
         choice: &Choice,
         request: &MoveRequest,
     ) -> Result<Response, Refusal> {
         let (id, language) = (&self.order.order_id, visitor.language);
         let call = calls::order_move(id, request).query(&MoveQuery { check: true });
-        let prices = shop.api.send(visitor.caller(), call).await?;
-        let history = shop
-            .api
-            .send(visitor.caller(), calls::order_history(id))
-            .await?;
+        let prices = visitor.caller().send(call).await?;
+        let history = visitor.caller().send(calls::order_history(id)).await?;
         let before = prices.before.amount;
         let after = prices.after.map_or(before, |after| after.amount);
         let (difference, buttons) = self.options(language, [before, after], can_owe(&history));
@@ -133,12 +124,15 @@ impl Moving {
         let (to, tickets) = match self.origin {
             Some(_) => (
                 dated_name(language, &self.event),
-                self.new_tickets(shop, t, request),
+                self.new_tickets(&visitor.shop, t, request),
             ),
-            None => (choice.description(shop, &self.event, t), Vec::new()),
+            None => (
+                choice.description(&visitor.shop, &self.event, t),
+                Vec::new(),
+            ),
         };
         Ok(private_html(&PricePage {
-            frame: visitor.frame(shop, self.title(language)),
+            frame: visitor.frame(self.title(language)),
             m,
             title: self.title(language),
             event: dated_name(language, self.origin.as_ref().unwrap_or(&self.event)),

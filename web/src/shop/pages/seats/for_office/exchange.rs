@@ -6,9 +6,7 @@ use api_types::client::calls;
 use api_types::events::{SeatMap, SeatQuery};
 
 use super::{Choice, Moving, no_seats};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Refusal, Visitor};
 
 impl Moving {
     pub(super) fn is_other_date(&self) -> bool {
@@ -32,11 +30,7 @@ impl Moving {
     }
 
     /// The present seats, if the new date has them on sale. The API would also sell blocked ones.
-    pub(super) async fn same_seats(
-        &self,
-        shop: &Shop,
-        visitor: &Visitor,
-    ) -> Result<Option<Choice>, Refusal> {
+    pub(super) async fn same_seats(&self, visitor: &Visitor) -> Result<Option<Choice>, Refusal> {
         let (mut choice, mut sections) = (no_seats(), BTreeSet::new());
         for ticket in &self.tickets {
             sections.insert(ticket.section.clone());
@@ -64,10 +58,7 @@ impl Moving {
                 consistency: None,
             };
             let call = calls::seats(&self.event.event_id).query(&query);
-            let part: SeatMap = shop
-                .api
-                .send(visitor.caller(), call.answered_with())
-                .await?;
+            let part: SeatMap = visitor.caller().send(call.answered_with()).await?;
             map.sections.extend(part.sections);
         }
         let are_available = choice.seats.iter().all(|id| map.is_free(id) == Some(true));

@@ -13,9 +13,7 @@ use api_types::events::EventView;
 use api_types::orders::OrderView;
 use api_types::tickets::TicketView;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::IntoResponse;
 use catalogue::text;
 use http::StatusCode;
 use ledger::limits::SEATS_PER_ORDER_MAX;
@@ -28,15 +26,10 @@ use super::choice::Choice;
 use super::list::{self, Content, SeatList, SectionLine};
 use super::page::{MapFrame, legend};
 use super::wish::Wish;
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::dated_name;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Caller, Failure, Form, Frame, Id, PageResult, Params, Visitor, private_html};
 use crate::texts::{ExchangeTexts, MoveTexts, PageTexts};
 
 /// Choosing the new seats. The fields are those of the buyers' page.
@@ -95,32 +88,21 @@ struct Moving {
 }
 
 impl Moving {
-    async fn load(
-        shop: &Shop,
-        caller: &Caller,
-        id: &str,
-        query: &MovePageQuery,
-    ) -> Result<Self, Failure> {
-        let order = shop.api.send(caller, calls::order_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&order.event_id))
-            .await?;
+    async fn load(caller: &Caller, id: &str, query: &MovePageQuery) -> Result<Self, Failure> {
+        let order = caller.send(calls::order_show(id)).await?;
+        let event = caller.send(calls::event_show(&order.event_id)).await?;
         let (event, origin) = match &query.event {
             None => (event, None),
             Some(other) => {
                 let other = text::id(text::parse_id(other).ok_or(Failure::NotFound)?);
-                (
-                    shop.api.send(caller, calls::event_show(&other)).await?,
-                    Some(event),
-                )
+                (caller.send(calls::event_show(&other)).await?, Some(event))
             }
         };
         let mut chosen = Vec::new();
         let mut types = query.types.split(',').map(|it| it.parse::<usize>().ok());
         let ids = query.tickets.split(',').filter(|id| !id.is_empty());
         for id in ids.take(SEATS_PER_ORDER_MAX.into()) {
-            let ticket = shop.api.send(caller, calls::ticket_show(id)).await?;
+            let ticket = caller.send(calls::ticket_show(id)).await?;
             chosen.push((ticket, types.next().flatten()));
         }
         if chosen.is_empty() {
@@ -188,19 +170,18 @@ impl Moving {
 
     async fn choose(
         &self,
-        shop: &Shop,
         visitor: &Visitor,
         section: Option<&str>,
         choice: &Choice,
         wrong: String,
-    ) -> Result<Response, Failure> {
+    ) -> PageResult {
         let (language, event) = (visitor.language, &self.event);
         let m = MoveTexts::of(language);
         let own = self.tickets.iter().filter(|_| !self.is_other_date());
         let own: Vec<String> = own.filter_map(|ticket| ticket.seat_id.clone()).collect();
-        let mut map = list::seat_map(shop, visitor.caller(), event, section).await?;
+        let mut map = list::seat_map(visitor.caller(), event, section).await?;
         map.set_free(&own);
-        let hall = shop.hall(event);
+        let hall = visitor.shop.hall(event);
         let page = format!("{}&", self.own_path());
         let count = self.tickets.len() as u16;
         let seat_list = SeatList {
@@ -217,7 +198,7 @@ impl Moving {
         let sections = seat_list.sections();
         Ok(private_html(&ChoosePage {
             frame: visitor
-                .frame(shop, self.title(language))
+                .frame(self.title(language))
                 .with_script(match event.chart_id {
                     Some(_) => "hall.js",
                     None => "seats.js",
@@ -236,7 +217,7 @@ impl Moving {
             list_title: m.free,
             has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
             has_restricted_views: sections.iter().any(|section| section.has_restricted_views),
-            others: seat_list.chosen_elsewhere(shop, &sections),
+            others: seat_list.chosen_elsewhere(&visitor.shop, &sections),
             sections,
             take_key: String::new(),
             take_path: self.own_path(),
@@ -248,11 +229,10 @@ impl Moving {
     /// Shows the difference for these seats, or carries out the clerk's decision about it. A refusal leads back to the map.
     async fn respond(
         &self,
-        shop: &Shop,
         visitor: &Visitor,
         choice: &Choice,
         decision: Option<Decision>,
-    ) -> Result<Response, Failure> {
+    ) -> PageResult {
         let (status, wrong) = match self.request(choice) {
             None => {
                 let (m, count) = (
@@ -266,8 +246,8 @@ impl Moving {
             }
             Some(request) => {
                 let answered = match decision {
-                    Some(decision) => self.confirm(shop, visitor, request, decision).await,
-                    None => self.price_page(shop, visitor, choice, &request).await,
+                    Some(decision) => self.confirm(visitor, request, decision).await,
+                    None => self.price_page(visitor, choice, &request).await,
                 };
                 match answered {
                     Ok(response) => return Ok(response),
@@ -275,7 +255,7 @@ impl Moving {
                 }
             }
         };
-        let page = self.choose(shop, visitor, None, choice, wrong).await?;
+        let page = self.choose(visitor, None, choice, wrong).await?;
         Ok((status, page).into_response())
     }
 
@@ -305,40 +285,32 @@ impl Moving {
 }
 
 pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
+    visitor: &Visitor,
     Id(id): Id,
     Params(query): Params<MovePageQuery>,
-) -> Result<Response, Failure> {
-    let moving = Moving::load(&shop, visitor.person()?, &id, &query).await?;
+) -> PageResult {
+    let moving = Moving::load(visitor.person()?, &id, &query).await?;
     let mut wrong = String::new();
     if query.propose {
-        match moving.same_seats(&shop, &visitor).await? {
-            Some(choice) => return moving.respond(&shop, &visitor, &choice, None).await,
+        match moving.same_seats(visitor).await? {
+            Some(choice) => return moving.respond(visitor, &choice, None).await,
             None => wrong.push_str(ExchangeTexts::of(visitor.language).seats_taken),
         }
     }
     moving
-        .choose(
-            &shop,
-            &visitor,
-            query.section.as_deref(),
-            &no_seats(),
-            wrong,
-        )
+        .choose(visitor, query.section.as_deref(), &no_seats(), wrong)
         .await
 }
 
 pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
+    visitor: &Visitor,
+    form: Form,
     Id(id): Id,
     Params(query): Params<MovePageQuery>,
-) -> Result<Response, Failure> {
-    let moving = Moving::load(&shop, visitor.person()?, &id, &query).await?;
+) -> PageResult {
+    let moving = Moving::load(visitor.person()?, &id, &query).await?;
     moving
-        .respond(&shop, &visitor, &Choice::of(&form), Decision::of(&form)?)
+        .respond(visitor, &Choice::of(&form), Decision::of(&form)?)
         .await
 }
 

@@ -7,9 +7,8 @@ use locale::Language;
 use locale::format::fill;
 
 use super::Moving;
-use crate::shop::api_client::Refusal;
 use crate::shop::pages::explained;
-use crate::shop::visitor::Failure;
+use crate::shop::{Failure, Refusal};
 use crate::texts::{ExchangeTexts, MoveTexts};
 
 impl Moving {
