@@ -10,6 +10,7 @@ use axum::response::IntoResponse;
 use catalogue::text;
 use http::{HeaderValue, header};
 use locale::format::{fill, number, price};
+use spreadsheets::{Cell, Column, Kind, WorkbookError, Writer};
 
 use super::all_dates::{Change, DateChoice, is_all};
 use super::event::require_own;
@@ -140,11 +141,15 @@ pub async fn codes(visitor: &Visitor, Path((id, number)): Path<(String, u16)>) -
     let v = VoucherTexts::of(visitor.language);
     let call = calls::voucher_codes(&id, &number.to_string());
     let list = visitor.person()?.send(call).await?;
-    // Codes consist of letters, digits and hyphens. The mark tells spreadsheets the encoding.
-    let mut csv = format!("\u{feff}{};{}\r\n", v.code, fill(v.used, &[""]).trim());
-    for SingleCode { code, used } in list.codes {
-        csv.push_str(&format!("{code};{used}\r\n"));
-    }
+    let used = fill(v.used, &[""]);
+    let columns = [v.code, used.trim()].map(|name| Column {
+        name: name.to_owned(),
+        letters: 0,
+    });
+    let csv = write_codes(&columns, list.codes).map_err(|error| {
+        tracing::error!(%error, "promo codes could not be written");
+        Failure::Internal
+    })?;
     let mut response = csv.into_response();
     let headers = response.headers_mut();
     let kind = HeaderValue::from_static("text/csv; charset=utf-8");
@@ -156,6 +161,15 @@ pub async fn codes(visitor: &Visitor, Path((id, number)): Path<(String, u16)>) -
     let private = HeaderValue::from_static("private, no-store");
     headers.insert(header::CACHE_CONTROL, private);
     Ok(response)
+}
+
+/// CSV with semicolons, in every language.
+fn write_codes(columns: &[Column], codes: Vec<SingleCode>) -> Result<Vec<u8>, WorkbookError> {
+    let mut writer = Writer::new(Kind::De, "", columns)?;
+    for SingleCode { code, used } in codes {
+        writer.line(&[code.into(), Cell::Whole(used.into())])?;
+    }
+    writer.finish()
 }
 
 impl VouchersPage {
