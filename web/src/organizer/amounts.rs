@@ -6,10 +6,10 @@ use locale::format::{decimal, decimals};
 ///
 /// Of several separators the last one begins the decimals. A single one with three digits behind it separates thousands, except in
 /// currencies with three decimals.
-pub fn read(typed: &str, currency: &str) -> Option<u64> {
+pub fn read(input: &str, currency: &str) -> Option<u64> {
     let decimals = decimals(currency) as usize;
     let is_currency = |letter: char| letter.is_alphabetic() || "€£$¥".contains(letter);
-    let text = typed.trim().trim_matches(is_currency).trim();
+    let text = input.trim().trim_matches(is_currency).trim();
     let is_space = |letter: char| matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
     let text: String = text.chars().filter(|letter| !is_space(*letter)).collect();
     // As in 65,-
@@ -49,10 +49,10 @@ pub fn read(typed: &str, currency: &str) -> Option<u64> {
 }
 
 /// Reads a whole number, such as `1250`, `1.250` or `1,250`.
-pub fn whole(typed: &str) -> Option<u64> {
-    let has_letters = typed.chars().any(char::is_alphabetic);
+pub fn whole(input: &str) -> Option<u64> {
+    let has_letters = input.chars().any(char::is_alphabetic);
     // A currency without decimals.
-    read(typed, "JPY").filter(|_| !has_letters)
+    read(input, "JPY").filter(|_| !has_letters)
 }
 
 /// An amount as it stands in a form: whole ones without decimals.
@@ -68,7 +68,7 @@ mod tests {
 
     #[test]
     fn amounts_are_read_as_people_write_them() {
-        for (typed, cents) in [
+        for (input, cents) in [
             ("65", 6_500),
             ("65.00", 6_500),
             ("65,00 €", 6_500),
@@ -85,9 +85,9 @@ mod tests {
             ("1.250.000", 125_000_000),
             ("1,25,000", 12_500_000),
         ] {
-            assert_eq!(read(typed, "EUR"), Some(cents), "{typed}");
+            assert_eq!(read(input, "EUR"), Some(cents), "{input}");
         }
-        for typed in [
+        for input in [
             "",
             "€",
             "abc",
@@ -101,7 +101,7 @@ mod tests {
             "٣",
             "99999999999999999999999",
         ] {
-            assert_eq!(read(typed, "EUR"), None, "{typed}");
+            assert_eq!(read(input, "EUR"), None, "{input}");
         }
         assert_eq!(read("1,250", "JPY"), Some(1_250));
         assert_eq!(read("12.5", "JPY"), None);

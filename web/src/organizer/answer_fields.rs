@@ -66,7 +66,7 @@ impl AnswerFields {
 
     /// Takes over the answers of an order, and returns them as the form's values.
     pub fn fill(&mut self, view: &AnswersView) -> FormState {
-        let mut typed = FormState::default();
+        let mut input = FormState::default();
         for group in &mut self.groups {
             let ticket = group.ticket.and_then(|at| view.tickets.get(at));
             let answers = ticket.map_or(&view.order, |ticket| &ticket.answers);
@@ -79,14 +79,14 @@ impl AnswerFields {
                     field.question.options.push(answer.clone());
                 }
                 field.stored.clone_from(answer);
-                typed.set(&field.name, answer);
+                input.set(&field.name, answer);
             }
         }
-        typed
+        input
     }
 
     /// The changed answers. Invalid ones are refused at their fields.
-    pub fn read(&self, typed: &mut FormState) -> AnswersRequest {
+    pub fn read(&self, input: &mut FormState) -> AnswersRequest {
         let mut request = AnswersRequest {
             tickets: vec![BTreeMap::new(); self.tickets],
             order: BTreeMap::new(),
@@ -95,12 +95,12 @@ impl AnswerFields {
             let ticket = group.ticket.and_then(|at| request.tickets.get_mut(at));
             let answers = ticket.unwrap_or(&mut request.order);
             for field in &group.fields {
-                let answer = typed.text(&field.name).to_owned();
+                let answer = input.text(&field.name).to_owned();
                 if answer == field.stored {
                     continue;
                 }
                 if let Some(why) = field.fault(self.a, &answer) {
-                    typed.refuse(&field.name, why);
+                    input.refuse(&field.name, why);
                 }
                 answers.insert(field.id().to_owned(), answer);
             }
@@ -109,10 +109,10 @@ impl AnswerFields {
     }
 
     /// Refuses the required fields that are empty.
-    pub fn require(&self, typed: &mut FormState) {
+    pub fn require(&self, input: &mut FormState) {
         for field in self.groups.iter().flat_map(|group| &group.fields) {
-            if !field.question.optional && typed.text(&field.name).is_empty() {
-                typed.refuse(&field.name, self.a.required);
+            if !field.question.optional && input.text(&field.name).is_empty() {
+                input.refuse(&field.name, self.a.required);
             }
         }
     }

@@ -30,7 +30,7 @@ struct AnswersPage {
     event: String,
     order: String,
     answers: AnswerFields,
-    typed: FormState,
+    input: FormState,
     /// See [`fingerprint`].
     seen: String,
     is_complete: bool,
@@ -63,7 +63,7 @@ impl AnswersPage {
             id: order.order_id,
             event: dated_name(language, &event),
             order: fill(a.order, &[&number]),
-            typed: answers.fill(&view),
+            input: answers.fill(&view),
             answers,
             seen: fingerprint(&view),
             is_complete: view.complete,
@@ -85,15 +85,15 @@ pub async fn show(
 
 pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let mut page = AnswersPage::read(visitor, &id).await?;
-    page.typed = FormState::of(&form);
-    let request = page.answers.read(&mut page.typed);
+    page.input = FormState::of(&form);
+    let request = page.answers.read(&mut page.input);
     let mut changed = request.tickets.iter().chain([&request.order]);
     // A form that is sent twice changes nothing, and is no conflict.
     page.has_conflict = changed.any(|it| !it.is_empty()) && form.get("seen") != page.seen;
     if page.has_conflict {
         return Ok(private_html_with(StatusCode::CONFLICT, &page));
     }
-    if page.typed.faults() > 0 {
+    if page.input.faults() > 0 {
         return Ok(invalid_form(&page));
     }
     let call = calls::order_answers_change(&id, &request);

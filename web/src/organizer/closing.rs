@@ -29,14 +29,14 @@ struct ClosingsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     c: &'static ClosingTexts,
-    /// What was taken since the last closing.
+    /// Takings since the last closing.
     sums: Vec<SumLine>,
     /// When that was; empty if there was none.
     since: String,
     currency: String,
     /// Other currencies in which the person has taken money.
     others: Vec<String>,
-    typed: FormState,
+    input: FormState,
     pieces: Vec<Piece>,
     seen: String,
     /// Cash that was taken since the last closing, without what was returned.
@@ -93,7 +93,7 @@ impl ClosingsPage {
 
     fn has_pieces(&self) -> bool {
         let mut pieces = self.pieces.iter();
-        pieces.any(|piece| self.typed.has_any(&[&piece.field]))
+        pieces.any(|piece| self.input.has_any(&[&piece.field]))
     }
 
     async fn read(visitor: &Visitor, query: &PageQuery) -> Result<Self, Failure> {
@@ -112,10 +112,10 @@ impl ClosingsPage {
             return Err(Failure::NotFound);
         }
         let till = list.open.swap_remove(wanted.unwrap_or(0));
-        let mut typed = FormState::default();
-        typed.set("till", till.till.as_deref().unwrap_or(c.first_till));
+        let mut input = FormState::default();
+        input.set("till", till.till.as_deref().unwrap_or(c.first_till));
         let left = till.left.map(|left| amounts::write(left, &till.currency));
-        typed.set("opening", left.unwrap_or_default());
+        input.set("opening", left.unwrap_or_default());
         let cash = till.sums.iter().filter(|sum| sum.method == "cash");
         let cash = cash
             .map(|sum| i128::from(sum.taken) - i128::from(sum.returned))
@@ -139,7 +139,7 @@ impl ClosingsPage {
             pieces: pieces(language, &till.currency),
             currency: till.currency,
             others: list.open.into_iter().map(|till| till.currency).collect(),
-            typed,
+            input,
             cash,
             compared: String::new(),
             seen: till.seen,
@@ -188,36 +188,36 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
 
 pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
     let currency = form.get("currency").to_owned();
-    let (mut typed, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));
+    let (mut input, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));
     // Enter compares, and adds up notes and coins first if their sum is missing.
-    let is_piece = |field: &str| field.starts_with("piece-") && !typed.text(field).is_empty();
-    let lacks_sum = typed.text("counted").is_empty() && typed.fields().any(is_piece);
+    let is_piece = |field: &str| field.starts_with("piece-") && !input.text(field).is_empty();
+    let lacks_sum = input.text("counted").is_empty() && input.fields().any(is_piece);
     if form.get("action") == "count" || (form.get("action") == "compare" && lacks_sum) {
-        return count(visitor, typed, currency).await;
+        return count(visitor, input, currency).await;
     }
     let mut amount = |field: &str, is_needed: bool| {
-        let value = typed.text(field);
+        let value = input.text(field);
         let read = amounts::read(value, &currency);
         if read.is_none() && (is_needed || !value.is_empty()) {
-            typed.refuse(field, c.no_amount);
+            input.refuse(field, c.no_amount);
         }
         read
     };
     let [opening, counted, terminal] = [("opening", true), ("counted", true), ("terminal", false)]
         .map(|(field, is_needed)| amount(field, is_needed));
     let mut message = "";
-    let is_compared = typed.faults() == 0 && form.get("action") == "compare";
-    if typed.faults() == 0
+    let is_compared = input.faults() == 0 && form.get("action") == "compare";
+    if input.faults() == 0
         && !is_compared
         && let (Some(opening), Some(counted)) = (opening, counted)
     {
         let request = ClosingRequest {
-            till: typed.text("till").to_owned(),
+            till: input.text("till").to_owned(),
             currency: currency.clone(),
             opening,
             counted,
             terminal,
-            remark: Some(typed.text("remark").to_owned()),
+            remark: Some(input.text("remark").to_owned()),
             seen: Some(form.get("seen").to_owned()),
         };
         let call = calls::till_close(&request).key(form.get("key"));
@@ -226,7 +226,7 @@ pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
                 let page = format!("/organizer/closings/{}", closing.number);
                 return Ok(redirect(&page));
             }
-            Err(refusal) => message = explain(&mut typed, c, refusal)?,
+            Err(refusal) => message = explain(&mut input, c, refusal)?,
         }
     }
     let query = PageQuery {
@@ -234,7 +234,7 @@ pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
         before: String::new(),
     };
     let mut page = ClosingsPage::read(visitor, &query).await?;
-    page.typed = typed;
+    page.input = input;
     page.message = message;
     if let (true, Some(opening), Some(counted)) = (is_compared, opening, counted) {
         page.compare(visitor.language, i128::from(counted) - i128::from(opening));
@@ -244,11 +244,11 @@ pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
 }
 
 /// Fills in the sum of notes and coins, and closes nothing.
-async fn count(visitor: &Visitor, mut typed: FormState, currency: String) -> PageResult {
-    let sum = add_up(&mut typed, ClosingTexts::of(visitor.language).no_count);
-    let status = match typed.faults() {
+async fn count(visitor: &Visitor, mut input: FormState, currency: String) -> PageResult {
+    let sum = add_up(&mut input, ClosingTexts::of(visitor.language).no_count);
+    let status = match input.faults() {
         0 => {
-            typed.set("counted", amounts::write(sum, &currency));
+            input.set("counted", amounts::write(sum, &currency));
             StatusCode::OK
         }
         _ => StatusCode::UNPROCESSABLE_ENTITY,
@@ -258,13 +258,13 @@ async fn count(visitor: &Visitor, mut typed: FormState, currency: String) -> Pag
         before: String::new(),
     };
     let mut page = ClosingsPage::read(visitor, &query).await?;
-    page.typed = typed;
+    page.input = input;
     Ok(private_html_with(status, &page))
 }
 
-/// What the page says about a refusal, if it is not about a field.
+/// The message for a refusal that is not about a field.
 fn explain(
-    typed: &mut FormState,
+    input: &mut FormState,
     c: &'static ClosingTexts,
     refusal: Refusal,
 ) -> Result<&'static str, Failure> {
@@ -273,12 +273,12 @@ fn explain(
         (_, Some("till")) => ("till", c.no_till),
         (_, Some("remark")) => ("remark", c.long_remark),
         (_, Some(field @ ("opening" | "counted" | "terminal"))) => {
-            typed.refuse(field, c.no_amount);
+            input.refuse(field, c.no_amount);
             return Ok("");
         }
         _ => return Err(refusal.into()),
     };
-    typed.refuse(field, why);
+    input.refuse(field, why);
     Ok("")
 }
 

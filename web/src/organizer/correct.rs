@@ -42,12 +42,12 @@ struct CorrectPage {
     c: &'static CorrectTexts,
     id: String,
     version: u64,
-    typed: FormState,
+    input: FormState,
     lines: Vec<Line>,
     dates: DateChoice,
     has_hall: bool,
     can_move_opening: bool,
-    /// What differs, in words. Empty before the first click.
+    /// Descriptions of the changes. Empty before the first click.
     changes: Vec<String>,
     message: &'static str,
 }
@@ -137,44 +137,44 @@ impl CurrentEvent {
         (is_standing && self.event.chart_id.is_none()).then_some(section.counts.capacity)
     }
 
-    fn typed(&self) -> FormState {
+    fn input(&self) -> FormState {
         let event = &self.event;
-        let mut typed = FormState::default();
+        let mut input = FormState::default();
         for (line, (_, sections)) in self.lines().iter().enumerate() {
             let Some(first) = sections.first() else {
                 continue;
             };
             for (kind, price) in self.prices(*first) {
                 let price = amounts::write(price, &event.currency);
-                typed.set(&format!("price-{line}-{kind}"), price);
+                input.set(&format!("price-{line}-{kind}"), price);
             }
             if let Some(places) = self.places(*first) {
-                typed.set(&format!("places-{line}"), places.to_string());
+                input.set(&format!("places-{line}"), places.to_string());
             }
         }
-        typed.set("limit", event.max_per_buyer.to_string());
-        typed.set("order_limit", event.max_per_order.to_string());
+        input.set("limit", event.max_per_buyer.to_string());
+        input.set("order_limit", event.max_per_order.to_string());
         let zone = event.about.time_zone.as_deref().unwrap_or_default();
-        typed.set("opens", to_field(Some(&event.opens_at), zone));
-        typed.set("held_back", self.held_back.clone());
-        typed
+        input.set("opens", to_field(Some(&event.opens_at), zone));
+        input.set("held_back", self.held_back.clone());
+        input
     }
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let current = CurrentEvent::read(visitor, &id).await?;
-    let typed = current.typed();
-    Ok(private_html(&CorrectPage::new(visitor, &current, typed)))
+    let input = current.input();
+    Ok(private_html(&CorrectPage::new(visitor, &current, input)))
 }
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let current = CurrentEvent::read(visitor, &id).await?;
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     let language = visitor.language;
     let (o, c) = (OrganizerTexts::of(language), CorrectTexts::of(language));
-    let difference = Difference::read(&visitor.shop, o, c, language, &current, &mut typed);
-    let mut page = CorrectPage::new(visitor, &current, typed);
-    if page.typed.faults() > 0 {
+    let difference = Difference::read(&visitor.shop, o, c, language, &current, &mut input);
+    let mut page = CorrectPage::new(visitor, &current, input);
+    if page.input.faults() > 0 {
         return Ok(invalid_form(&page));
     }
     let is_same_version = form.get("version") == current.event.version.to_string();
@@ -193,7 +193,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 /// The changes that the form makes to the event.
 struct Difference {
     request: ChangeRequest,
-    /// Seats that are not for sale any more, and those that are again. All others stay as they are, also seats that somebody has and
+    /// Seats that are not for sale any more, and those that are again. All others stay as they are, also seats that a customer has and
     /// that are blocked when they become free.
     blocked: Vec<String>,
     released: Vec<String>,
@@ -207,7 +207,7 @@ impl Difference {
         c: &CorrectTexts,
         language: Language,
         current: &CurrentEvent,
-        typed: &mut FormState,
+        input: &mut FormState,
     ) -> Self {
         let mut difference = Self {
             request: ChangeRequest::default(),
@@ -215,12 +215,12 @@ impl Difference {
             released: Vec::new(),
             words: Vec::new(),
         };
-        difference.prices(o, c, language, current, typed);
+        difference.prices(o, c, language, current, input);
         let event = &current.event;
         let mut limit = |field: &str, label: &str, before: u16, max: u64| {
-            let after = count(o, typed, field, max);
-            if typed.text(field).is_empty() {
-                typed.refuse(field, o.no_number);
+            let after = count(o, input, field, max);
+            if input.text(field).is_empty() {
+                input.refuse(field, o.no_number);
             }
             let after = after.filter(|after| *after != u64::from(before))?;
             let numbers = [before.into(), after].map(|count| number(language, count));
@@ -234,15 +234,15 @@ impl Difference {
             event.max_per_order,
             PER_ORDER_MAX,
         );
-        difference.request.all_dates = is_all(typed.get("dates"));
+        difference.request.all_dates = is_all(input.get("dates"));
         difference.request.max_per_buyer = per_buyer;
         difference.request.max_per_order = per_order;
-        difference.opening(o, c, language, current, typed, shop);
+        difference.opening(o, c, language, current, input, shop);
         if let Some(loaded) = shop.hall(event)
-            && typed.text("held_back") != current.held_back
+            && input.text("held_back") != current.held_back
         {
-            match held_back::read(&loaded.hall, typed.get("held_back")) {
-                Err(line) => typed.refuse("held_back", fill(c.no_seats, &[&line])),
+            match held_back::read(&loaded.hall, input.get("held_back")) {
+                Err(line) => input.refuse("held_back", fill(c.no_seats, &[&line])),
                 Ok(seats) => {
                     let after = held_back::ids(&loaded.hall, &seats);
                     let after: BTreeSet<String> = after.into_iter().collect();
@@ -294,7 +294,7 @@ impl Difference {
         c: &CorrectTexts,
         language: Language,
         current: &CurrentEvent,
-        typed: &mut FormState,
+        input: &mut FormState,
     ) {
         let currency = &current.event.currency;
         // Only edited prices are sent, so that other dates keep the rest of theirs.
@@ -306,8 +306,8 @@ impl Difference {
             let name = current.name(*first);
             for (kind, before) in current.prices(*first) {
                 let field = format!("price-{line}-{kind}");
-                let Some(after) = amounts::read(typed.text(&field), currency) else {
-                    typed.refuse(&field, o.no_amount);
+                let Some(after) = amounts::read(input.text(&field), currency) else {
+                    input.refuse(&field, o.no_amount);
                     continue;
                 };
                 if after != before {
@@ -325,9 +325,9 @@ impl Difference {
             let field = format!("places-{line}");
             let places = current.places(*first);
             if let Some(places) = places {
-                let after = count(o, typed, &field, STANDING_CAPACITY_MAX.into());
-                if typed.text(&field).is_empty() {
-                    typed.refuse(&field, o.no_number);
+                let after = count(o, input, &field, STANDING_CAPACITY_MAX.into());
+                if input.text(&field).is_empty() {
+                    input.refuse(&field, o.no_number);
                 }
                 if let Some(after) = after.filter(|after| *after != places) {
                     let counts = [places, after].map(|count| number(language, count));
@@ -349,19 +349,19 @@ impl Difference {
         c: &CorrectTexts,
         language: Language,
         current: &CurrentEvent,
-        typed: &mut FormState,
+        input: &mut FormState,
         shop: &Shop,
     ) {
         let event = &current.event;
         let zone = event.about.time_zone.as_deref();
         let before = to_field(Some(&event.opens_at), zone.unwrap_or_default());
-        if event.sale() != SaleState::Scheduled || typed.text("opens") == before {
+        if event.sale() != SaleState::Scheduled || input.text("opens") == before {
             return;
         }
         let clock = TimeZone::get(zone.unwrap_or_default()).unwrap_or(TimeZone::UTC);
-        match from_field(typed.text("opens"), &clock) {
-            None => typed.refuse("opens", o.no_time),
-            Some(at) if at <= shop.now() => typed.refuse("opens", o.in_past),
+        match from_field(input.text("opens"), &clock) {
+            None => input.refuse("opens", o.no_time),
+            Some(at) if at <= shop.now() => input.refuse("opens", o.in_past),
             Some(at) => {
                 let at = text::time(at);
                 let times = [&event.opens_at, &at].map(|at| event_time(language, Some(at), zone));
@@ -373,7 +373,7 @@ impl Difference {
 }
 
 impl CorrectPage {
-    fn new(visitor: &Visitor, current: &CurrentEvent, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, current: &CurrentEvent, input: FormState) -> Self {
         let language = visitor.language;
         let c = CorrectTexts::of(language);
         let event = &current.event;
@@ -407,7 +407,7 @@ impl CorrectPage {
             c,
             id: event.event_id.clone(),
             version: event.version,
-            typed,
+            input,
             lines: current.lines().into_iter().enumerate().map(line).collect(),
             dates: current.dates,
             has_hall: event.chart_id.is_some(),

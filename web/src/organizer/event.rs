@@ -30,7 +30,7 @@ struct EventPage {
     /// Whether the visitor may change the event and its sale.
     may_sell: bool,
     is_changeable: bool,
-    typed: FormState,
+    input: FormState,
     dates: DateChoice,
     message: &'static str,
 }
@@ -64,37 +64,37 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
-    let mut typed = FormState::of(form);
+    let mut input = FormState::of(form);
     let before = caller.send(calls::event_show(id)).await?;
-    let about = edited(o, &mut typed, &before, visitor.shop.now());
-    require(o, &mut typed, &["name", "venue"]);
-    if typed.faults() == 0 {
+    let about = edited(o, &mut input, &before, visitor.shop.now());
+    require(o, &mut input, &["name", "venue"]);
+    if input.faults() == 0 {
         let about = About::deserialize(Value::Object(about)).map_err(|error| {
             tracing::error!(%error, "the form of an event does not fit the API");
             Failure::Internal
         })?;
         let change = ChangeRequest {
-            name: Some(typed.text("name").to_owned()).filter(|it| it != before.name.trim()),
-            venue: Some(typed.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
+            name: Some(input.text("name").to_owned()).filter(|it| it != before.name.trim()),
+            venue: Some(input.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
             about: Some(about),
             all_dates: is_all(form.get("dates")),
             ..ChangeRequest::default()
         };
         match caller.send(calls::event_change(id, &change)).await {
             Err(refusal) if refusal.text("field") == Some("about.changing_codes") => {
-                typed.refuse("changing_codes", o.codes_printed);
+                input.refuse("changing_codes", o.codes_printed);
             }
             Err(refusal) if refusal.text("field").is_some_and(is_of_one_door) => {
-                typed.refuse("doors", o.door_closes_early);
+                input.refuse("doors", o.door_closes_early);
             }
             Err(refusal)
                 if refusal.is(Code::TRANSITION_ILLEGAL)
                     && refusal.text("field") == Some("about.starts_at") =>
             {
-                typed.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
+                input.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
             }
             Err(refusal) if refusal.cause() == Some(FieldCause::DateExists) => {
-                typed.refuse("starts", o.date_exists);
+                input.refuse("starts", o.date_exists);
             }
             changed => {
                 let changed = changed?;
@@ -109,32 +109,32 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         }
     }
     let page = EventPage::read(visitor, id).await?;
-    Ok(invalid_form(&EventPage { typed, ..page }))
+    Ok(invalid_form(&EventPage { input, ..page }))
 }
 
 fn shown_form(event: &EventView) -> FormState {
-    let (mut typed, about, none) = (FormState::default(), json!(event.about), Map::new());
+    let (mut input, about, none) = (FormState::default(), json!(event.about), Map::new());
     let about = about.as_object().unwrap_or(&none);
-    facts::show(&mut typed, &event.name, &event.venue, about);
-    typed
+    facts::show(&mut input, &event.name, &event.venue, about);
+    input
 }
 
 /// The fields of `about` that the visitor has edited. The others are left out, so that other dates keep theirs.
 fn edited(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     event: &EventView,
     now: Timestamp,
 ) -> Map<String, Value> {
     let known = json!(event.about);
     let unedited = facts::read_changes(o, &mut shown_form(event), &known, now).about;
-    let given = facts::read_changes(o, typed, &known, now).about.into_iter();
+    let given = facts::read_changes(o, input, &known, now).about.into_iter();
     let mut about = Map::new();
     for (field, value) in given.filter(|it| !unedited.contains(it)) {
         let is_known = !known[field].is_null();
         let value = match value {
             None if is_known && field.ends_with("_at") => {
-                typed.refuse(field.trim_end_matches("_at"), o.not_removed);
+                input.refuse(field.trim_end_matches("_at"), o.not_removed);
                 continue;
             }
             None if is_known => json!(""),
@@ -176,7 +176,7 @@ impl EventPage {
             o,
             may_sell,
             is_changeable: is_changeable(&visitor.shop, &event),
-            typed: shown_form(&event),
+            input: shown_form(&event),
             message: "",
         })
     }

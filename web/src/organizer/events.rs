@@ -37,9 +37,9 @@ struct EventsPage {
     /// Drafts need the newest cluster version.
     is_ready: bool,
     h: &'static HouseTexts,
-    /// The houses to choose from; none for somebody with one.
+    /// The houses to choose from; none for a member of only one.
     houses: Vec<Choice>,
-    /// What has become of a series of dates.
+    /// Results of creating a series of dates.
     messages: Vec<String>,
 }
 
@@ -121,7 +121,7 @@ pub async fn show(
     };
     let house = match houses::own(caller).await {
         Ok(house) => house,
-        // Somebody has removed the visitor from the chosen house.
+        // The visitor was removed from the chosen house.
         Err(refusal) if refusal.is(Code::HOUSE_UNKNOWN) && visitor.has_house() => {
             return Ok(houses::chosen(shop, ""));
         }
@@ -134,7 +134,7 @@ pub async fn show(
     let o = OrganizerTexts::of(language);
     let houses = houses::choices(visitor, &house);
     let of_house = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
-    // Somebody with one house sees all of their events, as before there were houses.
+    // A member of one house sees all of their events, as before there were houses.
     let caller = if houses.is_empty() { caller } else { &of_house };
     let query = ListQuery {
         order: Some("start".to_owned()),

@@ -37,7 +37,7 @@ struct ExchangePage {
     dates: Vec<(String, String)>,
     /// The chosen date, whose ticket types are offered.
     event: EventView,
-    typed: FormState,
+    input: FormState,
 }
 
 struct Menu {
@@ -62,11 +62,11 @@ impl ExchangePage {
         let order = caller.send(calls::order_show(id)).await?;
         let event = caller.send(calls::event_show(&order.event_id)).await?;
         let all = order_tickets::read(visitor, &order, &event).await?;
-        let (mut tickets, mut typed) = (Vec::new(), FormState::default());
-        typed.set("event", order.event_id.clone());
+        let (mut tickets, mut input) = (Vec::new(), FormState::default());
+        input.set("event", order.event_id.clone());
         for (ticket, seat) in all.into_iter().zip(order.seat_of_each_ticket()) {
             if query.tickets.split(',').any(|id| id == ticket.id) {
-                typed.set(
+                input.set(
                     &type_field(tickets.len()),
                     seat.ticket_type().unwrap_or_default(),
                 );
@@ -87,7 +87,7 @@ impl ExchangePage {
             tickets,
             dates: dates(visitor, &event).await?,
             event,
-            typed,
+            input,
         }))
     }
 
@@ -109,7 +109,7 @@ impl ExchangePage {
         let types = self.tickets.iter().enumerate().map(|(at, ticket)| {
             let name = type_field(at);
             let types = self.event.ticket_types.iter();
-            let offered = types.filter(|it| !it.retired || self.typed.is(&name, &it.name));
+            let offered = types.filter(|it| !it.retired || self.input.is(&name, &it.name));
             Menu {
                 options: offered
                     .map(|it| (it.name.clone(), it.name.clone()))
@@ -128,17 +128,17 @@ impl ExchangePage {
         let is_same_date = present.is("event", &self.event.event_id);
         let mut numbers = vec![String::new(); self.tickets.len()];
         for (field, number) in (0..).map(type_field).zip(&mut numbers) {
-            let (name, types) = (self.typed.get(&field), &self.event.ticket_types);
+            let (name, types) = (self.input.get(&field), &self.event.ticket_types);
             if types.is_empty() || name.is_empty() || is_same_date && present.is(&field, name) {
                 continue;
             }
             match types.iter().position(|it| it.name == name && !it.retired) {
                 Some(found) => *number = found.to_string(),
-                None => self.typed.refuse(&field, self.x.no_type),
+                None => self.input.refuse(&field, self.x.no_type),
             }
         }
-        if is_same_date && self.typed.faults() == 0 && numbers.iter().all(String::is_empty) {
-            self.typed.refuse("event", self.x.unchanged);
+        if is_same_date && self.input.faults() == 0 && numbers.iter().all(String::is_empty) {
+            self.input.refuse("event", self.x.unchanged);
         }
         numbers
     }
@@ -205,15 +205,15 @@ pub async fn act(
     let Some(mut page) = ExchangePage::read(visitor, &id, &query).await? else {
         return Ok(order_changed(&id));
     };
-    let present = std::mem::replace(&mut page.typed, FormState::of(&form));
+    let present = std::mem::replace(&mut page.input, FormState::of(&form));
     let event = form.get("event");
     if page.dates.iter().any(|(known, _)| known == event) {
         page.event = visitor.person()?.send(calls::event_show(event)).await?;
     } else {
-        page.typed.refuse("event", page.x.no_date);
+        page.input.refuse("event", page.x.no_date);
     }
     let types = page.type_numbers(&present).join(",");
-    if page.typed.faults() > 0 {
+    if page.input.faults() > 0 {
         return Ok(invalid_form(&page));
     }
     let path = page.path("move");

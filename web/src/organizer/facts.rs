@@ -29,7 +29,7 @@ const TEXTS: [(&str, usize); 4] = [
     ("address", LINE_CHARS_MAX),
 ];
 
-/// What a form says.
+/// The values of a form.
 pub struct Facts {
     pub name: Option<Value>,
     pub venue: Option<Value>,
@@ -40,47 +40,47 @@ pub struct Facts {
 }
 
 /// Fills a form from the fields of the API.
-pub fn show(typed: &mut FormState, name: &str, venue: &str, about: &Map<String, Value>) {
-    typed.set("name", name);
-    typed.set("venue", venue);
+pub fn show(input: &mut FormState, name: &str, venue: &str, about: &Map<String, Value>) {
+    input.set("name", name);
+    input.set("venue", venue);
     let zone = text_in(about, "time_zone");
-    typed.set("zone", zone);
+    input.set("zone", zone);
     for (field, _) in TEXTS {
-        typed.set(field, text_in(about, field));
+        input.set(field, text_in(about, field));
     }
     for (field, known) in TIMES {
-        typed.set(field, to_field(Some(text_in(about, known)), zone));
+        input.set(field, to_field(Some(text_in(about, known)), zone));
     }
-    holder_rules::show(typed, about, zone);
+    holder_rules::show(input, about, zone);
 }
 
-/// Reads a form. What is wrong is noted at its field.
-pub fn read(o: &OrganizerTexts, typed: &mut FormState, now: Timestamp) -> Facts {
-    read_fields(o, typed, now, true)
+/// Reads a form. Errors are noted at their fields.
+pub fn read(o: &OrganizerTexts, input: &mut FormState, now: Timestamp) -> Facts {
+    read_fields(o, input, now, true)
 }
 
 /// The start has to be in the future only if it is new.
 fn read_fields(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     now: Timestamp,
     is_new_start: bool,
 ) -> Facts {
-    let names = ["name", "venue"].map(|field| text_of(o, typed, field, LINE_CHARS_MAX));
+    let names = ["name", "venue"].map(|field| text_of(o, input, field, LINE_CHARS_MAX));
     let [name, venue] = names;
     let mut about: Vec<(&str, Option<Value>)> = Vec::new();
     for (field, chars_max) in TEXTS {
-        about.push((field, text_of(o, typed, field, chars_max)));
+        about.push((field, text_of(o, input, field, chars_max)));
     }
-    let zone_name = typed.text("zone").to_owned();
+    let zone_name = input.text("zone").to_owned();
     let zone = TimeZone::get(&zone_name).ok();
     let fields = TIMES.map(|(field, _)| field);
     let has_times = fields
         .iter()
         .chain(&["opens"])
-        .any(|field| !typed.text(field).is_empty());
+        .any(|field| !input.text(field).is_empty());
     if zone.is_none() && (has_times || !zone_name.is_empty()) {
-        typed.refuse("zone", o.no_zone);
+        input.refuse("zone", o.no_zone);
     }
     about.push((
         "time_zone",
@@ -88,10 +88,10 @@ fn read_fields(
     ));
     let zone = zone.unwrap_or(TimeZone::UTC);
     let mut time = |field: &str| {
-        let given = typed.text(field);
+        let given = input.text(field);
         let at = from_field(given, &zone);
         if !given.is_empty() && at.is_none() {
-            typed.refuse(field, o.no_time);
+            input.refuse(field, o.no_time);
         }
         at
     };
@@ -100,20 +100,20 @@ fn read_fields(
     let new_start = starts.filter(|_| is_new_start);
     for (field, at) in [("starts", new_start), ("sale_ends", sale_ends)] {
         if at.is_some_and(|at| at <= now) {
-            typed.refuse(field, o.in_past);
+            input.refuse(field, o.in_past);
         }
     }
     if starts.is_some() && doors > starts {
-        typed.refuse("doors", o.doors_late);
+        input.refuse("doors", o.doors_late);
     }
     if ends.is_some() && ends <= starts {
-        typed.refuse("ends", o.ends_early);
+        input.refuse("ends", o.ends_early);
     }
     if sale_ends.is_some() && sale_ends <= opens_at {
-        typed.refuse("sale_ends", o.sale_ends_early);
+        input.refuse("sale_ends", o.sale_ends_early);
     }
-    about.push(("after_sale", Some(holder_rules::read(o, typed, &zone))));
-    let is_changing = typed.get("changing_codes") == "1";
+    about.push(("after_sale", Some(holder_rules::read(o, input, &zone))));
+    let is_changing = input.get("changing_codes") == "1";
     about.push(("changing_codes", Some(is_changing.into())));
     for ((_, field), at) in TIMES.into_iter().zip([starts, doors, ends, sale_ends]) {
         about.push((field, at.map(|at| text::time(at).into())));
@@ -130,14 +130,14 @@ fn read_fields(
 /// with the beginning, and so that they keep the seconds that the fields do not show.
 pub fn read_changes(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     known: &Value,
     now: Timestamp,
 ) -> Facts {
     let zone = known["time_zone"].as_str().unwrap_or_default();
-    let is_as_shown = |field: &str, at: &Value| typed.is(field, &to_field(at.as_str(), zone));
+    let is_as_shown = |field: &str, at: &Value| input.is(field, &to_field(at.as_str(), zone));
     // Another time zone alone changes all times.
-    let is_comparable = typed.text("zone") == zone || !is_as_shown("starts", &known["starts_at"]);
+    let is_comparable = input.text("zone") == zone || !is_as_shown("starts", &known["starts_at"]);
     let unedited = |fields: &[(&'static str, &'static str)], known: &Value| {
         let fields = fields.iter().copied();
         let same = fields.filter(|(field, name)| is_comparable && is_as_shown(field, &known[name]));
@@ -148,15 +148,15 @@ pub fn read_changes(
     // They are not compared with the new beginning either.
     let others = times.iter().filter(|(field, _)| *field != "starts");
     let others: Vec<(&str, String)> = others
-        .map(|(field, _)| (*field, typed.get(field).to_owned()))
+        .map(|(field, _)| (*field, input.get(field).to_owned()))
         .collect();
     for (field, _) in &others {
-        typed.set(field, "");
+        input.set(field, "");
     }
     let is_new_start = times.iter().all(|(field, _)| *field != "starts");
-    let mut facts = read_fields(o, typed, now, is_new_start);
+    let mut facts = read_fields(o, input, now, is_new_start);
     for (field, value) in others {
-        typed.set(field, value);
+        input.set(field, value);
     }
     let is_edited = |name: &str| times.iter().all(|(_, same)| *same != name);
     facts.about.retain(|(name, _)| is_edited(name));
@@ -175,31 +175,31 @@ pub fn read_changes(
 }
 
 /// Notes which of these fields are empty.
-pub fn require(o: &OrganizerTexts, typed: &mut FormState, fields: &[&str]) {
+pub fn require(o: &OrganizerTexts, input: &mut FormState, fields: &[&str]) {
     for field in fields {
-        if typed.text(field).is_empty() {
-            typed.refuse(field, o.needed);
+        if input.text(field).is_empty() {
+            input.refuse(field, o.needed);
         }
     }
 }
 
-/// A text that somebody has typed; `None` if there is none. The API accepts the same ones.
+/// An entered text; `None` if there is none. The API accepts the same ones.
 pub fn text_of(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     field: &str,
     chars_max: usize,
 ) -> Option<Value> {
-    let text = typed.text(field).to_owned();
+    let text = input.text(field).to_owned();
     if text.is_empty() {
         return None;
     }
     let is_text =
         |letter: char| !letter.is_control() || letter == '\n' && chars_max == TEXT_CHARS_MAX;
     if text.chars().count() > chars_max {
-        typed.refuse(field, fill(o.too_long, &[&chars_max.to_string()]));
+        input.refuse(field, fill(o.too_long, &[&chars_max.to_string()]));
     } else if !text.chars().all(is_text) || !charts::is_visible(&text) {
-        typed.refuse(field, o.strange_letters);
+        input.refuse(field, o.strange_letters);
     }
     Some(text.into())
 }

@@ -31,7 +31,7 @@ const ADMIT_PER_MINUTE: u32 = 600;
 struct FactsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
-    typed: FormState,
+    input: FormState,
     /// Path of the draft; `None` before it is begun.
     draft: Option<String>,
     /// The revision that is replaced.
@@ -56,30 +56,30 @@ pub struct NewDraftQuery {
 
 pub async fn begin(visitor: &Visitor, Params(query): Params<NewDraftQuery>) -> PageResult {
     let caller = visitor.person()?;
-    let mut typed = FormState::default();
-    typed.set("hall", query.hall);
+    let mut input = FormState::default();
+    input.set("hall", query.hall);
     // Most houses stay where they are.
     if let Some(latest) = latest_event(caller).await? {
-        typed.set("venue", latest.venue);
-        typed.set("town", latest.town.unwrap_or_default());
-        typed.set("zone", latest.time_zone.unwrap_or_default());
+        input.set("venue", latest.venue);
+        input.set("town", latest.town.unwrap_or_default());
+        input.set("zone", latest.time_zone.unwrap_or_default());
     }
-    FactsPage::new(visitor, typed).await.map(answer)
+    FactsPage::new(visitor, input).await.map(answer)
 }
 
 pub async fn create(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     let mut event = Map::new();
-    read(&visitor.shop, visitor.language, &mut typed, &mut event);
-    let page = |typed| FactsPage::new(visitor, typed);
-    if typed.faults() > 0 {
-        return page(typed).await.map(answer);
+    read(&visitor.shop, visitor.language, &mut input, &mut event);
+    let page = |input| FactsPage::new(visitor, input);
+    if input.faults() > 0 {
+        return page(input).await.map(answer);
     }
     match Draft::create(caller, form.get("key"), &event).await {
         Ok(draft) => Ok(go_on(&draft, form.get("action"))),
         Err(refusal) if refusal.is(Code::DRAFTS_MAX) => {
-            let page = page(typed).await?;
+            let page = page(input).await?;
             let message = page.o.too_many_drafts;
             Ok(answer(FactsPage { message, ..page }))
         }
@@ -89,19 +89,19 @@ pub async fn create(visitor: &Visitor, form: Form) -> PageResult {
 
 pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let draft = Draft::read(visitor.person()?, &id).await?;
-    let mut typed = FormState::default();
+    let mut input = FormState::default();
     let (none, about) = (Map::new(), draft.about());
     let about = about.unwrap_or(&none);
-    facts::show(&mut typed, draft.text("name"), draft.text("venue"), about);
+    facts::show(&mut input, draft.text("name"), draft.text("venue"), about);
     let opens_at = text::parse_time(draft.text("opens_at"));
     if opens_at.is_some_and(|at| at > visitor.shop.now()) {
         let shown = to_field(Some(draft.text("opens_at")), text_in(about, "time_zone"));
-        typed.set("opens", shown);
+        input.set("opens", shown);
     }
-    typed.set("hall", draft.text("chart"));
+    input.set("hall", draft.text("chart"));
     let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
-    typed.set("queue", if has_queue { "lot" } else { "" });
-    let page = FactsPage::new(visitor, typed).await?;
+    input.set("queue", if has_queue { "lot" } else { "" });
+    let page = FactsPage::new(visitor, input).await?;
     Ok(answer(page.of(&draft)))
 }
 
@@ -118,47 +118,47 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         }
     }
     let mut draft = Draft::read(caller, &id).await?;
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     let revision = form.parse("revision")?;
-    if typed.text("name") != draft.text("name").trim() {
+    if input.text("name") != draft.text("name").trim() {
         // A copy with another title is another show.
         draft.event.remove("date_of");
     }
     read(
         &visitor.shop,
         visitor.language,
-        &mut typed,
+        &mut input,
         &mut draft.event,
     );
     let mut is_conflict = false;
-    if typed.faults() == 0 {
+    if input.faults() == 0 {
         match draft.save(caller, revision).await {
             Ok(draft) => return Ok(go_on(&draft, form.get("action"))),
             Err(refusal) if refusal.is(Code::DRAFT_CHANGED) => is_conflict = true,
             Err(refusal) => return Err(refusal.into()),
         }
     }
-    let page = FactsPage::new(visitor, typed).await?.of(&draft);
+    let page = FactsPage::new(visitor, input).await?.of(&draft);
     Ok(answer(FactsPage {
         is_conflict,
-        // Whoever reads that there is another version can replace it.
+        // After the notice of the conflict, saving again replaces the other version.
         revision: if is_conflict { page.revision } else { revision },
         ..page
     }))
 }
 
 impl FactsPage {
-    async fn new(visitor: &Visitor, mut typed: FormState) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, mut input: FormState) -> Result<Self, Failure> {
         let o = OrganizerTexts::of(visitor.language);
         let mut halls = visitor.person()?.send(calls::charts_list()).await?.charts;
-        let chosen = typed.get("hall").to_owned();
+        let chosen = input.get("hall").to_owned();
         let is_gone = !chosen.is_empty() && halls.iter().all(|hall| hall.chart_id != chosen);
         if is_gone {
-            typed.set("hall", "");
-            typed.refuse("hall", o.hall_gone);
+            input.set("hall", "");
+            input.refuse("hall", o.hall_gone);
         }
         // The chosen one is shown in any case.
-        halls.sort_by_key(|hall| hall.chart_id != typed.get("hall"));
+        halls.sort_by_key(|hall| hall.chart_id != input.get("hall"));
         let has_more_halls = halls.len() > HALLS_MAX;
         halls.truncate(HALLS_MAX);
         let zones = jiff::tz::db().available().map(|zone| zone.to_string());
@@ -166,7 +166,7 @@ impl FactsPage {
         Ok(Self {
             frame: visitor.frame(o.new_event).with_script("organizer.js"),
             o,
-            typed,
+            input,
             draft: None,
             revision: 0,
             key: visitor.shop.new_key(),
@@ -194,7 +194,7 @@ impl FactsPage {
 
 fn answer(page: FactsPage) -> Response {
     let status =
-        form_status(page.typed.faults() > 0 || page.is_conflict || !page.message.is_empty());
+        form_status(page.input.faults() > 0 || page.is_conflict || !page.message.is_empty());
     private_html_with(status, &page)
 }
 
@@ -209,12 +209,12 @@ fn go_on(draft: &Draft, action: &str) -> Response {
 }
 
 /// Changes the event's fields as the form says.
-fn read(shop: &Shop, language: Language, typed: &mut FormState, event: &mut Map<String, Value>) {
+fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<String, Value>) {
     let o = OrganizerTexts::of(language);
     let now = shop.now();
-    let facts = facts::read(o, typed, now);
-    if typed.get("action") == "prices" {
-        require(o, typed, &["name", "venue", "starts"]);
+    let facts = facts::read(o, input, now);
+    if input.get("action") == "prices" {
+        require(o, input, &["name", "venue", "starts"]);
     }
     put(event, "name", facts.name);
     put(event, "venue", facts.venue);
@@ -226,7 +226,7 @@ fn read(shop: &Shop, language: Language, typed: &mut FormState, event: &mut Map<
             put(about, field, value);
         }
     }
-    let chart = text::parse_id(typed.get("hall")).map(text::id);
+    let chart = text::parse_id(input.get("hall")).map(text::id);
     if chart.as_deref() != event.get("chart").and_then(Value::as_str) {
         // Prices and places belong to their hall.
         for field in ["prices", "held_back", "sections"] {
@@ -235,7 +235,7 @@ fn read(shop: &Shop, language: Language, typed: &mut FormState, event: &mut Map<
     }
     put(event, "chart", chart.map(Value::from));
     let queue = event.remove("queue").filter(Value::is_object);
-    if typed.get("queue") == "lot" {
+    if input.get("queue") == "lot" {
         let queue = queue.unwrap_or_else(|| json!({ "admit_per_minute": ADMIT_PER_MINUTE }));
         put(event, "queue", Some(queue));
     }

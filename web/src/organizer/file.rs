@@ -9,7 +9,7 @@ use http::header;
 
 use crate::shop::{Failure, Visitor};
 
-/// What a form may have beside its file.
+/// Size limit of a form's fields, without its file.
 const FIELDS_BYTES_MAX: usize = 64 << 10;
 
 /// The preview of a list has one for each of 500 columns and 200 statuses.

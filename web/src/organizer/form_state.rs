@@ -10,7 +10,7 @@ use crate::shop::{Failure, Form, Refusal, form_status};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FormState {
     values: BTreeMap<String, String>,
-    wrong: BTreeMap<String, String>,
+    error: BTreeMap<String, String>,
 }
 
 impl FormState {
@@ -20,7 +20,7 @@ impl FormState {
         let values = values.map(|(name, value)| (name.clone(), value.replace("\r\n", "\n")));
         Self {
             values: values.collect(),
-            wrong: BTreeMap::new(),
+            error: BTreeMap::new(),
         }
     }
 
@@ -46,29 +46,29 @@ impl FormState {
     pub fn fields(&self) -> impl Iterator<Item = &str> {
         self.values
             .keys()
-            .chain(self.wrong.keys())
+            .chain(self.error.keys())
             .map(String::as_str)
     }
 
     /// Notes why a value is not accepted. The first reason stays.
     pub fn refuse(&mut self, name: &str, why: impl Into<String>) {
-        let wrong = self.wrong.entry(name.to_owned());
-        wrong.or_insert_with(|| why.into());
+        let error = self.error.entry(name.to_owned());
+        error.or_insert_with(|| why.into());
     }
 
     /// Why the value of a field was refused.
-    pub fn wrong(&self, name: &str) -> Option<&str> {
-        self.wrong.get(name).map(String::as_str)
+    pub fn error(&self, name: &str) -> Option<&str> {
+        self.error.get(name).map(String::as_str)
     }
 
-    pub fn is_wrong(&self, name: &str) -> bool {
-        self.wrong.contains_key(name)
+    pub fn has_error(&self, name: &str) -> bool {
+        self.error.contains_key(name)
     }
 
     /// Whether one of these fields has a value, or was refused.
     pub fn has_any(&self, names: &[&str]) -> bool {
         let mut names = names.iter();
-        names.any(|name| !self.text(name).is_empty() || self.is_wrong(name))
+        names.any(|name| !self.text(name).is_empty() || self.has_error(name))
     }
 
     /// Sends a change unless a field has an error. If the API refuses it, `explain` returns the field and the reason to show there.
@@ -100,6 +100,6 @@ impl FormState {
 
     /// Number of refused values.
     pub fn faults(&self) -> usize {
-        self.wrong.len()
+        self.error.len()
     }
 }

@@ -16,28 +16,28 @@ use crate::shop::Shop;
 use crate::texts::CorrectTexts;
 
 /// Fills the field of a draft's form.
-pub fn show(shop: &Shop, draft: &Draft, typed: &mut FormState) {
+pub fn show(shop: &Shop, draft: &Draft, input: &mut FormState) {
     let chart = text::parse_id(draft.text("chart")).map(DocumentId);
     let loaded = chart.and_then(|chart| shop.state.hall(chart));
     let known = draft.event.get("held_back").and_then(Value::as_array);
     if let (Some(loaded), Some(known)) = (loaded, known) {
         let is_held_back = |block: &str, row: &str, chair: &str| names(known, block, row, chair);
-        typed.set("held_back", write(&loaded.hall, is_held_back));
+        input.set("held_back", write(&loaded.hall, is_held_back));
     }
 }
 
 /// Changes the draft as its form says. What is wrong is noted at the field.
-pub fn change(shop: &Shop, c: &CorrectTexts, typed: &mut FormState, draft: &mut Draft) {
+pub fn change(shop: &Shop, c: &CorrectTexts, input: &mut FormState, draft: &mut Draft) {
     let chart = text::parse_id(draft.text("chart")).map(DocumentId);
     let Some(loaded) = chart.and_then(|chart| shop.state.hall(chart)) else {
         return;
     };
-    match read(&loaded.hall, typed.get("held_back")) {
+    match read(&loaded.hall, input.get("held_back")) {
         Ok(seats) => {
             let seats = Some(json!(seats)).filter(|seats| *seats != json!([]));
             put(&mut draft.event, "held_back", seats);
         }
-        Err(line) => typed.refuse("held_back", fill(c.no_seats, &[&line])),
+        Err(line) => input.refuse("held_back", fill(c.no_seats, &[&line])),
     }
 }
 
@@ -236,7 +236,7 @@ mod tests {
     #[test]
     fn rows_are_understood_as_people_write_them_and_written_the_same_way() {
         let hall = hall();
-        for (typed, written) in [
+        for (input, written) in [
             ("Stalls 3: 1-3, 7", "Stalls 3: 1-3, 7"),
             ("stalls row 3 : 1 – 3;7", "Stalls 3: 1-3, 7"),
             ("Stalls 4: 1-3", "Stalls 4: 1-3"),
@@ -245,21 +245,21 @@ mod tests {
             ("Box left", "Box Left 1"),
             ("", ""),
         ] {
-            let seats = read(&hall, typed).expect(typed);
+            let seats = read(&hall, input).expect(input);
             let is_held_back =
                 |block: &str, row: &str, chair: &str| names(&seats, block, row, chair);
-            assert_eq!(write(&hall, is_held_back), written, "{typed}");
+            assert_eq!(write(&hall, is_held_back), written, "{input}");
             let ids = ids(&hall, &seats).into_iter().collect();
-            assert_eq!(of_ids(&hall, &ids), written, "{typed}");
+            assert_eq!(of_ids(&hall, &ids), written, "{input}");
         }
-        for wrong in [
+        for error in [
             "Stalls 9",
             "Stalls 3: 40",
             "Stalls 3: 1, x",
             "Circle",
             "Stalls: 1",
         ] {
-            assert_eq!(read(&hall, wrong), Err(wrong.to_owned()));
+            assert_eq!(read(&hall, error), Err(error.to_owned()));
         }
     }
 }

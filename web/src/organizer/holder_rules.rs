@@ -24,61 +24,61 @@ pub const TIMES: [(&str, &str); 2] = [
 ];
 
 /// Fills the fields from `about` of the API.
-pub fn show(typed: &mut FormState, about: &Map<String, Value>, zone: &str) {
+pub fn show(input: &mut FormState, about: &Map<String, Value>, zone: &str) {
     let is_changing = about.get("changing_codes") == Some(&Value::Bool(true));
-    typed.set("changing_codes", if is_changing { "1" } else { "" });
+    input.set("changing_codes", if is_changing { "1" } else { "" });
     let rules = about.get("after_sale").cloned();
     let rules = rules.and_then(|rules| serde_json::from_value::<AfterSaleRules>(rules).ok());
     let Some(rules) = rules else {
         return;
     };
-    typed.set("personal", if rules.pass_on { "" } else { "1" });
+    input.set("personal", if rules.pass_on { "" } else { "1" });
     let as_credit = rules.returns.is_some_and(|terms| terms.as_credit);
-    typed.set("as_credit", if as_credit { "1" } else { "" });
+    input.set("as_credit", if as_credit { "1" } else { "" });
     for field in ["law", "law_before"] {
-        typed.set(field, json!(rules.law).as_str().unwrap_or_default());
+        input.set(field, json!(rules.law).as_str().unwrap_or_default());
     }
     for (field, terms) in [("kept", rules.returns), ("resale", rules.resale)] {
         if let Some(terms) = terms {
-            typed.set(field, amounts::write(terms.kept.into(), PERCENT));
+            input.set(field, amounts::write(terms.kept.into(), PERCENT));
         }
     }
-    typed.set("tickets_end", to_field(rules.ends_at.as_deref(), zone));
+    input.set("tickets_end", to_field(rules.ends_at.as_deref(), zone));
     let returns_end = rules.returns_end_at.as_deref();
-    typed.set("returns_end", to_field(returns_end, zone));
+    input.set("returns_end", to_field(returns_end, zone));
 }
 
-/// Reads the fields. What is wrong is noted there.
-pub fn read(o: &OrganizerTexts, typed: &mut FormState, zone: &TimeZone) -> Value {
-    let law = law(o, typed);
+/// Reads the fields. Errors are noted there.
+pub fn read(o: &OrganizerTexts, input: &mut FormState, zone: &TimeZone) -> Value {
+    let law = law(o, input);
     let [returns, resale] = ["kept", "resale"].map(|field| {
-        let kept = typed.text(field).trim_end_matches('%').trim().to_owned();
+        let kept = input.text(field).trim_end_matches('%').trim().to_owned();
         if kept.is_empty() {
             return None;
         }
         let kept = amounts::read(&kept, PERCENT).filter(|kept| *kept <= WHOLE);
         if kept.is_none() {
-            typed.refuse(field, o.no_percent);
+            input.refuse(field, o.no_percent);
         }
         let kept = u16::try_from(kept?).ok()?;
-        let as_credit = field == "kept" && typed.get("as_credit") == "1";
+        let as_credit = field == "kept" && input.get("as_credit") == "1";
         Some(ReturnRules { kept, as_credit })
     });
-    if typed.get("as_credit") == "1" && typed.text("kept").is_empty() {
-        typed.refuse("kept", o.credit_needs_returns);
+    if input.get("as_credit") == "1" && input.text("kept").is_empty() {
+        input.refuse("kept", o.credit_needs_returns);
     }
     if law == Some(Jurisdiction::Quebec) && resale.is_some_and(|terms| terms.kept > 0) {
-        typed.refuse("resale", o.law_no_fee);
+        input.refuse("resale", o.law_no_fee);
     }
     let [ends_at, returns_end_at] = TIMES.map(|(field, _)| {
-        let at = from_field(typed.text(field), zone);
-        if !typed.text(field).is_empty() && at.is_none() {
-            typed.refuse(field, o.no_time);
+        let at = from_field(input.text(field), zone);
+        if !input.text(field).is_empty() && at.is_none() {
+            input.refuse(field, o.no_time);
         }
         at.map(text::time)
     });
     json!(AfterSaleRules {
-        pass_on: typed.get("personal") != "1",
+        pass_on: input.get("personal") != "1",
         returns,
         resale,
         ends_at,
@@ -88,19 +88,19 @@ pub fn read(o: &OrganizerTexts, typed: &mut FormState, zone: &TimeZone) -> Value
 }
 
 /// The chosen law. One that was just chosen fills in what it suggests, and fields that it forbids are noted.
-fn law(o: &OrganizerTexts, typed: &mut FormState) -> Option<Jurisdiction> {
-    let law = serde_json::from_value(json!(typed.get("law"))).ok()?;
-    let is_new = typed.get("law") != typed.get("law_before");
+fn law(o: &OrganizerTexts, input: &mut FormState) -> Option<Jurisdiction> {
+    let law = serde_json::from_value(json!(input.get("law"))).ok()?;
+    let is_new = input.get("law") != input.get("law_before");
     match law {
         Jurisdiction::UnitedKingdom | Jurisdiction::Quebec => {
-            if is_new && typed.text("resale").is_empty() {
-                typed.set("resale", "0");
+            if is_new && input.text("resale").is_empty() {
+                input.set("resale", "0");
             }
         }
         Jurisdiction::UnitedStates => {
             for field in ["personal", "tickets_end", "changing_codes"] {
-                if !typed.text(field).is_empty() {
-                    typed.refuse(field, o.law_transferable);
+                if !input.text(field).is_empty() {
+                    input.refuse(field, o.law_transferable);
                 }
             }
         }
@@ -119,7 +119,7 @@ impl OrganizerTexts {
         ]
     }
 
-    /// What the choice of a law does, and when the laws were read.
+    /// Help text for the choice of a law, with the date on which the laws were checked.
     pub fn laws_checked(&self) -> String {
         fill(self.law_more, &[LAWS_CHECKED_ON])
     }

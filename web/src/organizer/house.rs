@@ -16,7 +16,7 @@ use crate::shop::{
 };
 use crate::texts::{HouseTexts, OrganizerTexts};
 
-/// What a browser shows while no colour was chosen.
+/// Initial value of the colour picker.
 const FIRST_COLOUR: &str = "#f4b3c2";
 
 #[derive(Template)]
@@ -25,7 +25,7 @@ struct HousePage {
     frame: Frame,
     o: &'static OrganizerTexts,
     h: &'static HouseTexts,
-    typed: FormState,
+    input: FormState,
     revision: u64,
     /// Id of the logo; empty without one.
     logo: String,
@@ -53,7 +53,7 @@ impl HousePage {
             frame: visitor.frame(h.house),
             o: OrganizerTexts::of(visitor.language),
             h,
-            typed: typed(&house.face),
+            input: input(&house.face),
             revision: house.revision,
             logo: house.face.logo.clone().unwrap_or_default(),
             is_ready,
@@ -79,8 +79,8 @@ impl HousePage {
 }
 
 /// The form, filled with the stored profile.
-fn typed(face: &Face) -> FormState {
-    let mut typed = FormState::default();
+fn input(face: &Face) -> FormState {
+    let mut input = FormState::default();
     for (field, text) in [
         ("name", &face.name),
         ("imprint", &face.imprint),
@@ -91,12 +91,12 @@ fn typed(face: &Face) -> FormState {
         ("reply_to", &face.reply_to),
         ("bank_details", &face.bank_details),
     ] {
-        typed.set(field, text.as_deref().unwrap_or_default());
+        input.set(field, text.as_deref().unwrap_or_default());
     }
     let colour = face.colour.as_deref();
-    typed.set("own_colour", if colour.is_some() { "1" } else { "" });
-    typed.set("colour", colour.unwrap_or(FIRST_COLOUR));
-    typed
+    input.set("own_colour", if colour.is_some() { "1" } else { "" });
+    input.set("colour", colour.unwrap_or(FIRST_COLOUR));
+    input
 }
 
 pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
@@ -108,12 +108,12 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
 
 pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     let revision: u64 = form.parse("revision")?;
-    let text = |field: &str| Some(typed.text(field).to_owned());
-    let colour = match typed.get("own_colour") {
+    let text = |field: &str| Some(input.text(field).to_owned());
+    let colour = match input.get("own_colour") {
         "" => "",
-        _ => typed.text("colour"),
+        _ => input.text("colour"),
     };
     let face = Face {
         name: text("name"),
@@ -141,13 +141,13 @@ pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
     let page = HousePage::new(visitor, &house);
     let is_conflict = refusal.is(Code::HOUSE_CHANGED);
     if !is_conflict {
-        explain(page.h, &mut typed, refusal)?;
+        explain(page.h, &mut input, refusal)?;
     }
-    if Colour::parse(typed.get("colour")).is_none() {
-        typed.set("colour", FIRST_COLOUR);
+    if Colour::parse(input.get("colour")).is_none() {
+        input.set("colour", FIRST_COLOUR);
     }
     let page = HousePage {
-        typed,
+        input,
         // Saving again replaces what the conflict is about.
         revision: if is_conflict {
             house.revision
@@ -165,13 +165,13 @@ pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
 }
 
 /// Notes at a field why the API has refused it.
-fn explain(h: &HouseTexts, typed: &mut FormState, refusal: Refusal) -> Result<(), Refusal> {
+fn explain(h: &HouseTexts, input: &mut FormState, refusal: Refusal) -> Result<(), Refusal> {
     if refusal.status == 413 {
-        typed.refuse("terms", h.all_too_long);
+        input.refuse("terms", h.all_too_long);
         return Ok(());
     }
     if refusal.is(Code::HOUSES_MAX) {
-        typed.refuse("name", h.houses_max);
+        input.refuse("name", h.houses_max);
         return Ok(());
     }
     let field = refusal.text("field").unwrap_or_default().to_owned();
@@ -183,6 +183,6 @@ fn explain(h: &HouseTexts, typed: &mut FormState, refusal: Refusal) -> Result<()
         "imprint" | "privacy" | "terms" | "contact" => h.no_statement,
         _ => return Err(refusal),
     };
-    typed.refuse(&field, why);
+    input.refuse(&field, why);
     Ok(())
 }

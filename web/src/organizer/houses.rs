@@ -41,7 +41,7 @@ pub async fn caller_at(caller: &Caller, event: &str) -> Result<Caller, Refusal> 
     Ok(caller.clone().with_header(HOUSE_HEADER, &house.house_id))
 }
 
-/// The houses to choose from; none for somebody with one house.
+/// The houses to choose from; none for a member of only one.
 pub fn choices(visitor: &Visitor, house: &HouseView) -> Vec<Choice> {
     let h = HouseTexts::of(visitor.language);
     if house.houses.len() < 2 {

@@ -109,7 +109,7 @@ struct MemberEventsPage {
     heading: String,
     member: MemberView,
     choice: EventChoice,
-    typed: FormState,
+    input: FormState,
 }
 
 impl MemberEventsPage {
@@ -129,7 +129,7 @@ impl MemberEventsPage {
             heading: fill(h.events_of, &[name.unwrap_or(h.nameless_person)]),
             member,
             choice,
-            typed: FormState::default(),
+            input: FormState::default(),
         })
     }
 }
@@ -153,7 +153,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         Err(refusal) if refusal.is(Code::MEMBER_CHANGED) => page.h.meanwhile,
         Err(refusal) => fault(page.h, &refusal, &change.role).ok_or(refusal)?,
     };
-    page.typed.refuse("scope", why);
+    page.input.refuse("scope", why);
     page.choice.selected = change.events;
     Ok(invalid_form(&page))
 }

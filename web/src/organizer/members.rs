@@ -29,10 +29,10 @@ struct MembersPage {
     roles: [Role; 5],
     choice: EventChoice,
     has_name: bool,
-    typed: FormState,
+    input: FormState,
     done: String,
-    /// What could not be done.
-    wrong: &'static str,
+    /// Why the action failed.
+    error: &'static str,
 }
 
 /// A role with its name and what it is for.
@@ -68,8 +68,8 @@ impl MembersPage {
         let MemberList { members } = caller.send(calls::members_list()).await?;
         let choice = EventChoice::read(visitor, &house).await?;
         let h = HouseTexts::of(visitor.language);
-        let mut typed = FormState::default();
-        typed.set("role", "sale");
+        let mut input = FormState::default();
+        input.set("role", "sale");
         Ok(Self {
             frame: visitor.frame(h.people),
             o: OrganizerTexts::of(visitor.language),
@@ -78,9 +78,9 @@ impl MembersPage {
             roles: roles(h),
             choice,
             has_name: house.face.name.is_some(),
-            typed,
+            input,
             done: String::new(),
-            wrong: "",
+            error: "",
         })
     }
 
@@ -105,7 +105,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
     let done = match query {
         PageQuery { changed: true, .. } => h.changed.to_owned(),
         PageQuery { removed: true, .. } => h.removed.to_owned(),
-        // Only what has happened: anybody can write an address.
+        // Only for an existing member, because the query can be forged.
         PageQuery { invited, .. } if page.has(&invited) => {
             let text = match visitor.shop.state.config.shop.sends_mail {
                 true => h.invited,
@@ -150,7 +150,7 @@ pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
             let removed = caller.send(calls::member_remove(member)).await;
             removed.map(|()| "removed=true".to_owned())
         }
-        // Somebody who has left sees their other events.
+        // A member who has left sees their other events.
         "leave" => match caller.send(calls::member_remove(member)).await {
             Ok(()) => return Ok(chosen(&visitor.shop, "")),
             Err(refusal) => Err(refusal),
@@ -168,22 +168,22 @@ async fn refused(visitor: &Visitor, form: &Form, refusal: Refusal) -> PageResult
     let mut page = MembersPage::read(visitor).await?;
     let h = page.h;
     if form.get("action") == "invite" {
-        page.typed = FormState::of(form);
+        page.input = FormState::of(form);
         page.choice.selected = member_events::selected(form);
     }
     match refusal.code() {
         Some(Code::FIELD_INVALID) if refusal.text("field") == Some("email") => {
-            page.typed.refuse("email", h.no_email);
+            page.input.refuse("email", h.no_email);
         }
-        Some(Code::MEMBER_KNOWN) => page.typed.refuse("email", h.known),
-        Some(Code::MEMBERS_MAX) => page.typed.refuse("email", h.full),
-        Some(Code::TOO_MANY_INVITATIONS) => page.typed.refuse("email", h.invited_too_often),
-        Some(Code::HOUSE_NAMELESS) => page.wrong = h.nameless,
-        Some(Code::LAST_MEMBER) => page.wrong = h.last,
-        Some(Code::MEMBER_CHANGED | Code::MEMBER_UNKNOWN) => page.wrong = h.meanwhile,
+        Some(Code::MEMBER_KNOWN) => page.input.refuse("email", h.known),
+        Some(Code::MEMBERS_MAX) => page.input.refuse("email", h.full),
+        Some(Code::TOO_MANY_INVITATIONS) => page.input.refuse("email", h.invited_too_often),
+        Some(Code::HOUSE_NAMELESS) => page.error = h.nameless,
+        Some(Code::LAST_MEMBER) => page.error = h.last,
+        Some(Code::MEMBER_CHANGED | Code::MEMBER_UNKNOWN) => page.error = h.meanwhile,
         _ => {
             let why = member_events::fault(h, &refusal, form.get("role"));
-            page.typed.refuse("scope", why.ok_or(refusal)?);
+            page.input.refuse("scope", why.ok_or(refusal)?);
         }
     }
     Ok(invalid_form(&page))

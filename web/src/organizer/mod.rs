@@ -19,7 +19,7 @@
 //! | `order_mail`, `order_money` | there: debts and their payout, disputes, and the forms for amounts and credit |
 //! | `refund`, `reserve_again` | the confirmation of a refund; a new reservation of its seats |
 //! | `counter` | box office sales |
-//! | `seating` | blocking seats, moving everybody in a row, free tickets for a list of names |
+//! | `seating` | blocking seats, moving all holders of a row, free tickets for a list of names |
 //! | `reservations` | reservations and groups: their list, changes and pro forma invoices |
 //! | `print` | the tickets of such an order, on sheets or on a roll |
 //! | `takings`, `closing`, `pieces` | takings by payment method; counting and closing a till |

@@ -70,7 +70,7 @@ struct OrderPage {
     reservation: Option<ReservationPanel>,
     mail: OrderMail,
     days: Vec<Day>,
-    typed: FormState,
+    input: FormState,
     /// So that a second click adds no second note or payout.
     key: String,
     message: &'static str,
@@ -79,7 +79,7 @@ struct OrderPage {
     money: OrderMoney,
     /// Why nothing was done with the ticked tickets; otherwise empty.
     wrong_choice: &'static str,
-    /// What the order has done with credit; empty for most.
+    /// The order's use of credit; empty for most.
     credit: String,
     /// Time zone of the event.
     zone: String,
@@ -123,11 +123,11 @@ impl OrderPage {
         };
         let exchange = history.history.iter().rfind(|it| it.kind == "exchanged_to");
         let has_questions = event.about.questions.iter().flatten().next().is_some();
-        let mut typed = FormState::default();
+        let mut input = FormState::default();
         for (at, ticket) in tickets.iter_mut().enumerate() {
             let holder = order_history::transferred_to(f, &history, &ticket.id);
             ticket.facts.extend(holder);
-            typed.set(&name_field(at), ticket.name.clone());
+            input.set(&name_field(at), ticket.name.clone());
         }
         let reservation = match history.by_office {
             true => ReservationPanel::read(visitor, &event, id, may_see_people).await?,
@@ -171,7 +171,7 @@ impl OrderPage {
             receipts,
             mail: OrderMail::of(shop, f, &order, &history),
             days: order_history::days(history.history, language, zone.unwrap_or_default()),
-            typed,
+            input,
             key: shop.new_key(),
             message: "",
             wrong_choice: "",
@@ -229,7 +229,7 @@ impl OrderPage {
 
     fn has_wrong_name(&self) -> bool {
         let mut fields = (0..self.tickets.len()).map(name_field);
-        fields.any(|field| self.typed.is_wrong(&field))
+        fields.any(|field| self.input.has_error(&field))
     }
 }
 
@@ -351,7 +351,7 @@ async fn write(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     };
     let mut page = OrderPage::read(visitor, id).await?;
     for (field, value) in &form.0 {
-        page.typed.set(field, value.replace("\r\n", "\n"));
+        page.input.set(field, value.replace("\r\n", "\n"));
     }
     let (field, why) = match (refusal.code(), refusal.text("field")) {
         (_, Some("names")) => return Ok(redirect(&format!("/organizer/orders/{id}?done=changed"))),
@@ -361,7 +361,7 @@ async fn write(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         (_, Some("email")) => ("email", page.f.no_email),
         _ => return Err(refusal.into()),
     };
-    page.typed.refuse(field, why);
+    page.input.refuse(field, why);
     Ok(invalid_form(&page))
 }
 

@@ -20,7 +20,7 @@ pub struct HistoryLine {
     pub words: String,
     /// The person of the house who did it; empty for others.
     pub by: String,
-    /// What a clerk has written.
+    /// Text of a clerk's note.
     pub note: String,
     pub note_id: String,
     /// Id of the other order of an exchange; otherwise empty.

@@ -35,7 +35,7 @@ pub struct Line {
     /// The name, or else the address.
     pub who: String,
     pub email: String,
-    /// Who of the searched people has tickets from the buyer; empty if nobody.
+    /// The matching people to whom the buyer has transferred tickets; empty if there are none.
     pub holders: String,
     pub number: String,
     pub event: String,
@@ -49,7 +49,7 @@ pub struct Line {
 #[serde(default)]
 pub struct SearchQuery {
     text: String,
-    /// What was done before.
+    /// The completed action.
     done: String,
     /// The text names one order, whose page is wanted.
     open: bool,

@@ -21,17 +21,17 @@ struct PicturePage {
     dates: DateChoice,
     o: &'static OrganizerTexts,
     title: &'static str,
-    /// What the picture should be like.
+    /// Requirements for the picture.
     lead: &'static str,
     name: String,
     /// Id of the present picture; empty without one.
     picture: String,
     /// The draft or the event.
     back: String,
-    /// What the link back says.
+    /// Label of the link back.
     done: &'static str,
     /// Why the file was not accepted.
-    wrong: &'static str,
+    error: &'static str,
 }
 
 impl PicturePage {
@@ -59,7 +59,7 @@ impl PicturePage {
             picture: picture.unwrap_or_default().to_owned(),
             back: owner.path(),
             done,
-            wrong: "",
+            error: "",
         })
     }
 }
@@ -73,7 +73,7 @@ pub async fn change(visitor: &Visitor, owner: Owner, request: Request) -> PageRe
     let caller = visitor.person()?;
     let page = PicturePage::new(visitor, &owner).await?;
     let o = page.o;
-    let refused = |wrong| Ok(invalid_form(&PicturePage { wrong, ..page }));
+    let refused = |error| Ok(invalid_form(&PicturePage { error, ..page }));
     let Some(form) = FileForm::receive(visitor, request, BodyRule::PICTURE, "").await? else {
         return refused(o.too_large);
     };

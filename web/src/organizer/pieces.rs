@@ -33,17 +33,17 @@ fn field(value: u64) -> String {
 }
 
 /// Their sum in minor units. What is no number is refused with `why`.
-pub fn add_up(typed: &mut FormState, why: &str) -> u64 {
+pub fn add_up(input: &mut FormState, why: &str) -> u64 {
     let mut sum = 0;
     for value in VALUES {
         let field = field(value);
-        let count = match typed.text(&field) {
+        let count = match input.text(&field) {
             "" => Some(0),
             count => amounts::whole(count).filter(|count| *count <= PIECES_MAX),
         };
         match count {
             Some(count) => sum += count * value,
-            None => typed.refuse(&field, why),
+            None => input.refuse(&field, why),
         }
     }
     sum
@@ -55,15 +55,15 @@ mod tests {
 
     #[test]
     fn notes_and_coins_are_added_up() {
-        let mut typed = FormState::default();
+        let mut input = FormState::default();
         for (value, count) in [(10_000, "2"), (5_000, "12"), (200, " 11 "), (50, "")] {
-            typed.set(&field(value), count);
+            input.set(&field(value), count);
         }
-        assert_eq!(add_up(&mut typed, "no number"), 82_200);
-        assert_eq!(typed.faults(), 0);
-        typed.set(&field(20), "some");
-        assert_eq!(add_up(&mut typed, "no number"), 82_200);
-        assert_eq!(typed.wrong(&field(20)), Some("no number"));
+        assert_eq!(add_up(&mut input, "no number"), 82_200);
+        assert_eq!(input.faults(), 0);
+        input.set(&field(20), "some");
+        assert_eq!(add_up(&mut input, "no number"), 82_200);
+        assert_eq!(input.error(&field(20)), Some("no number"));
         let labels = pieces(Language::EN, "EUR").into_iter();
         let labels: Vec<_> = labels.map(|piece| piece.label).collect();
         assert_eq!([&*labels[0], &*labels[8]], ["€200", "€0.50"]);

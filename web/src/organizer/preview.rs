@@ -32,7 +32,7 @@ struct PreviewPage<'a> {
     draft: String,
     revision: u64,
     warnings: Vec<String>,
-    /// What the organizer earns at most.
+    /// The highest possible revenue.
     sum: String,
     /// When the sale opens, as markup.
     opens: String,
@@ -49,7 +49,7 @@ impl<'a> Deref for PreviewPage<'a> {
     }
 }
 
-/// What keeps a draft from being published.
+/// The reason why a draft cannot be published.
 #[derive(Template)]
 #[template(path = "organizer/not_ready.html")]
 struct NotReadyPage {

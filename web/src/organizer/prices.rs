@@ -42,7 +42,7 @@ struct PricesPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     c: &'static CorrectTexts,
-    typed: FormState,
+    input: FormState,
     /// Path of the draft.
     draft: String,
     revision: u64,
@@ -76,7 +76,7 @@ struct Line {
     prices: Vec<String>,
 }
 
-/// What the draft's prices are for.
+/// The categories or sections that the draft's prices apply to.
 enum Places {
     /// Key, name and number of places of each category.
     Hall(Vec<(String, String, u64)>),
@@ -144,9 +144,9 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let Some(places) = Places::of(shop, &draft) else {
         return Ok(redirect(&draft.path("")));
     };
-    let mut typed = fill_form(visitor.language, &draft, &places);
-    held_back::show(shop, &draft, &mut typed);
-    let page = PricesPage::new(visitor, &draft, &places, typed);
+    let mut input = fill_form(visitor.language, &draft, &places);
+    held_back::show(shop, &draft, &mut input);
+    let page = PricesPage::new(visitor, &draft, &places, input);
     Ok(private_html(&page))
 }
 
@@ -159,16 +159,16 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         return Ok(redirect(&draft.path("")));
     };
     let revision = form.parse("revision")?;
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     let action = form.get("action");
     let o = OrganizerTexts::of(visitor.language);
     let mut is_conflict = false;
     // The lines of another version may be other ones.
     if revision == draft.revision {
-        read(o, &mut typed, &mut draft.event, &places);
+        read(o, &mut input, &mut draft.event, &places);
         let c = CorrectTexts::of(visitor.language);
-        held_back::change(shop, c, &mut typed, &mut draft);
-        if typed.faults() == 0 {
+        held_back::change(shop, c, &mut input, &mut draft);
+        if input.faults() == 0 {
             match draft.save(caller, revision).await {
                 Ok(draft) => {
                     return Ok(redirect(&match action {
@@ -186,7 +186,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     } else {
         is_conflict = true;
     }
-    let page = PricesPage::new(visitor, &draft, &places, typed);
+    let page = PricesPage::new(visitor, &draft, &places, input);
     let page = PricesPage {
         is_conflict,
         ..page
@@ -195,10 +195,10 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 }
 
 impl PricesPage {
-    fn new(visitor: &Visitor, draft: &Draft, places: &Places, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, draft: &Draft, places: &Places, input: FormState) -> Self {
         let language = visitor.language;
         let o = OrganizerTexts::of(language);
-        let types = columns(&typed, draft);
+        let types = columns(&input, draft);
         let column = |at: usize| Column {
             field: format!("type-{at}"),
             label: fill(o.ticket_type, &[&(at + 1).to_string()]),
@@ -231,7 +231,7 @@ impl PricesPage {
             Places::Sections(sections) => {
                 let typed_lines = (0..LINES_MAX).rev();
                 let mut typed_lines =
-                    typed_lines.filter(|at| !typed.text(&format!("section-{at}")).is_empty());
+                    typed_lines.filter(|at| !input.text(&format!("section-{at}")).is_empty());
                 let used = typed_lines.next().map_or(0, |last| last + 1);
                 let all = (used + MORE_LINES).min(LINES_MAX).max(sections.len());
                 let with_rows = |at: usize| seats_in_rows(sections.get(at)?);
@@ -244,7 +244,7 @@ impl PricesPage {
         };
         let mut currencies: Vec<String> = CURRENCIES.iter().map(|it| (*it).to_owned()).collect();
         // The API takes any three letters, so a program's draft can have another code.
-        let known = typed.get("currency").to_owned();
+        let known = input.get("currency").to_owned();
         if !currencies.contains(&known) && known.len() == 3 {
             currencies.push(known);
         }
@@ -262,7 +262,7 @@ impl PricesPage {
             currencies,
             types: (0..types).map(column).collect(),
             lines,
-            typed,
+            input,
             has_queue: draft.event.get("queue").is_some_and(Value::is_object),
             is_conflict: false,
         }
@@ -290,10 +290,10 @@ fn seats_in_rows(section: &Map<String, Value>) -> Option<u64> {
 }
 
 /// How many ticket types the form has.
-fn columns(typed: &FormState, draft: &Draft) -> usize {
+fn columns(input: &FormState, draft: &Draft) -> usize {
     let known = draft.event.get("ticket_types").and_then(Value::as_array);
     let named = (0..TYPES_MAX).rev();
-    let mut named = named.filter(|at| !typed.text(&format!("type-{at}")).is_empty());
+    let mut named = named.filter(|at| !input.text(&format!("type-{at}")).is_empty());
     let named = named.next().map_or(0, |last| last + 1);
     let used = known.map_or(0, Vec::len).max(named);
     (used + 1).clamp(TYPES, TYPES_MAX)
@@ -301,28 +301,28 @@ fn columns(typed: &FormState, draft: &Draft) -> usize {
 
 /// The form for the prices that the draft has.
 fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
-    let mut typed = FormState::default();
+    let mut input = FormState::default();
     let currency = match draft.text("currency") {
         "" => "EUR",
         known => known,
     };
-    typed.set("currency", currency);
-    limits::show(&mut typed, &draft.event, places.count());
+    input.set("currency", currency);
+    limits::show(&mut input, &draft.event, places.count());
     let types = draft.event.get("ticket_types").and_then(Value::as_array);
     let types = types.into_iter().flatten().filter_map(Value::as_object);
     for (at, kind) in types.enumerate() {
-        typed.set(&format!("type-{at}"), text_in(kind, "name"));
+        input.set(&format!("type-{at}"), text_in(kind, "name"));
         if kind.get("companion") == Some(&Value::Bool(true)) {
-            typed.set(&format!("companion-{at}"), "1");
+            input.set(&format!("companion-{at}"), "1");
         }
     }
-    if typed.get("type-0").is_empty() {
-        typed.set("type-0", OrganizerTexts::of(language).full_price);
+    if input.get("type-0").is_empty() {
+        input.set("type-0", OrganizerTexts::of(language).full_price);
     }
     let mut set_prices = |line: usize, prices: Vec<&Value>| {
         for (kind, price) in prices.into_iter().enumerate() {
             let price = price.as_u64().map(|price| amounts::write(price, currency));
-            typed.set(&format!("price-{line}-{kind}"), price.unwrap_or_default());
+            input.set(&format!("price-{line}-{kind}"), price.unwrap_or_default());
         }
     };
     match places {
@@ -347,35 +347,35 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
                 );
             }
             for (at, section) in sections.iter().enumerate() {
-                typed.set(&format!("section-{at}"), text_in(section, "name"));
+                input.set(&format!("section-{at}"), text_in(section, "name"));
                 let capacity = section.get("capacity").and_then(Value::as_u64);
                 let capacity = capacity.map_or(String::new(), |count| count.to_string());
-                typed.set(&format!("places-{at}"), capacity);
+                input.set(&format!("places-{at}"), capacity);
             }
         }
     }
-    typed
+    input
 }
 
-/// Changes the event's fields as the form says. What is wrong is noted at its field.
+/// Changes the event's fields as the form says. Errors are noted at their fields.
 fn read(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     event: &mut Map<String, Value>,
     places: &Places,
 ) {
-    let is_finished = typed.get("action") == "preview";
-    let currency = typed.text("currency").to_owned();
+    let is_finished = input.get("action") == "preview";
+    let currency = input.text("currency").to_owned();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
-        typed.refuse("currency", o.needed);
+        input.refuse("currency", o.needed);
     }
     put(event, "currency", Some(json!(currency)));
-    let types = read_types(o, typed, event);
+    let types = read_types(o, input, event);
     match places {
         Places::Hall(categories) => {
             let mut prices = Map::new();
             for (at, (key, ..)) in categories.iter().enumerate() {
-                let of_line = read_prices(o, typed, at, &types, &currency, is_finished);
+                let of_line = read_prices(o, input, at, &types, &currency, is_finished);
                 match of_line.as_deref() {
                     Some([price]) => drop(prices.insert(key.clone(), json!(price))),
                     Some(by_type) => drop(prices.insert(key.clone(), json!(by_type))),
@@ -388,11 +388,11 @@ fn read(
             let mut kept = Vec::new();
             for at in 0..LINES_MAX.max(sections.len()) {
                 let before = sections.get(at).cloned().unwrap_or_default();
-                let section = read_section(o, typed, at, before, &types, &currency);
+                let section = read_section(o, input, at, before, &types, &currency);
                 kept.extend(section.map(Value::Object));
             }
             if kept.is_empty() && is_finished {
-                typed.refuse("section-0", o.needed);
+                input.refuse("section-0", o.needed);
             }
             put(event, "sections", Some(Value::Array(kept)));
         }
@@ -404,22 +404,22 @@ fn read(
         }
         _ => places.count(),
     };
-    limits::read(o, typed, event, count);
+    limits::read(o, input, event, count);
 }
 
 /// Reads the ticket types, and returns the columns that have one.
 fn read_types(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     event: &mut Map<String, Value>,
 ) -> Vec<usize> {
     let (mut columns, mut types): (Vec<usize>, Vec<Value>) = (Vec::new(), Vec::new());
     for at in 0..TYPES_MAX {
         let field = format!("type-{at}");
-        let name = text_of(o, typed, &field, NAME_CHARS_MAX);
-        let is_companion = at > 0 && typed.is(&format!("companion-{at}"), "1");
+        let name = text_of(o, input, &field, NAME_CHARS_MAX);
+        let is_companion = at > 0 && input.is(&format!("companion-{at}"), "1");
         if is_companion && name.is_none() {
-            typed.refuse(&field, o.needed);
+            input.refuse(&field, o.needed);
         }
         let name = match name {
             Some(name) => name,
@@ -427,7 +427,7 @@ fn read_types(
             None => continue,
         };
         if types.iter().any(|other| other["name"] == name) {
-            typed.refuse(&field, o.name_twice);
+            input.refuse(&field, o.name_twice);
         }
         let mut kind = json!({ "name": name });
         if is_companion {
@@ -444,7 +444,7 @@ fn read_types(
 /// The prices of a line, for each ticket type. `None` if one is missing.
 fn read_prices(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     line: usize,
     types: &[usize],
     currency: &str,
@@ -453,18 +453,18 @@ fn read_prices(
     let mut prices = Vec::with_capacity(types.len());
     for kind in types {
         let field = format!("price-{line}-{kind}");
-        let amount = typed.text(&field).to_owned();
+        let amount = input.text(&field).to_owned();
         match amounts::read(&amount, currency) {
             Some(price) => prices.push(price),
-            None if !amount.is_empty() => typed.refuse(&field, o.no_amount),
-            None if is_finished => typed.refuse(&field, o.no_price),
+            None if !amount.is_empty() => input.refuse(&field, o.no_amount),
+            None if is_finished => input.refuse(&field, o.no_price),
             None => {}
         }
     }
     for kind in (0..TYPES_MAX).filter(|kind| !types.contains(kind)) {
         // A price without a ticket type would be lost.
-        if !typed.text(&format!("price-{line}-{kind}")).is_empty() {
-            typed.refuse(&format!("type-{kind}"), o.needed);
+        if !input.text(&format!("price-{line}-{kind}")).is_empty() {
+            input.refuse(&format!("type-{kind}"), o.needed);
         }
     }
     Some(prices).filter(|prices| prices.len() == types.len())
@@ -473,7 +473,7 @@ fn read_prices(
 /// A section of an event without a hall plan; `None` for an empty line.
 fn read_section(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     line: usize,
     mut section: Map<String, Value>,
     types: &[usize],
@@ -482,33 +482,33 @@ fn read_section(
     let (name_field, count_field) = (format!("section-{line}"), format!("places-{line}"));
     let price_fields = (0..TYPES_MAX).map(|kind| format!("price-{line}-{kind}"));
     let mut all = price_fields.chain([name_field.clone(), count_field.clone()]);
-    if all.all(|field| typed.text(&field).is_empty()) {
+    if all.all(|field| input.text(&field).is_empty()) {
         return None;
     }
     let is_plain = |letter: char| letter.is_alphanumeric() || " _.-".contains(letter);
-    match text_of(o, typed, &name_field, NAME_CHARS_MAX) {
-        None => typed.refuse(&name_field, o.needed),
+    match text_of(o, input, &name_field, NAME_CHARS_MAX) {
+        None => input.refuse(&name_field, o.needed),
         Some(name) => {
-            if !typed.text(&name_field).chars().all(is_plain) {
-                typed.refuse(&name_field, o.name_letters);
+            if !input.text(&name_field).chars().all(is_plain) {
+                input.refuse(&name_field, o.name_letters);
             }
             let before = (0..line).map(|other| format!("section-{other}"));
-            let mut before = before.map(|other| typed.text(&other).to_owned());
+            let mut before = before.map(|other| input.text(&other).to_owned());
             if before.any(|other| name == other.as_str()) {
-                typed.refuse(&name_field, o.name_twice);
+                input.refuse(&name_field, o.name_twice);
             }
-            rename_seats(&mut section, typed.text(&name_field));
+            rename_seats(&mut section, input.text(&name_field));
             put(&mut section, "name", Some(name));
         }
     }
     if seats_in_rows(&section).is_none() {
-        match limits::count(o, typed, &count_field, STANDING_CAPACITY_MAX.into()) {
+        match limits::count(o, input, &count_field, STANDING_CAPACITY_MAX.into()) {
             Some(count) => put(&mut section, "capacity", Some(json!(count))),
-            None => typed.refuse(&count_field, o.no_number),
+            None => input.refuse(&count_field, o.no_number),
         }
     }
     // Without a price, the places would be free.
-    let prices = read_prices(o, typed, line, types, currency, true)?;
+    let prices = read_prices(o, input, line, types, currency, true)?;
     let (price, further) = prices.split_first()?;
     put(&mut section, "price", Some(json!(price)));
     put(&mut section, "type_prices", Some(json!(further)));

@@ -32,7 +32,7 @@ pub struct ProductionPage {
     candidates: Vec<DateLine>,
     is_changeable: bool,
     may_create: bool,
-    typed: FormState,
+    input: FormState,
 }
 
 struct DateLine {
@@ -178,27 +178,27 @@ impl ProductionPage {
             candidates: candidates.into_iter().map(line).collect(),
             is_changeable: all_dates::is_changeable(shop, &event),
             may_create: !house.limited,
-            typed: series::empty_form(shop, &event),
+            input: series::empty_form(shop, &event),
             event,
         })
     }
 
     /// Shows the page again with a form as it was sent.
-    pub fn with_form(self, typed: FormState) -> Response {
-        let status = typed.status();
-        private_html_with(status, &Self { typed, ..self })
+    pub fn with_form(self, input: FormState) -> Response {
+        let status = input.status();
+        private_html_with(status, &Self { input, ..self })
     }
 
     fn refuse(self, field: &str, why: &str) -> Response {
-        let mut typed = self.typed.clone();
-        typed.refuse(field, why);
-        self.with_form(typed)
+        let mut input = self.input.clone();
+        input.refuse(field, why);
+        self.with_form(input)
     }
 
     /// Names and labels of the fields for new dates.
     fn date_fields(&self) -> Vec<(String, String)> {
         let labels = (1_usize..).map(|number| fill(self.o.date, &[&number.to_string()]));
-        series::fields(&self.typed)
+        series::fields(&self.input)
             .into_iter()
             .zip(labels)
             .collect()

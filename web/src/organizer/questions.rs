@@ -26,7 +26,7 @@ struct QuestionsPage {
     dates: DateChoice,
     o: &'static OrganizerTexts,
     q: &'static QuestionTexts,
-    typed: FormState,
+    input: FormState,
     /// Of the event.
     name: String,
     lines: Vec<Line>,
@@ -64,13 +64,13 @@ impl QuestionsPage {
     async fn new(
         visitor: &Visitor,
         owner: &Owner,
-        typed: FormState,
+        input: FormState,
         more: usize,
     ) -> Result<Self, Failure> {
         let q = QuestionTexts::of(visitor.language);
         let used = (0..LINES_MAX).rev().find(|number| {
             let line = Line::new(*number);
-            typed.has_any(&[&line.text, &line.options])
+            input.has_any(&[&line.text, &line.options])
         });
         let count = used.map_or(0, |last| last + 1) + more;
         Ok(Self {
@@ -78,7 +78,7 @@ impl QuestionsPage {
             frame: visitor.frame(q.title),
             o: OrganizerTexts::of(visitor.language),
             q,
-            typed,
+            input,
             name: owner.heading(visitor.language),
             lines: (0..count.min(LINES_MAX)).map(Line::new).collect(),
             has_room: count < LINES_MAX,
@@ -108,35 +108,35 @@ fn fields(owner: &Owner) -> FormState {
         .unwrap_or_default()
         .into_iter()
         .partition(|question| question.kind == "name");
-    let mut typed = FormState::default();
+    let mut input = FormState::default();
     if let Some(name) = names.first() {
-        typed.set("names", if name.optional { "optional" } else { "needed" });
-        typed.set("names_id", name.id.clone().unwrap_or_default());
-        typed.set("names_text", name.text.clone());
+        input.set("names", if name.optional { "optional" } else { "needed" });
+        input.set("names_id", name.id.clone().unwrap_or_default());
+        input.set("names_text", name.text.clone());
     }
     for (number, question) in others.into_iter().enumerate() {
         let line = Line::new(number);
-        typed.set(&line.id, question.id.unwrap_or_default());
-        typed.set(&line.kind, question.kind);
-        typed.set(&line.text, question.text);
-        typed.set(&line.options, question.options.join("\n"));
-        typed.set(&line.per_order, if question.per_order { "1" } else { "" });
-        typed.set(&line.optional, if question.optional { "1" } else { "" });
+        input.set(&line.id, question.id.unwrap_or_default());
+        input.set(&line.kind, question.kind);
+        input.set(&line.text, question.text);
+        input.set(&line.options, question.options.join("\n"));
+        input.set(&line.per_order, if question.per_order { "1" } else { "" });
+        input.set(&line.optional, if question.optional { "1" } else { "" });
     }
-    typed
+    input
 }
 
-/// The questions in the form, and the lines in which they stand. What is wrong is noted at its field.
-fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<usize>>) {
+/// The questions in the form, and the lines in which they stand. Errors are noted at their fields.
+fn read(q: &QuestionTexts, input: &mut FormState) -> (Vec<Question>, Vec<Option<usize>>) {
     let id = |text: &str| Some(text.to_owned()).filter(|id| !id.is_empty());
     let (mut questions, mut lines) = (Vec::new(), Vec::new());
-    if matches!(typed.get("names"), "needed" | "optional") {
+    if matches!(input.get("names"), "needed" | "optional") {
         questions.push(Question {
-            id: id(typed.text("names_id")),
+            id: id(input.text("names_id")),
             kind: "name".to_owned(),
-            text: typed.text("names_text").to_owned(),
+            text: input.text("names_text").to_owned(),
             options: Vec::new(),
-            optional: typed.get("names") == "optional",
+            optional: input.get("names") == "optional",
             per_order: false,
         });
         lines.push(None);
@@ -144,8 +144,8 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
     let mut known = BTreeSet::new();
     for number in 0..LINES_MAX {
         let line = Line::new(number);
-        let text = typed.text(&line.text).to_owned();
-        let options: Vec<String> = typed
+        let text = input.text(&line.text).to_owned();
+        let options: Vec<String> = input
             .get(&line.options)
             .lines()
             .map(|option| option.trim().to_owned())
@@ -155,7 +155,7 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
             continue;
         }
         // A text with answers to choose from is a choice, whatever the list above them says.
-        let kind = match typed.get(&line.kind) {
+        let kind = match input.get(&line.kind) {
             "consent" => "consent",
             "choice" => "choice",
             _ if !options.is_empty() => "choice",
@@ -166,17 +166,17 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
             .iter()
             .all(|option| option.chars().count() <= OPTION_CHARS_MAX);
         if text.is_empty() || text.chars().count() > TEXT_CHARS_MAX {
-            typed.refuse(&line.text, q.no_text);
+            input.refuse(&line.text, q.no_text);
         } else if !known.insert(text.clone()) {
-            typed.refuse(&line.text, q.twice);
+            input.refuse(&line.text, q.twice);
         }
         if kind == "choice"
             && !(are_different && are_short && (1..=OPTIONS_MAX).contains(&options.len()))
         {
-            typed.refuse(&line.options, q.no_options);
+            input.refuse(&line.options, q.no_options);
         }
         questions.push(Question {
-            id: id(typed.text(&line.id)),
+            id: id(input.text(&line.id)),
             kind: kind.to_owned(),
             text,
             options: if kind == "choice" {
@@ -184,8 +184,8 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
             } else {
                 Vec::new()
             },
-            optional: typed.get(&line.optional) == "1",
-            per_order: typed.get(&line.per_order) == "1",
+            optional: input.get(&line.optional) == "1",
+            per_order: input.get(&line.per_order) == "1",
         });
         lines.push(Some(number));
     }
@@ -199,13 +199,13 @@ pub async fn show(visitor: &Visitor, owner: Owner) -> PageResult {
 
 pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
     let q = QuestionTexts::of(visitor.language);
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     if form.get("action") == "more" {
-        let page = QuestionsPage::new(visitor, &owner, typed, 1).await?;
+        let page = QuestionsPage::new(visitor, &owner, input, 1).await?;
         return Ok(private_html(&page));
     }
-    let (questions, lines) = read(q, &mut typed);
-    let mut page = QuestionsPage::new(visitor, &owner, typed, 0).await?;
+    let (questions, lines) = read(q, &mut input);
+    let mut page = QuestionsPage::new(visitor, &owner, input, 0).await?;
     let back = owner.after_saving(&page.back, &page.frame);
     let change = owner.save(
         visitor,
@@ -219,6 +219,6 @@ pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
         let at: usize = rest.split_once(']')?.0.parse().ok()?;
         Some((Line::new((*lines.get(at)?)?).text, q.no_text))
     };
-    let saved = page.typed.submit(change, explain).await?;
+    let saved = page.input.submit(change, explain).await?;
     Ok(saved.unwrap_or_else(|| invalid_form(&page)))
 }

@@ -34,7 +34,7 @@ struct RefundPage {
     m: &'static RefundTexts,
     id: String,
     title: &'static str,
-    /// What the refund does besides moving money.
+    /// Side effects of the refund.
     effect: &'static str,
     who: String,
     event: String,
@@ -42,7 +42,7 @@ struct RefundPage {
     plates: Vec<Plate>,
     /// Seats of tickets that were passed on, each with its holder.
     passed_on: Vec<String>,
-    /// Whether somebody has come in with one of the tickets.
+    /// Whether one of the tickets was scanned.
     is_used: bool,
     disputes: Vec<String>,
     /// `None` while the amount is refused.
@@ -52,13 +52,13 @@ struct RefundPage {
     /// Whether the cluster version allows fees, amounts and later payouts.
     has_options: bool,
     /// Has the field `amount`, which is the fee if tickets are refunded.
-    typed: FormState,
+    input: FormState,
     key: String,
 }
 
-/// What goes where.
+/// The amounts and their destinations.
 struct Summary {
-    /// What the clerk has to pay out; empty if nothing.
+    /// The amount that the clerk has to pay out; empty if there is none.
     pay_out: String,
     /// Its sum, in minor units.
     due: u64,
@@ -67,7 +67,7 @@ struct Summary {
     button: String,
 }
 
-/// What is refunded.
+/// The subject of a refund.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Scope {
     Tickets,
@@ -140,9 +140,9 @@ impl Draft<'_> {
         let say = |words, amount| fill(words, &[&price(language, amount, currency)]);
         let [online, credited] =
             ["online", "credit"].map(|method| sum(parts, |it| it.method == method));
-        let (due, typed) = (sum(parts, is_paid_out), self.amount.unwrap_or(0));
+        let (due, input) = (sum(parts, is_paid_out), self.amount.unwrap_or(0));
         let fee = if self.scope == Scope::Tickets {
-            typed
+            input
         } else {
             0
         };
@@ -164,7 +164,7 @@ impl Draft<'_> {
             due,
             others,
             button: match self.scope {
-                Scope::Credit(CreditAction::Withdraw) => say(m.withdraw_now, typed),
+                Scope::Credit(CreditAction::Withdraw) => say(m.withdraw_now, input),
                 _ => fill(f.refund_now, &[&total]),
             },
         }
@@ -243,7 +243,7 @@ fn is_paid_out(part: &RefundPart) -> bool {
 pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
     let order = caller.send(calls::order_show(id)).await?;
-    let (action, typed) = (form.get("action"), form.get("amount").trim());
+    let (action, input) = (form.get("action"), form.get("amount").trim());
     let tickets = order.ticket_ids.iter().zip(order.seat_of_each_ticket());
     let is_chosen = |id: &str| action == "refund_all" || form.all("ticket").any(|it| it == id);
     let draft = Draft {
@@ -251,15 +251,15 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         order: &order,
         scope: Scope::of(action),
         tickets: tickets.filter(|(id, _)| is_chosen(id)).collect(),
-        amount: match typed {
+        amount: match input {
             "" => Some(0),
-            _ => amounts::read(typed, &order.price.currency),
+            _ => amounts::read(input, &order.price.currency),
         },
     };
     let is_confirmed =
-        form.get("sure") == "1" && form.get("check").is_empty() && typed == form.get("checked");
+        form.get("sure") == "1" && form.get("check").is_empty() && input == form.get("checked");
     let Some(mut request) = draft.request().filter(|_| is_confirmed) else {
-        return ask(visitor, &draft, typed).await;
+        return ask(visitor, &draft, input).await;
     };
     if draft.scope == Scope::Tickets {
         // After a first click they are no longer in the order. The same request gets the same answer.
@@ -319,12 +319,12 @@ async fn ask(visitor: &Visitor, draft: &Draft<'_>, amount: &str) -> PageResult {
         true => draft.check(visitor).await?,
         false => Ok(draft.estimate(language, &history)),
     };
-    let mut typed = FormState::default();
-    typed.set("amount", amount);
+    let mut input = FormState::default();
+    input.set("amount", amount);
     let (status, summary) = match checked {
         Ok(summary) => (StatusCode::OK, Some(summary)),
         Err(why) => {
-            typed.refuse("amount", why);
+            input.refuse("amount", why);
             (StatusCode::UNPROCESSABLE_ENTITY, None)
         }
     };
@@ -352,7 +352,7 @@ async fn ask(visitor: &Visitor, draft: &Draft<'_>, amount: &str) -> PageResult {
         action,
         tickets: draft.ticket_ids(),
         has_options,
-        typed,
+        input,
         key: visitor.shop.new_key(),
     };
     Ok(private_html_with(status, &page))

@@ -75,11 +75,11 @@ pub async fn set_state(visitor: &Visitor, action: &str, id: &str) -> Result<(), 
 }
 
 /// Whether the rate in the form was accepted. Otherwise the reason is noted at its field.
-pub async fn set_rate(visitor: &Visitor, typed: &mut FormState, id: &str) -> Result<bool, Failure> {
+pub async fn set_rate(visitor: &Visitor, input: &mut FormState, id: &str) -> Result<bool, Failure> {
     let o = OrganizerTexts::of(visitor.language);
-    let rate = count(o, typed, "rate", RATE_MAX);
+    let rate = count(o, input, "rate", RATE_MAX);
     let Some(rate) = rate.and_then(|rate| u32::try_from(rate).ok()) else {
-        typed.refuse("rate", o.no_number);
+        input.refuse("rate", o.no_number);
         return Ok(false);
     };
     let change = SaleRequest {
@@ -93,7 +93,7 @@ pub async fn set_rate(visitor: &Visitor, typed: &mut FormState, id: &str) -> Res
     {
         Ok(_) => Ok(true),
         Err(refusal) if refusal.text("field") == Some("admit_per_minute") => {
-            typed.refuse("rate", o.rate_high);
+            input.refuse("rate", o.rate_high);
             Ok(false)
         }
         Err(refusal) => Err(refusal.into()),

@@ -18,11 +18,11 @@ use crate::shop::{Form, PageResult, Refusal, Shop, Visitor, redirect};
 const MORE_DATES: usize = 4;
 
 /// Names of the fields for dates, with some empty ones.
-pub fn fields(typed: &FormState) -> Vec<String> {
+pub fn fields(input: &FormState) -> Vec<String> {
     let field = |at: usize| format!("date-{at}");
     let last = (0..DATES_MAX)
         .rev()
-        .find(|at| !typed.text(&field(*at)).is_empty());
+        .find(|at| !input.text(&field(*at)).is_empty());
     let shown = last.map_or(0, |last| last + 1) + MORE_DATES;
     (0..shown.min(DATES_MAX)).map(field).collect()
 }
@@ -30,11 +30,11 @@ pub fn fields(typed: &FormState) -> Vec<String> {
 pub fn empty_form(shop: &Shop, event: &EventView) -> FormState {
     let starts_at = event.about.starts_at.as_deref().and_then(text::parse_time);
     let has_begun = starts_at.is_some_and(|at| at <= shop.now());
-    let mut typed = FormState::default();
-    typed.set("key", shop.new_key());
+    let mut input = FormState::default();
+    input.set("key", shop.new_key());
     // A series is sold together, and an earlier year's event is not.
-    typed.set("copy_opens", if has_begun { "" } else { "same" });
-    typed
+    input.set("copy_opens", if has_begun { "" } else { "same" });
+    input
 }
 
 /// When the event's sale opens, or now if it was opened before its time.
@@ -50,10 +50,10 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
     let page = ProductionPage::read(visitor, id).await?;
     let o = page.o;
-    let mut typed = FormState::of(form);
-    let dates = read(&page, &mut typed, visitor.shop.now());
-    if typed.faults() > 0 || form.get("action") == "more_dates" {
-        return Ok(page.with_form(typed));
+    let mut input = FormState::of(form);
+    let dates = read(&page, &mut input, visitor.shop.now());
+    if input.faults() > 0 || form.get("action") == "more_dates" {
+        return Ok(page.with_form(input));
     }
     let (mut drafts, mut published, mut refused) = (Vec::new(), 0, 0);
     let mut left = &dates[..];
@@ -61,7 +61,7 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     while !left.is_empty() {
         let request = SeriesRequest {
             dates: left.iter().map(|(_, at)| text::time(*at)).collect(),
-            opens_at: (typed.get("copy_opens") == "same")
+            opens_at: (input.get("copy_opens") == "same")
                 .then(|| opening(&page.event, visitor.shop.now())),
             publish: form.get("action") == "publish_copies",
             // A second click finds the same drafts and events, also with more dates or the other button.
@@ -76,12 +76,12 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
                 // Its preview says why it is not published.
                 (Some(refusal), Some(draft)) if is_about_content(&refusal) => drafts.push(draft),
                 (Some(refusal), None) if refusal.cause() == Some(FieldCause::DateExists) => {
-                    typed.refuse(field, o.date_exists);
+                    input.refuse(field, o.date_exists);
                     refused += 1;
                 }
                 (Some(refusal), _) if refusal.is(Code::DRAFTS_MAX) => {
-                    typed.refuse(field, o.too_many_drafts);
-                    return Ok(page.with_form(typed));
+                    input.refuse(field, o.too_many_drafts);
+                    return Ok(page.with_form(input));
                 }
                 (Some(refusal), _) => return Err(refusal.into()),
             }
@@ -90,7 +90,7 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     }
     if refused > 0 {
         // Its list has the other dates now. Sending the form again does not add them twice.
-        return Ok(ProductionPage::read(visitor, id).await?.with_form(typed));
+        return Ok(ProductionPage::read(visitor, id).await?.with_form(input));
     }
     Ok(redirect(&match (&*drafts, published) {
         ([draft], 0) => format!("/organizer/drafts/{draft}"),
@@ -98,28 +98,28 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     }))
 }
 
-/// The dates with their fields. What is wrong is noted at its field.
-fn read(page: &ProductionPage, typed: &mut FormState, now: Timestamp) -> Vec<(String, Timestamp)> {
+/// The dates with their fields. Errors are noted at their fields.
+fn read(page: &ProductionPage, input: &mut FormState, now: Timestamp) -> Vec<(String, Timestamp)> {
     let o = page.o;
     let zone = page.event.about.time_zone.as_deref().unwrap_or_default();
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     let mut dates: Vec<(String, Timestamp)> = Vec::new();
-    for field in fields(typed) {
-        let given = typed.text(&field);
+    for field in fields(input) {
+        let given = input.text(&field);
         if given.is_empty() {
             continue;
         }
         match from_field(given, &zone) {
-            None => typed.refuse(&field, o.no_time),
-            Some(at) if at <= now => typed.refuse(&field, o.in_past),
+            None => input.refuse(&field, o.no_time),
+            Some(at) if at <= now => input.refuse(&field, o.in_past),
             Some(at) if dates.iter().any(|(_, other)| *other == at) => {
-                typed.refuse(&field, o.date_twice);
+                input.refuse(&field, o.date_twice);
             }
             Some(at) => dates.push((field, at)),
         }
     }
-    if dates.is_empty() && typed.get("action") != "more_dates" {
-        typed.refuse("date-0", o.no_time);
+    if dates.is_empty() && input.get("action") != "more_dates" {
+        input.refuse("date-0", o.no_time);
     }
     dates
 }

@@ -38,7 +38,7 @@ impl Snippet {
         Self::new(shop, s, s.event_more, &format!("/e/{event}"))
     }
 
-    /// `organizer` is the name that the API gives to whoever runs the events.
+    /// `organizer` is the name that the API gives to the owner of the events.
     pub fn of_events(shop: &Shop, language: Language, organizer: &str) -> Self {
         let s = SnippetTexts::of(language);
         Self::new(shop, s, s.events_more, &format!("/?organizer={organizer}"))

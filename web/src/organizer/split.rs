@@ -27,11 +27,11 @@ struct SplitPage {
     /// The number of the order's seats that the clerk has seen.
     seats: usize,
     is_paid: bool,
-    typed: FormState,
+    input: FormState,
     /// So that a second click splits nothing more.
     key: String,
     /// Why the API has refused it; empty otherwise.
-    wrong: String,
+    error: String,
 }
 
 impl SplitPage {
@@ -55,9 +55,9 @@ impl SplitPage {
             chosen,
             seats,
             is_paid: order.state() == OrderState::Paid,
-            typed: FormState::of(form),
+            input: FormState::of(form),
             key: visitor.shop.new_key(),
-            wrong: String::new(),
+            error: String::new(),
         }))
     }
 }
@@ -108,9 +108,9 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     };
     let mut status = StatusCode::UNPROCESSABLE_ENTITY;
     match refusal.text("field") {
-        Some("email") => page.typed.refuse("email", page.f.no_email),
-        Some("name") => page.typed.refuse("name", page.f.name_length),
-        _ => (status, page.wrong) = explained(visitor.language, refusal)?,
+        Some("email") => page.input.refuse("email", page.f.no_email),
+        Some("name") => page.input.refuse("name", page.f.name_length),
+        _ => (status, page.error) = explained(visitor.language, refusal)?,
     }
     Ok(private_html_with(status, &page))
 }

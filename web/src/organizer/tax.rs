@@ -21,7 +21,7 @@ struct TaxPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     t: &'static TaxTexts,
-    typed: FormState,
+    input: FormState,
     /// Of the event.
     name: String,
     rates: Vec<RateLine>,
@@ -73,7 +73,7 @@ fn currency(owner: &Owner) -> String {
 }
 
 impl TaxPage {
-    fn new(visitor: &Visitor, owner: &Owner, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, owner: &Owner, input: FormState) -> Self {
         let t = TaxTexts::of(visitor.language);
         let line = |(at, kind): (usize, String)| RateLine {
             kind,
@@ -84,7 +84,7 @@ impl TaxPage {
             frame: visitor.frame(t.title),
             o: OrganizerTexts::of(visitor.language),
             t,
-            typed,
+            input,
             name: owner.heading(visitor.language),
             rates: ticket_types(owner)
                 .into_iter()
@@ -123,19 +123,19 @@ async fn present(caller: &Caller, owner: &Owner) -> Result<Tax, Refusal> {
 
 pub async fn show(visitor: &Visitor, owner: Owner) -> PageResult {
     let tax = present(visitor.person()?, &owner).await?;
-    let typed = fields(&tax, &currency(&owner));
-    Ok(private_html(&TaxPage::new(visitor, &owner, typed)))
+    let input = fields(&tax, &currency(&owner));
+    Ok(private_html(&TaxPage::new(visitor, &owner, input)))
 }
 
 pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
     let t = TaxTexts::of(visitor.language);
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     let types = ticket_types(&owner).len();
-    let tax = read(t, &mut typed, types, &currency(&owner));
-    let mut page = TaxPage::new(visitor, &owner, typed);
+    let tax = read(t, &mut input, types, &currency(&owner));
+    let mut page = TaxPage::new(visitor, &owner, input);
     let back = owner.after_saving(&page.back, &page.frame);
     let change = owner.set(visitor.person()?, Detail::Tax(Box::new(tax)));
     let explain = |refusal: &Refusal| Some((refused_field(refusal.text("field")?)?, t.refused));
-    let saved = page.typed.submit(change, explain).await?;
+    let saved = page.input.submit(change, explain).await?;
     Ok(saved.map_or_else(|| invalid_form(&page), |()| redirect(&back)))
 }

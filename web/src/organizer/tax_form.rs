@@ -22,9 +22,9 @@ const SELLER: [&str; 9] = [
     "email",
 ];
 
-/// What is known, as it stands in the form.
+/// The form's values for a stored tax.
 pub fn fields(tax: &Tax, currency: &str) -> FormState {
-    let mut typed = FormState::default();
+    let mut input = FormState::default();
     if let Some(seller) = &tax.seller {
         let id = |id: &Option<String>| id.clone().unwrap_or_default();
         let values = [
@@ -39,41 +39,41 @@ pub fn fields(tax: &Tax, currency: &str) -> FormState {
             id(&seller.email),
         ];
         for (field, value) in SELLER.into_iter().zip(values) {
-            typed.set(field, value);
+            input.set(field, value);
         }
     }
     let mut show = |number: &str, rate: &TaxRate| {
         let percent = amounts::write(rate.rate.into(), PERCENT);
-        typed.set(&format!("rate-{number}"), percent);
+        input.set(&format!("rate-{number}"), percent);
         let exemption = rate.exemption.clone().unwrap_or_default();
-        typed.set(&format!("exemption-{number}"), exemption);
+        input.set(&format!("exemption-{number}"), exemption);
     };
     for (at, rate) in tax.rates.iter().enumerate() {
         show(&at.to_string(), rate);
     }
     if let Some(fee) = &tax.fee {
         show("fee", &fee.tax);
-        typed.set("fee", amounts::write(fee.amount, currency));
+        input.set("fee", amounts::write(fee.amount, currency));
     }
-    typed
+    input
 }
 
-/// The rate in these fields; `None` if there is none. What is wrong is noted at its field.
-fn read_rate(t: &TaxTexts, typed: &mut FormState, number: &str) -> Option<TaxRate> {
+/// The rate in these fields; `None` if there is none. Errors are noted at their fields.
+fn read_rate(t: &TaxTexts, input: &mut FormState, number: &str) -> Option<TaxRate> {
     let (field, reason) = (format!("rate-{number}"), format!("exemption-{number}"));
-    let percent = typed.text(&field).trim_end_matches('%').trim().to_owned();
-    let exemption = typed.text(&reason).to_owned();
+    let percent = input.text(&field).trim_end_matches('%').trim().to_owned();
+    let exemption = input.text(&reason).to_owned();
     if percent.is_empty() && exemption.is_empty() {
         return None;
     }
     let rate = amounts::read(&percent, PERCENT).filter(|rate| *rate <= RATE_MAX);
     let Some(rate) = rate.and_then(|rate| u16::try_from(rate).ok()) else {
-        typed.refuse(&field, t.bad_rate);
+        input.refuse(&field, t.bad_rate);
         return None;
     };
     match (rate, exemption.is_empty()) {
-        (0, true) => typed.refuse(&reason, t.no_reason),
-        (1.., false) => typed.refuse(&reason, t.reason_with_tax),
+        (0, true) => input.refuse(&reason, t.no_reason),
+        (1.., false) => input.refuse(&reason, t.reason_with_tax),
         _ => {}
     }
     Some(TaxRate {
@@ -82,20 +82,20 @@ fn read_rate(t: &TaxTexts, typed: &mut FormState, number: &str) -> Option<TaxRat
     })
 }
 
-fn read_seller(t: &TaxTexts, typed: &mut FormState) -> Seller {
+fn read_seller(t: &TaxTexts, input: &mut FormState) -> Seller {
     for field in ["name", "address", "town"] {
-        if typed.text(field).is_empty() {
-            typed.refuse(field, t.needed);
+        if input.text(field).is_empty() {
+            input.refuse(field, t.needed);
         }
     }
-    let country = typed.text("country").to_ascii_uppercase();
+    let country = input.text("country").to_ascii_uppercase();
     if country.len() != 2 || !country.bytes().all(|letter| letter.is_ascii_uppercase()) {
-        typed.refuse("country", t.bad_country);
+        input.refuse("country", t.bad_country);
     }
-    if typed.text("vat_id").is_empty() && typed.text("tax_number").is_empty() {
-        typed.refuse("vat_id", t.one_number);
+    if input.text("vat_id").is_empty() && input.text("tax_number").is_empty() {
+        input.refuse("vat_id", t.one_number);
     }
-    let text = |field: &str| typed.text(field).to_owned();
+    let text = |field: &str| input.text(field).to_owned();
     let id = |field: &str| Some(text(field)).filter(|id| !id.is_empty());
     Seller {
         name: text("name"),
@@ -110,25 +110,25 @@ fn read_seller(t: &TaxTexts, typed: &mut FormState) -> Seller {
     }
 }
 
-/// What the form says. An empty form removes the tax.
-pub fn read(t: &TaxTexts, typed: &mut FormState, types: usize, currency: &str) -> Tax {
+/// The tax in the form. An empty form removes the tax.
+pub fn read(t: &TaxTexts, input: &mut FormState, types: usize, currency: &str) -> Tax {
     let names: Vec<String> = (0..types)
         .flat_map(|at| [format!("rate-{at}"), format!("exemption-{at}")])
         .chain(["fee", "rate-fee", "exemption-fee"].map(str::to_owned))
         .chain(SELLER.map(str::to_owned))
         .collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    if !typed.has_any(&names) {
+    if !input.has_any(&names) {
         return Tax::default();
     }
-    let seller = read_seller(t, typed);
-    let first = read_rate(t, typed, "0");
+    let seller = read_seller(t, input);
+    let first = read_rate(t, input, "0");
     if first.is_none() {
-        typed.refuse("rate-0", t.bad_rate);
+        input.refuse("rate-0", t.bad_rate);
     }
     let first = first.unwrap_or_default();
     let others: Vec<Option<TaxRate>> = (1..types)
-        .map(|at| read_rate(t, typed, &at.to_string()))
+        .map(|at| read_rate(t, input, &at.to_string()))
         .collect();
     let mut rates = vec![first.clone()];
     if others.iter().any(Option::is_some) {
@@ -138,21 +138,21 @@ pub fn read(t: &TaxTexts, typed: &mut FormState, types: usize, currency: &str) -
     Tax {
         seller: Some(seller),
         rates,
-        fee: read_fee(t, typed, currency),
+        fee: read_fee(t, input, currency),
     }
 }
 
-fn read_fee(t: &TaxTexts, typed: &mut FormState, currency: &str) -> Option<Fee> {
-    if !typed.has_any(&["fee", "rate-fee", "exemption-fee"]) {
+fn read_fee(t: &TaxTexts, input: &mut FormState, currency: &str) -> Option<Fee> {
+    if !input.has_any(&["fee", "rate-fee", "exemption-fee"]) {
         return None;
     }
-    let amount = amounts::read(typed.text("fee"), currency).filter(|amount| *amount > 0);
+    let amount = amounts::read(input.text("fee"), currency).filter(|amount| *amount > 0);
     if amount.is_none() {
-        typed.refuse("fee", t.bad_amount);
+        input.refuse("fee", t.bad_amount);
     }
-    let tax = read_rate(t, typed, "fee");
+    let tax = read_rate(t, input, "fee");
     if tax.is_none() {
-        typed.refuse("rate-fee", t.bad_rate);
+        input.refuse("rate-fee", t.bad_rate);
     }
     Some(Fee {
         amount: amount?,

@@ -30,7 +30,7 @@ struct TicketTypesPage {
     dates: DateChoice,
     is_changeable: bool,
     has_room: bool,
-    typed: FormState,
+    input: FormState,
 }
 
 struct TypeLine {
@@ -103,7 +103,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         ("", number) => vec![set_retired(&page.event, number, false)?],
         (number, _) => vec![set_retired(&page.event, number, true)?],
     };
-    if page.typed.faults() > 0 {
+    if page.input.faults() > 0 {
         return Ok(invalid_form(&page));
     }
     let change = Change::Event(Box::new(ChangeRequest {
@@ -157,8 +157,8 @@ impl TicketTypesPage {
             }
         };
         let prices = categories(&event).into_iter().map(field).collect();
-        let mut typed = FormState::default();
-        typed.set("ordinary", o.full_price);
+        let mut input = FormState::default();
+        input.set("ordinary", o.full_price);
         Ok(Self {
             dates: DateChoice::of(visitor, &event).await?,
             frame: visitor.frame(o.ticket_types),
@@ -168,19 +168,19 @@ impl TicketTypesPage {
             prices,
             is_changeable: is_changeable(&visitor.shop, &event),
             has_room: event.ticket_types.len() < TICKET_TYPES_MAX,
-            typed,
+            input,
             event,
         })
     }
 
-    /// The changes that add the form's type. What is wrong is noted at its field.
+    /// The changes that add the form's type. Errors are noted at their fields.
     fn read_new_type(&mut self, form: &Form) -> Vec<TicketTypeChange> {
-        self.typed = FormState::of(form);
-        let (o, event, typed) = (self.o, &self.event, &mut self.typed);
+        self.input = FormState::of(form);
+        let (o, event, input) = (self.o, &self.event, &mut self.input);
         let mut name = |field: &str| {
-            facts::require(o, typed, &[field]);
-            facts::text_of(o, typed, field, NAME_CHARS_MAX);
-            typed.text(field).to_owned()
+            facts::require(o, input, &[field]);
+            facts::text_of(o, input, field, NAME_CHARS_MAX);
+            input.text(field).to_owned()
         };
         let first = event.ticket_types.first();
         let ordinary = TicketTypeChange {
@@ -197,11 +197,11 @@ impl TicketTypesPage {
             category, field, ..
         } in &self.prices
         {
-            match amounts::read(typed.text(field), &event.currency) {
+            match amounts::read(input.text(field), &event.currency) {
                 Some(amount) => {
                     new.prices.insert(category.clone(), Amount(amount));
                 }
-                None => typed.refuse(field, o.no_amount),
+                None => input.refuse(field, o.no_amount),
             }
         }
         // A second click finds the same type.
@@ -212,9 +212,9 @@ impl TicketTypesPage {
         };
         let known = present(event).into_iter().find(|it| it.name == new.name);
         if new.name == ordinary.name || known.as_ref().is_some_and(differs) {
-            typed.refuse("name", self.y.taken);
+            input.refuse("name", self.y.taken);
         } else if known.is_none() && !self.has_room {
-            typed.refuse("name", self.y.full);
+            input.refuse("name", self.y.full);
         }
         vec![ordinary, new]
     }

@@ -16,10 +16,10 @@ pub fn to_field(at: Option<&str>, zone: &str) -> String {
     })
 }
 
-/// The time that somebody has chosen. Of a time that the clock shows twice it is the first, and one that is left out when clocks go
+/// The time in a field. Of a time that the clock shows twice it is the first, and one that is left out when clocks go
 /// forward is an hour later.
-pub fn from_field(typed: &str, zone: &TimeZone) -> Option<Timestamp> {
-    let time: DateTime = typed.trim().parse().ok()?;
+pub fn from_field(input: &str, zone: &TimeZone) -> Option<Timestamp> {
+    let time: DateTime = input.trim().parse().ok()?;
     let ms = zone.to_timestamp(time).ok()?.as_millisecond();
     u64::try_from(ms).ok().map(Timestamp)
 }
@@ -42,8 +42,8 @@ mod tests {
         let shown = to_field(evening.as_deref(), "Europe/Berlin");
         assert_eq!(shown, "2027-03-05T19:30");
         assert_eq!(to_field(None, "Europe/Berlin"), "");
-        for typed in ["", "tomorrow", "2027-02-30T19:30", "1960-01-01T00:00"] {
-            assert_eq!(from_field(typed, &berlin), None, "{typed}");
+        for input in ["", "tomorrow", "2027-02-30T19:30", "1960-01-01T00:00"] {
+            assert_eq!(from_field(input, &berlin), None, "{input}");
         }
     }
 }

@@ -65,56 +65,56 @@ pub fn seats(rows: &[KeptRow], chosen: &[String]) -> Vec<String> {
     chosen.flat_map(|row| row.seats.clone()).collect()
 }
 
-/// The request for a new voucher, without its places. What is wrong is noted at its field.
+/// The request for a new voucher, without its places. Errors are noted at their fields.
 pub fn read(
     o: &OrganizerTexts,
     v: &VoucherTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     event: &EventView,
 ) -> VoucherRequest {
     let mut request = VoucherRequest::default();
-    let name = typed.text("name").to_owned();
-    if typed.get("codes") == "single" {
-        match count(o, typed, "count", SINGLE_CODES_MAX) {
+    let name = input.text("name").to_owned();
+    if input.get("codes") == "single" {
+        match count(o, input, "count", SINGLE_CODES_MAX) {
             Some(codes) => request.single_codes = codes.try_into().ok(),
-            None => typed.refuse("count", o.no_number),
+            None => input.refuse("count", o.no_number),
         }
-        let default = fill(v.kept_row, &[typed.text("count")]);
+        let default = fill(v.kept_row, &[input.text("count")]);
         request.name = if name.is_empty() { default } else { name };
     } else {
-        let code = typed.text("code").to_owned();
+        let code = input.text("code").to_owned();
         let letters = code.chars().filter(|letter| letter.is_alphanumeric());
         if letters.count() < 4 || code.chars().count() > CODE_CHARS_MAX {
-            typed.refuse("code", v.code_short);
+            input.refuse("code", v.code_short);
         }
         request.name = if name.is_empty() { code.clone() } else { name };
         request.code = Some(code);
     }
-    request.discount = discount(v, typed, &event.currency);
+    request.discount = discount(v, input, &event.currency);
     request.tickets =
-        count(o, typed, "tickets", TICKETS_MAX).and_then(|count| count.try_into().ok());
+        count(o, input, "tickets", TICKETS_MAX).and_then(|count| count.try_into().ok());
     request.tickets_each =
-        count(o, typed, "each", EACH_MAX).and_then(|count| count.try_into().ok());
+        count(o, input, "each", EACH_MAX).and_then(|count| count.try_into().ok());
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     for (field, member) in [
         ("from", &mut request.opens_at),
         ("until", &mut request.ends_at),
     ] {
-        let given = typed.text(field);
+        let given = input.text(field);
         match from_field(given, &zone) {
             Some(at) => *member = Some(text::time(at)),
             None if given.is_empty() => {}
-            None => typed.refuse(field, o.no_time),
+            None => input.refuse(field, o.no_time),
         }
     }
     request
 }
 
-fn discount(v: &VoucherTexts, typed: &mut FormState, currency: &str) -> DiscountView {
-    let given = typed.text("value").trim_end_matches('%').trim();
+fn discount(v: &VoucherTexts, input: &mut FormState, currency: &str) -> DiscountView {
+    let given = input.text("value").trim_end_matches('%').trim();
     let mut discount = DiscountView::default();
-    let why = match typed.get("gives") {
+    let why = match input.get("gives") {
         "nothing" => return discount,
         "amount" => {
             discount.amount = amounts::read(given, currency).filter(|amount| *amount > 0);
@@ -132,7 +132,7 @@ fn discount(v: &VoucherTexts, typed: &mut FormState, currency: &str) -> Discount
         }
     };
     if discount == DiscountView::default() {
-        typed.refuse("value", why);
+        input.refuse("value", why);
     }
     discount
 }

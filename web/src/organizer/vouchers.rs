@@ -33,7 +33,7 @@ struct VouchersPage {
     id: String,
     message: &'static str,
     vouchers: Vec<Line>,
-    typed: FormState,
+    input: FormState,
     /// Names and values of the boxes that were ticked.
     ticked: Vec<(String, String)>,
     /// Names of the categories, or of the sections.
@@ -98,12 +98,12 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         let change = Change::Voucher { number, request };
         return Ok(change.apply(visitor, &id, &back).await?);
     }
-    page.typed = FormState::of(&form);
+    page.input = FormState::of(&form);
     page.ticked.clone_from(&form.0);
     form.get("key").clone_into(&mut page.key);
     let event = caller.send(calls::event_show(&id)).await?;
 
-    let mut request = voucher_form::read(page.o, page.v, &mut page.typed, &event);
+    let mut request = voucher_form::read(page.o, page.v, &mut page.input, &event);
     request.categories = form.list("category");
     request.seats = voucher_form::seats(&page.rows, &form.list("row"));
     request.all_dates = all_dates;
@@ -115,7 +115,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let back = format!("{own}?done=created");
     let change = change.apply(visitor, &id, &back);
     let saved = page
-        .typed
+        .input
         .submit(change, |refusal| explain(page.o, page.v, refusal));
     Ok(saved.await?.unwrap_or_else(|| invalid_form(&page)))
 }
@@ -182,9 +182,9 @@ impl VouchersPage {
         let seats: SeatMap = caller.send(calls::seats(id).answered_with()).await?;
         let v = VoucherTexts::of(visitor.language);
         let line = |voucher: VoucherView| Line::new(shop, visitor.language, &event, voucher);
-        let mut typed = FormState::default();
-        typed.set("gives", "share");
-        typed.set("each", "");
+        let mut input = FormState::default();
+        input.set("gives", "share");
+        input.set("each", "");
         Ok(Self {
             frame: visitor.frame(v.title),
             o: OrganizerTexts::of(visitor.language),
@@ -192,7 +192,7 @@ impl VouchersPage {
             id: id.to_owned(),
             message: "",
             vouchers: list.vouchers.into_iter().rev().map(line).collect(),
-            typed,
+            input,
             ticked: Vec::new(),
             goes_on_until: sale_end(shop, &event),
             categories: categories(&event),

@@ -34,7 +34,7 @@ fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<Stri
     said
 }
 
-/// What selling tickets on brings, if that is more than returning them; otherwise empty.
+/// The proceeds of a resale, if that is more than returning them; otherwise empty.
 pub fn sale_instead(language: Language, rules: &AfterSaleRules) -> String {
     let t = RuleTexts::of(language);
     match (rules.returns, rules.resale) {
@@ -80,7 +80,7 @@ fn enforced_rules(event: &EventView, language: Language) -> Vec<String> {
     said
 }
 
-/// What the event allows, including the defaults, followed by the organizer's own refund policy.
+/// The event's after-sale rules, including the defaults, followed by the organizer's own refund policy.
 pub fn checkout_policy(event: &EventView, language: Language) -> String {
     let (t, rules) = (RuleTexts::of(language), event.about.after_sale.as_ref());
     let mut said = enforced_rules(event, language);

@@ -2,7 +2,7 @@
 //!
 //! Their addresses contain a hash of all files, so browsers and caches can keep them for ever. The files refer to each
 //! other by relative addresses. During an upgrade a node may be asked for the hash of another release: it answers with
-//! its own file, which nobody may cache.
+//! its own file, which must not be cached.
 
 use std::sync::LazyLock;
 

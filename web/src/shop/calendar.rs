@@ -16,7 +16,7 @@ const MONTHS_MAX: usize = 2;
 /// Phones show so many weeks until the month is unfolded.
 const NEAR_WEEKS: usize = 2;
 
-/// What a day's events have. Of several events the first sign counts.
+/// Availability of a day's events. Of several events the first sign counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sign {
     Tickets,

@@ -1,4 +1,4 @@
-//! What the layout (`templates/shop/layout.html`) needs of every page.
+//! Data of every page for the layout (`templates/shop/layout.html`).
 
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ pub struct Frame {
     pub is_organizer: bool,
     /// Titles and addresses of what the shop says about itself.
     pub legal: Vec<(&'static str, String)>,
-    /// A name for the person that says nothing about them. Phones keep tickets under it. Empty if nobody is signed in; `None` if
+    /// A name for the person that says nothing about them. Phones keep tickets under it. Empty without a session; `None` if
     /// that cannot be said now.
     pub person: Option<String>,
     /// When a phone has begun to keep this page.

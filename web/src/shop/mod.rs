@@ -93,7 +93,7 @@ pub struct ShopConfig {
     pub dev_mailbox: bool,
 }
 
-/// What all pages share.
+/// State that all pages share.
 #[derive(Clone)]
 pub struct Shop {
     pub(crate) config: Arc<ShopConfig>,

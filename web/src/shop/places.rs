@@ -49,7 +49,7 @@ impl PageTexts {
         place_name(&place.block, row, seat, [self.row, self.seat])
     }
 
-    /// What buyers should know about a seat before they pay, such as a restricted view.
+    /// Features of a seat that buyers see before they pay, such as a restricted view.
     pub fn place_notes<'a>(&'a self, place: &'a PlaceView) -> impl Iterator<Item = &'a str> {
         let known = place
             .features

@@ -1,4 +1,4 @@
-//! What search engines and messengers read about an event: schema.org as JSON-LD, and Open Graph.
+//! Metadata of an event for search engines and messengers: schema.org as JSON-LD, and Open Graph.
 
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
@@ -52,7 +52,7 @@ impl StructuredData {
     }
 }
 
-/// What has to be known before anything else, when and where it is, and as much of the event's description as there is room for.
+/// The most urgent notice, the date and the venue, and as much of the event's description as there is room for.
 fn description(language: Language, event: &EventView, when: &str, prices: &str) -> String {
     let t = PageTexts::of(language);
     let (first, prices) = match event.sale() {
@@ -155,7 +155,7 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
         let availability = match event.sale() {
             SaleState::Scheduled => "PreOrder",
             SaleState::Open | SaleState::Paused if has_tickets => "InStock",
-            // Nobody can buy a ticket any more. Google knows no other value for that.
+            // Tickets can no longer be bought. Google knows no other value for that.
             _ => "SoldOut",
         };
         let first = category.first();

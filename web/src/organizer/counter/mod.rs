@@ -45,7 +45,7 @@ struct Counter<'a> {
     language: Language,
     k: &'static CounterTexts,
     event: EventView,
-    typed: FormState,
+    input: FormState,
     /// Instead of the best seats of a category.
     chosen: Option<ChosenSeats>,
 }
@@ -68,7 +68,7 @@ impl<'a> Counter<'a> {
         shop: &'a Shop,
         visitor: &'a Visitor,
         id: &str,
-        typed: FormState,
+        input: FormState,
     ) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         require_own(caller, id).await?;
@@ -78,9 +78,9 @@ impl<'a> Counter<'a> {
             caller,
             language: visitor.language,
             k: CounterTexts::of(visitor.language),
-            chosen: ChosenSeats::read(shop, caller, &event, typed.get("rows")).await?,
+            chosen: ChosenSeats::read(shop, caller, &event, input.get("rows")).await?,
             event,
-            typed,
+            input,
         })
     }
 
@@ -105,10 +105,10 @@ impl<'a> Counter<'a> {
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
-    let mut typed = FormState::default();
-    typed.set("count", DEFAULT_COUNT);
-    typed.set("rows", query.rows);
-    let mut counter = Counter::load(&visitor.shop, visitor, &id, typed).await?;
+    let mut input = FormState::default();
+    input.set("count", DEFAULT_COUNT);
+    input.set("rows", query.rows);
+    let mut counter = Counter::load(&visitor.shop, visitor, &id, input).await?;
     if query.sold.is_empty() {
         return Ok(counter.render(visitor, None, None));
     }

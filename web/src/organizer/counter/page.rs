@@ -31,7 +31,7 @@ struct CounterPage {
     id: String,
     path: String,
     key: String,
-    typed: FormState,
+    input: FormState,
     counts: Vec<String>,
     more_counts: Vec<String>,
     zones: Vec<Zone>,
@@ -77,8 +77,8 @@ impl Counter<'_> {
         order: Option<&OrderView>,
         outcome: Option<Outcome>,
     ) -> Response {
-        self.typed.set("count", self.count().to_string());
-        let status = self.typed.status();
+        self.input.set("count", self.count().to_string());
+        let status = self.input.status();
         let (language, event) = (self.language, &self.event);
         let types = event.ticket_types.iter().enumerate().skip(1);
         let types = types.filter(|(_, kind)| !kind.retired);
@@ -106,7 +106,7 @@ impl Counter<'_> {
             summary: order.map(|order| Summary::new(language, event, order)),
             outcome,
             rows: self.chosen.map(|chosen| chosen.rows),
-            typed: self.typed,
+            input: self.input,
         };
         private_html_with(status, &page)
     }

@@ -23,7 +23,7 @@ impl Counter<'_> {
 
     async fn set_types(&mut self, order: &mut OrderView) -> Result<(), Failure> {
         let Some(types) = self.types(order.seat_count().into()) else {
-            self.typed.refuse("types", self.k.more_than_seats);
+            self.input.refuse("types", self.k.more_than_seats);
             return Ok(());
         };
         let present = order
@@ -41,14 +41,14 @@ impl Counter<'_> {
                     Some(field) if field.starts_with("types[") => self.k.type_retired,
                     _ => return Err(refusal.into()),
                 };
-                self.typed.refuse("types", why);
+                self.input.refuse("types", why);
             }
         }
         Ok(())
     }
 
     async fn set_code(&mut self, order: &mut OrderView) -> Result<(), Failure> {
-        let code = known(self.typed.text("code"));
+        let code = known(self.input.text("code"));
         if code.is_none() && order.voucher.is_none() {
             return Ok(());
         }
@@ -56,7 +56,7 @@ impl Counter<'_> {
         match self.caller.send(call).await {
             Ok(changed) => *order = changed,
             Err(refusal) => match CodeTexts::of(self.language).refusal(refusal.code()) {
-                Some(why) => self.typed.refuse("code", why),
+                Some(why) => self.input.refuse("code", why),
                 None => return Err(refusal.into()),
             },
         }
@@ -64,21 +64,21 @@ impl Counter<'_> {
     }
 
     async fn set_credit(&mut self, order: &mut OrderView) -> Result<(), Failure> {
-        let spend = self.typed.is("credit", "1");
-        if spend && self.typed.text("email").is_empty() {
-            self.typed.refuse("email", self.k.credit_needs_email);
+        let spend = self.input.is("credit", "1");
+        if spend && self.input.text("email").is_empty() {
+            self.input.refuse("email", self.k.credit_needs_email);
         }
         // After a refusal of the customer's details, the order still belongs to the previous customer.
         let details = ["email", "name", "until"];
-        let is_refused = details.iter().any(|field| self.typed.is_wrong(field));
+        let is_refused = details.iter().any(|field| self.input.has_error(field));
         if is_refused || spend == order.credit.is_some() {
             return Ok(());
         }
         let call = calls::order_credit(&order.order_id, &CreditRequest { spend });
         *order = self.caller.send(call).await?;
         if spend && order.credit.is_none() && order.price.amount > 0 {
-            self.typed.set("credit", "");
-            self.typed.refuse("email", self.k.no_credit);
+            self.input.set("credit", "");
+            self.input.refuse("email", self.k.no_credit);
         }
         Ok(())
     }

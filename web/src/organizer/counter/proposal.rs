@@ -47,7 +47,7 @@ impl Counter<'_> {
         step: &Step,
     ) -> Result<Option<OrderView>, Failure> {
         let selection = digest(&self.selection());
-        let is_same = self.typed.is("held", &selection);
+        let is_same = self.input.is("held", &selection);
         match shown {
             Some(shown) if is_same => {
                 let kept = self.keep_seats(shown, step).await?;
@@ -57,15 +57,15 @@ impl Counter<'_> {
             }
             shown => self.release(shown).await?,
         }
-        self.typed.set("held", selection);
+        self.input.set("held", selection);
         // The form of earlier releases sells without a proposal.
-        if self.typed.is("order", "") {
+        if self.input.is("order", "") {
             return self.hold_seats(step).await;
         }
         if is_same {
-            self.typed.refuse("sale", self.k.expired);
+            self.input.refuse("sale", self.k.expired);
         } else if *step != Step::Propose {
-            self.typed.refuse("sale", self.k.changed);
+            self.input.refuse("sale", self.k.changed);
         }
         self.hold_seats(&Step::Propose).await
     }
@@ -84,7 +84,7 @@ impl Counter<'_> {
     /// Gives the seats of `shown` to the form's customer. Returns `shown`, as it is now, if that is refused.
     async fn keep_seats(&mut self, shown: OrderView, step: &Step) -> Result<OrderView, Failure> {
         let mut request = self.customer_request(step);
-        if self.typed.is("held_for", &customer_digest(&request)) {
+        if self.input.is("held_for", &customer_digest(&request)) {
             return Ok(shown);
         }
         request.replaces = Some(shown.order_id.clone());
@@ -100,13 +100,13 @@ impl Counter<'_> {
     async fn hold_seats(&mut self, step: &Step) -> Result<Option<OrderView>, Failure> {
         let mut request = self.customer_request(step);
         if let Err(why) = self.add_seats(&mut request) {
-            self.typed.refuse("zone", why);
+            self.input.refuse("zone", why);
             return Ok(None);
         }
         let key = match step {
             Step::Propose => self.key_of(&request),
             // As in earlier releases, so that a repetition across an upgrade sells once.
-            _ => self.typed.get("key").to_owned(),
+            _ => self.input.get("key").to_owned(),
         };
         let mut held = self.reserve(&request, &key).await;
         // A page from the browser's history has the key of an earlier sale.
@@ -123,8 +123,8 @@ impl Counter<'_> {
         OfficeRequest {
             event_id: self.event.event_id.clone(),
             language: self.language,
-            email: known(self.typed.text("email")),
-            name: known(self.typed.text("name")),
+            email: known(self.input.text("email")),
+            name: known(self.input.text("name")),
             until: match step {
                 Step::Reserve { until } => Some(until.clone()),
                 Step::Propose | Step::Pay { .. } => None,
@@ -135,7 +135,7 @@ impl Counter<'_> {
 
     /// The idempotency key: the same only if the same form is sent again with the same content.
     fn key_of(&self, request: &OfficeRequest) -> String {
-        let form = (self.typed.get("key"), self.selection());
+        let form = (self.input.get("key"), self.selection());
         let content = (form, customer_digest(request), &request.replaces);
         digest(&format!("{content:?}"))
     }
@@ -143,7 +143,7 @@ impl Counter<'_> {
     async fn reserve(&mut self, request: &OfficeRequest, key: &str) -> Result<OrderView, Refusal> {
         let call = calls::office_reserve(request).key(key);
         let order = self.caller.send(call).await?;
-        self.typed.set("held_for", customer_digest(request));
+        self.input.set("held_for", customer_digest(request));
         Ok(order)
     }
 
@@ -164,7 +164,7 @@ impl Counter<'_> {
             (_, Some("name")) => ("name", OrganizerTexts::of(self.language).strange_letters),
             _ => return Err(refusal.into()),
         };
-        self.typed.refuse(field, why);
+        self.input.refuse(field, why);
         Ok(())
     }
 }

@@ -39,11 +39,11 @@ impl Counter<'_> {
     /// A step with an invalid field becomes [`Step::Propose`], and the field is refused.
     pub(super) fn read_step(&mut self) -> Step {
         let pay = |method, given| Step::Pay { method, given };
-        if let Ok(given) = self.typed.get("tender").parse() {
+        if let Ok(given) = self.input.get("tender").parse() {
             return pay("cash", Some(given));
         }
-        let (day, given) = (self.typed.text("until"), self.typed.text("given"));
-        let step = match self.typed.get("pay") {
+        let (day, given) = (self.input.text("until"), self.input.text("given"));
+        let step = match self.input.get("pay") {
             "enter" if day.is_empty() => Ok(Step::Propose),
             "enter" | "later" => self.reserve_until(day).ok_or(("until", self.k.no_day)),
             "cash" if !given.is_empty() => match amounts::read(given, &self.event.currency) {
@@ -53,7 +53,7 @@ impl Counter<'_> {
             name => Ok(method_named(name).map_or(Step::Propose, |method| pay(method, None))),
         };
         step.unwrap_or_else(|(field, why)| {
-            self.typed.refuse(field, why);
+            self.input.refuse(field, why);
             Step::Propose
         })
     }
@@ -81,14 +81,14 @@ impl Counter<'_> {
         step: &Step,
     ) -> Result<Option<String>, Failure> {
         let fields = self.answer_fields(order);
-        let answers = fields.read(&mut self.typed);
+        let answers = fields.read(&mut self.input);
         if let Step::Pay { given, .. } = step
             && is_held(order)
         {
-            fields.require(&mut self.typed);
+            fields.require(&mut self.input);
             self.check_amounts(order, *given);
         }
-        if *step == Step::Propose || self.typed.faults() > 0 {
+        if *step == Step::Propose || self.input.faults() > 0 {
             return Ok(None);
         }
         self.save_answers(order, answers).await?;
@@ -103,11 +103,11 @@ impl Counter<'_> {
 
     fn check_amounts(&mut self, order: &OrderView, given: Option<u64>) {
         let total = order.price.amount;
-        if !self.typed.is("order", "") && !self.typed.is("price", &total.to_string()) {
-            self.typed.refuse("sale", self.k.changed);
+        if !self.input.is("order", "") && !self.input.is("price", &total.to_string()) {
+            self.input.refuse("sale", self.k.changed);
         } else if given.is_some_and(|given| given < total) {
             let total = price(self.language, total, &order.price.currency);
-            self.typed
+            self.input
                 .refuse("given", fill(self.k.too_little, &[&total]));
         }
     }
@@ -137,7 +137,7 @@ impl Counter<'_> {
         let ticket_ids = self.caller.send(call).await?.ticket_ids;
         // Rotating codes need an account. Other customers get codes for paper.
         let is_rotating = self.event.about.changing_codes == Some(true);
-        if is_rotating && self.typed.text("email").is_empty() && !ticket_ids.is_empty() {
+        if is_rotating && self.input.text("email").is_empty() && !ticket_ids.is_empty() {
             let call = calls::order_print(&order.order_id, &PrintRequest { ticket_ids });
             self.caller.send(call).await?;
         }
@@ -151,7 +151,7 @@ impl Counter<'_> {
             let paid = money.paid.amount;
             money.returned.amount == 0
                 && paid == order.price.amount
-                && self.typed.is("price", &paid.to_string())
+                && self.input.is("price", &paid.to_string())
         });
         let past = self.caller.send(calls::order_history(id)).await?;
         let has_entered = past.history.iter().any(|entry| entry.kind == "entered");
@@ -160,7 +160,7 @@ impl Counter<'_> {
         }
         let call = calls::order_refund(id, &RefundRequest::default());
         self.caller.send(call).await?;
-        let by = method_named(self.typed.get("by")).unwrap_or_default();
+        let by = method_named(self.input.get("by")).unwrap_or_default();
         Ok(redirect(&format!("{}?sold={id}&by={by}", self.path())))
     }
 }

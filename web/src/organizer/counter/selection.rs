@@ -47,7 +47,7 @@ pub fn type_field(ticket_type: usize) -> String {
 
 impl Counter<'_> {
     fn number(&self, field: &str) -> Option<usize> {
-        self.typed.get(field).parse::<u8>().ok().map(usize::from)
+        self.input.get(field).parse::<u8>().ok().map(usize::from)
     }
 
     /// The number of all tickets. The form of earlier releases has only a number for each type.
@@ -79,19 +79,19 @@ impl Counter<'_> {
     pub(super) fn selection(&self) -> String {
         match &self.chosen {
             Some(chosen) => chosen.ids.join("\n"),
-            None => format!("{} {}", self.count(), self.typed.get("zone")),
+            None => format!("{} {}", self.count(), self.input.get("zone")),
         }
     }
 
     /// Selects the number and the category of an order.
     pub(super) fn select_as(&mut self, order: &OrderView) {
-        self.typed.set("count", order.seat_count().to_string());
+        self.input.set("count", order.seat_count().to_string());
         let name = order.seats.first().map(|seat| seat.section());
         let mut all = categories(&self.event).into_iter();
         if let Some(category) =
             all.find(|it| name.is_some_and(|name| it.section_names().contains(&name)))
         {
-            self.typed.set("zone", category.key);
+            self.input.set("zone", category.key);
         }
     }
 
@@ -108,7 +108,7 @@ impl Counter<'_> {
             count @ 1..=SEATS_PER_LEG_MAX => count as u8,
             _ => return Err(self.k.too_many),
         };
-        let category = category(&self.event, self.typed.get("zone")).ok_or(self.k.no_zone)?;
+        let category = category(&self.event, self.input.get("zone")).ok_or(self.k.no_zone)?;
         if category.first().seats_per_row.is_none() {
             let section = category.first().name.clone();
             request.general_admission = vec![StandingWant { section, count }];

@@ -65,7 +65,7 @@ pub struct Outcome {
     pub method: String,
     /// The cash that was handed over, in minor units.
     pub given: u64,
-    /// What the clerk does with `amount`; empty if no money moves.
+    /// The clerk's instruction for `amount`; empty if no money moves.
     pub instruction: &'static str,
     pub amount: String,
     pub pieces: String,

@@ -39,9 +39,9 @@ struct DoorsPage {
     scanners: Vec<ScannerLine>,
     rules: Rules,
     can_change_rules: bool,
-    typed: FormState,
+    input: FormState,
     setup: Option<SetupAnswer>,
-    /// What was just done; otherwise empty.
+    /// Confirmation of the last action; otherwise empty.
     message: &'static str,
     /// Whether old typed codes admit, and the visitor may turn them off.
     can_refuse_old_codes: bool,
@@ -74,7 +74,7 @@ impl DoorsPage {
             arrivals: None,
             scanners: Vec::new(),
             rules: Rules::new(language, &event),
-            typed: FormState::default(),
+            input: FormState::default(),
             setup: None,
             message: "",
             can_refuse_old_codes: false,
@@ -88,7 +88,7 @@ impl DoorsPage {
         page.scanners = scanners::lines(language, zone, visitor.shop.now(), listed.scanners);
         page.arrivals = Some(Arrivals::new(language, zone, &attendance));
         let first = page.rules.doors.first();
-        page.typed
+        page.input
             .set("door", first.map_or(d.first_door, |door| &door.name));
         page.frame = page.frame.with_script("live.js");
         Ok(page)
@@ -103,7 +103,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<DoorsQuer
         "rules" => page.d.saved,
         _ => "",
     };
-    page.rules.edit(&query.edit, &mut page.typed);
+    page.rules.edit(&query.edit, &mut page.input);
     Ok(private_html(&page))
 }
 
@@ -134,7 +134,7 @@ async fn change_rules(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let mut page = DoorsPage::read(visitor, id).await?;
     let mut about = About::default();
     match form.get("action") {
-        "save_rule" => about.doors = Some(page.rules.with_form(form, &mut page.typed)),
+        "save_rule" => about.doors = Some(page.rules.with_form(form, &mut page.input)),
         "delete_rule" => about.doors = Some(page.rules.without(form.get("edited"))),
         action => about.re_entry = Some(action == "allow_re_entry"),
     }
@@ -145,7 +145,7 @@ async fn change_rules(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     };
     let change = visitor.person()?.send(calls::event_change(id, &change));
     let explain = |refusal: &Refusal| rules::fault(page.d, refusal);
-    Ok(match page.typed.submit(change, explain).await? {
+    Ok(match page.input.submit(change, explain).await? {
         Some(_) => redirect(&format!("/organizer/events/{id}/doors?done=rules")),
         None => invalid_form(&page),
     })
@@ -154,13 +154,13 @@ async fn change_rules(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
 /// The code is in the response and in no URL, which a browser would remember.
 async fn set_up(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let mut page = DoorsPage::read(visitor, id).await?;
-    page.typed.set("door", form.get("door"));
+    page.input.set("door", form.get("door"));
     let door = form.get("door").to_owned();
     let call = calls::gate_setup_create(id, &SetupRequest { door });
     match visitor.person()?.send(call).await {
         Ok(setup) => page.setup = Some(setup),
         Err(refusal) if refusal.text("field") == Some("door") => {
-            page.typed.refuse("door", page.d.no_door);
+            page.input.refuse("door", page.d.no_door);
             return Ok(invalid_form(&page));
         }
         Err(refusal) => return Err(refusal.into()),

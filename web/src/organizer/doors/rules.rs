@@ -110,14 +110,14 @@ impl Rules {
     }
 
     /// Fills the form with the rule of this door, if it has one.
-    pub fn edit(&mut self, name: &str, typed: &mut FormState) {
+    pub fn edit(&mut self, name: &str, input: &mut FormState) {
         let Some(door) = self.doors.iter().find(|door| door.name == name) else {
             return;
         };
-        typed.set("edited", name);
-        typed.set("name", name);
-        typed.set("from", to_field(door.from.as_deref(), &self.zone));
-        typed.set("until", to_field(door.until.as_deref(), &self.zone));
+        input.set("edited", name);
+        input.set("name", name);
+        input.set("from", to_field(door.from.as_deref(), &self.zone));
+        input.set("until", to_field(door.until.as_deref(), &self.zone));
         self.selected.clone_from(&door.sections);
     }
 
@@ -126,34 +126,34 @@ impl Rules {
         others.cloned().collect()
     }
 
-    /// All rules with that of the form. `typed` gets the form's values and faults.
-    pub fn with_form(&mut self, form: &Form, typed: &mut FormState) -> Vec<DoorRules> {
+    /// All rules with that of the form. `input` gets the form's values and faults.
+    pub fn with_form(&mut self, form: &Form, input: &mut FormState) -> Vec<DoorRules> {
         for field in ["edited", "name", "from", "until"] {
-            typed.set(field, form.get(field));
+            input.set(field, form.get(field));
         }
         self.selected = form.list("part");
         let rule = DoorRules {
-            name: typed.text("name").to_owned(),
+            name: input.text("name").to_owned(),
             sections: self.selected.clone(),
-            from: self.read_time("from", typed),
-            until: self.read_time("until", typed),
+            from: self.read_time("from", input),
+            until: self.read_time("until", input),
             exclusive: Some(true),
         };
         let edited = form.get("edited");
         let mut doors = self.without(edited);
         if doors.iter().any(|door| door.name == rule.name) {
-            typed.refuse("name", DoorTexts::of(self.language).name_taken);
+            input.refuse("name", DoorTexts::of(self.language).name_taken);
         }
         let at = self.doors.iter().position(|door| door.name == edited);
         doors.insert(at.unwrap_or(doors.len()), rule);
         doors
     }
 
-    fn read_time(&self, field: &str, typed: &mut FormState) -> Option<String> {
+    fn read_time(&self, field: &str, input: &mut FormState) -> Option<String> {
         let zone = TimeZone::get(&self.zone).unwrap_or(TimeZone::UTC);
-        let time = from_field(typed.get(field), &zone);
-        if time.is_none() && !typed.text(field).is_empty() {
-            typed.refuse(field, DoorTexts::of(self.language).no_time);
+        let time = from_field(input.get(field), &zone);
+        if time.is_none() && !input.text(field).is_empty() {
+            input.refuse(field, DoorTexts::of(self.language).no_time);
         }
         time.map(text::time)
     }

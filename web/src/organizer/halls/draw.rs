@@ -22,7 +22,7 @@ struct DrawPage {
     o: &'static OrganizerTexts,
     h: &'static HallTexts,
     e: &'static EditorTexts,
-    typed: FormState,
+    input: FormState,
     entries: Vec<Entry>,
     has_room: bool,
     /// The form for more rows in the editor.
@@ -34,23 +34,23 @@ struct DrawPage {
 
 impl DrawPage {
     /// `more`: empty entries behind the used ones.
-    fn new(visitor: &Visitor, mut typed: FormState, more: usize) -> Self {
+    fn new(visitor: &Visitor, mut input: FormState, more: usize) -> Self {
         let h = HallTexts::of(visitor.language);
         let used = (0..ENTRIES_MAX).rev();
-        let mut used = used.filter(|number| Entry::new(*number).is_used(&typed));
+        let mut used = used.filter(|number| Entry::new(*number).is_used(&input));
         let used = used.next().map_or(0, |last| last + 1);
         let count = used + more;
         let editor_rows = Entry::with_end("new");
         let entries: Vec<Entry> = (0..count.clamp(1, ENTRIES_MAX)).map(Entry::new).collect();
         for entry in entries.iter().skip(used).chain([&editor_rows]) {
-            typed.set(&entry.without_i, "1");
+            input.set(&entry.without_i, "1");
         }
         Self {
             frame: visitor.frame(h.draw).with_script("halls/editor.js"),
             o: OrganizerTexts::of(visitor.language),
             h,
             e: EditorTexts::of(visitor.language),
-            typed,
+            input,
             entries,
             has_room: count < ENTRIES_MAX,
             editor_rows,
@@ -104,7 +104,7 @@ impl DrawPage {
         ]
     }
 
-    /// What can be special about a seat, as charts name it and in words.
+    /// Features of seats: their names in charts, and their labels.
     fn features(&self) -> [(&'static str, &'static str); 8] {
         let e = self.e;
         Feature::ALL.map(|feature| {
@@ -140,12 +140,12 @@ pub async fn show(visitor: &Visitor) -> PageResult {
 /// The form without scripts.
 pub async fn act(visitor: &Visitor, form: Form, Params(for_draft): Params<ForDraft>) -> PageResult {
     let caller = visitor.person()?;
-    let mut typed = FormState::of(&form);
+    let mut input = FormState::of(&form);
     if form.get("action") == "more" {
-        return Ok(private_html(&DrawPage::new(visitor, typed, 1)));
+        return Ok(private_html(&DrawPage::new(visitor, input, 1)));
     }
-    let chart = lines::read(HallTexts::of(visitor.language), &mut typed);
-    let mut page = DrawPage::new(visitor, typed, 0);
+    let chart = lines::read(HallTexts::of(visitor.language), &mut input);
+    let mut page = DrawPage::new(visitor, input, 0);
 
     let Some(chart) = chart else {
         return Ok(invalid_form(&page));

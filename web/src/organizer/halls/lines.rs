@@ -56,13 +56,13 @@ impl Entry {
         }
     }
 
-    /// Whether somebody has typed something that stands for places.
-    pub fn is_used(&self, typed: &FormState) -> bool {
-        typed.has_any(&[&self.from, &self.to, &self.seats, &self.standing])
+    /// Whether a field that describes seats or standing places is filled in.
+    pub fn is_used(&self, input: &FormState) -> bool {
+        input.has_any(&[&self.from, &self.to, &self.seats, &self.standing])
     }
 }
 
-/// What an entry describes.
+/// The seats or the standing area of an entry.
 #[derive(Debug, PartialEq, Eq)]
 enum Places {
     Rows {
@@ -81,52 +81,52 @@ struct Group {
 }
 
 /// The hall in the form. `None`: something is wrong, which is noted at its field.
-pub fn read(h: &HallTexts, typed: &mut FormState) -> Option<Chart> {
+pub fn read(h: &HallTexts, input: &mut FormState) -> Option<Chart> {
     let entries = (0..ENTRIES_MAX).map(Entry::new);
-    let entries: Vec<Entry> = entries.filter(|entry| entry.is_used(typed)).collect();
-    let groups = entries.iter().map(|entry| group(h, typed, entry));
+    let entries: Vec<Entry> = entries.filter(|entry| entry.is_used(input)).collect();
+    let groups = entries.iter().map(|entry| group(h, input, entry));
     let groups: Vec<Option<Group>> = groups.collect();
     if groups.is_empty() {
-        typed.refuse(&Entry::new(0).from, h.no_rows);
+        input.refuse(&Entry::new(0).from, h.no_rows);
     }
     let groups: Vec<Group> = groups.into_iter().collect::<Option<_>>()?;
-    let name = match typed.text("hall_name") {
+    let name = match input.text("hall_name") {
         "" => h.halls,
         name => name,
     };
-    (typed.faults() == 0).then(|| chart(h, name, &groups))
+    (input.faults() == 0).then(|| chart(h, name, &groups))
 }
 
 /// A field that is left empty means the usual value.
-fn or<'a>(typed: &'a FormState, field: &str, usual: &'a str) -> &'a str {
-    match typed.text(field) {
+fn or<'a>(input: &'a FormState, field: &str, usual: &'a str) -> &'a str {
+    match input.text(field) {
         "" => usual,
         text => text,
     }
 }
 
-fn group(h: &HallTexts, typed: &mut FormState, entry: &Entry) -> Option<Group> {
-    let number = |typed: &FormState, field: &str, max: u32| {
-        let number = typed.text(field).parse().ok();
+fn group(h: &HallTexts, input: &mut FormState, entry: &Entry) -> Option<Group> {
+    let number = |input: &FormState, field: &str, max: u32| {
+        let number = input.text(field).parse().ok();
         number.filter(|number: &u32| (1..=max).contains(number))
     };
-    let places = if typed.text(&entry.standing).is_empty() {
+    let places = if input.text(&entry.standing).is_empty() {
         let labels = row_names(
-            typed.text(&entry.from),
-            typed.text(&entry.to),
-            typed.get(&entry.without_i) == "1",
+            input.text(&entry.from),
+            input.text(&entry.to),
+            input.get(&entry.without_i) == "1",
         );
-        let seats = number(typed, &entry.seats, SEATS_MAX);
-        let aisle = number(typed, &entry.aisle, SEATS_MAX);
+        let seats = number(input, &entry.seats, SEATS_MAX);
+        let aisle = number(input, &entry.aisle, SEATS_MAX);
         if labels.is_empty() {
-            typed.refuse(&entry.from, h.wrong_rows);
+            input.refuse(&entry.from, h.wrong_rows);
         }
         if seats.is_none() {
-            typed.refuse(&entry.seats, h.wrong_seats);
+            input.refuse(&entry.seats, h.wrong_seats);
         }
-        let has_aisle = !typed.text(&entry.aisle).is_empty();
+        let has_aisle = !input.text(&entry.aisle).is_empty();
         if has_aisle && (aisle.is_none() || seats.is_some() && aisle >= seats) {
-            typed.refuse(&entry.aisle, h.wrong_aisle);
+            input.refuse(&entry.aisle, h.wrong_aisle);
         }
         seats.map(|seats| Places::Rows {
             labels,
@@ -134,15 +134,15 @@ fn group(h: &HallTexts, typed: &mut FormState, entry: &Entry) -> Option<Group> {
             aisle,
         })
     } else {
-        let places = number(typed, &entry.standing, STANDING_MAX);
+        let places = number(input, &entry.standing, STANDING_MAX);
         if places.is_none() {
-            typed.refuse(&entry.standing, h.wrong_places);
+            input.refuse(&entry.standing, h.wrong_places);
         }
         places.map(Places::Standing)
     };
     Some(Group {
-        block: or(typed, &entry.block, h.first_block).to_owned(),
-        category: or(typed, &entry.category, h.first_category).to_owned(),
+        block: or(input, &entry.block, h.first_block).to_owned(),
+        category: or(input, &entry.category, h.first_category).to_owned(),
         places: places?,
     })
 }
@@ -230,7 +230,7 @@ fn chart(h: &HallTexts, name: &str, groups: &[Group]) -> Chart {
     chart
 }
 
-/// What the rows of an entry have in common.
+/// Properties that the rows of an entry share.
 struct RowShape {
     middle: i32,
     seats: u32,
@@ -298,18 +298,18 @@ mod tests {
 
     use super::*;
 
-    fn typed(fields: &[(&str, &str)]) -> FormState {
-        let mut typed = FormState::default();
+    fn input(fields: &[(&str, &str)]) -> FormState {
+        let mut input = FormState::default();
         for (name, value) in fields {
-            typed.set(name, *value);
+            input.set(name, *value);
         }
-        typed
+        input
     }
 
     #[test]
     fn a_village_hall_is_a_valid_plan() {
         let h = HallTexts::of(Language::EN);
-        let mut form = typed(&[
+        let mut form = input(&[
             ("from_0", "A"),
             ("to_0", "C"),
             ("seats_0", "12"),
@@ -339,21 +339,21 @@ mod tests {
     #[test]
     fn what_is_wrong_is_said_at_its_field() {
         let h = HallTexts::of(Language::EN);
-        let mut form = typed(&[
+        let mut form = input(&[
             ("from_0", "A"),
             ("to_0", "7"),
             ("seats_0", "many"),
             ("standing_1", "0"),
         ]);
         assert!(read(h, &mut form).is_none());
-        assert_eq!(form.wrong("from_0"), Some(h.wrong_rows));
-        assert_eq!(form.wrong("seats_0"), Some(h.wrong_seats));
-        assert_eq!(form.wrong("standing_1"), Some(h.wrong_places));
-        let mut form = typed(&[("from_0", "A"), ("seats_0", "12"), ("aisle_0", "12")]);
+        assert_eq!(form.error("from_0"), Some(h.wrong_rows));
+        assert_eq!(form.error("seats_0"), Some(h.wrong_seats));
+        assert_eq!(form.error("standing_1"), Some(h.wrong_places));
+        let mut form = input(&[("from_0", "A"), ("seats_0", "12"), ("aisle_0", "12")]);
         assert!(read(h, &mut form).is_none());
-        assert_eq!(form.wrong("aisle_0"), Some(h.wrong_aisle));
+        assert_eq!(form.error("aisle_0"), Some(h.wrong_aisle));
         let mut empty = FormState::default();
         assert!(read(h, &mut empty).is_none());
-        assert_eq!(empty.wrong("from_0"), Some(h.no_rows));
+        assert_eq!(empty.error("from_0"), Some(h.no_rows));
     }
 }

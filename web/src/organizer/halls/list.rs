@@ -23,7 +23,7 @@ struct HallsPage {
     halls: Vec<ChartSummary>,
     message: String,
     /// Why a hall was not deleted.
-    wrong: &'static str,
+    error: &'static str,
 }
 
 impl HallsPage {
@@ -49,7 +49,7 @@ async fn page(visitor: &Visitor) -> Result<HallsPage, Failure> {
         h,
         halls: charts,
         message: String::new(),
-        wrong: "",
+        error: "",
     })
 }
 
@@ -80,7 +80,7 @@ pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
         Err(refusal) if refusal.is(Code::DOCUMENT_UNKNOWN) => Ok(private_html(&page)),
         Err(refusal) if matches!(refusal.status, 403 | 409) => {
             let page = HallsPage {
-                wrong: h.in_use,
+                error: h.in_use,
                 ..page
             };
             Ok(private_html_with(StatusCode::CONFLICT, &page))

@@ -32,7 +32,7 @@ struct HallPage {
     draft_id: String,
     hall_name: String,
     /// Why there is no plan in the form.
-    wrong: &'static str,
+    error: &'static str,
     faults: Option<Faults>,
     imported: Option<ImportView>,
 }
@@ -98,7 +98,7 @@ impl HallPage {
             draft: draft.map(|draft| draft.path("")),
             draft_id: draft.map_or(String::new(), |draft| draft.id.clone()),
             hall_name: draft.map_or("", |draft| draft.text("venue")).to_owned(),
-            wrong: "",
+            error: "",
             faults: None,
             imported: None,
         }
@@ -109,13 +109,13 @@ impl HallPage {
         let (caller, o) = (visitor.person()?, self.o);
         let form = FileForm::receive(visitor, request, BodyRule::HALL_PLAN, "");
         let Some(form) = form.await? else {
-            let wrong = o.too_large;
-            return Ok(Self { wrong, ..self });
+            let error = o.too_large;
+            return Ok(Self { error, ..self });
         };
         let hall_name = form.get("name").trim().to_owned();
         let Some((file_name, file)) = form.file.clone() else {
             return Ok(Self {
-                wrong: o.no_file,
+                error: o.no_file,
                 hall_name,
                 ..self
             });

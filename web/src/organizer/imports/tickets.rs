@@ -34,7 +34,7 @@ struct ImportPage {
     o: &'static OrganizerTexts,
     i: &'static ImportTexts,
     id: String,
-    typed: FormState,
+    input: FormState,
     /// Whether the event has valid imported tickets.
     has_tickets: bool,
     message: String,
@@ -66,7 +66,7 @@ impl ImportPage {
             o: OrganizerTexts::of(visitor.language),
             i,
             id,
-            typed: FormState::default(),
+            input: FormState::default(),
             has_tickets: event.has_imported_tickets,
             message: String::new(),
             mapping: None,
@@ -82,14 +82,14 @@ impl ImportPage {
         self.notes = sentences(language, &preview.notes);
         self.faults = obstacles(language, preview);
         if self.mapping.is_none() {
-            self.typed.refuse("file", self.faults.join(" "));
+            self.input.refuse("file", self.faults.join(" "));
         }
     }
 
     /// Shows the preview. Imports the list only if the visitor has confirmed this very preview.
     async fn submit(&mut self, visitor: &Visitor, file: Bytes) -> Result<(), Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
-        let mut query = corrections(&self.typed);
+        let mut query = corrections(&self.input);
         let call = calls::imported_tickets_create(&self.id, file.clone()).query(&query);
         let answer = match caller.send(call).await {
             Ok(answer) => answer,
@@ -100,13 +100,13 @@ impl ImportPage {
             }
         };
         self.show_preview(language, &query, &answer.preview);
-        let has_changed = has_changed(&mut self.typed, &answer);
+        let has_changed = has_changed(&mut self.input, &answer);
         if !self.faults.is_empty() {
             return Ok(());
         }
         self.counts = counts(language, &answer);
         self.examples = answer.examples;
-        if !self.typed.is("action", "import") {
+        if !self.input.is("action", "import") {
             return Ok(());
         }
         if has_changed {
@@ -142,8 +142,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) -> PageResult {
     let mut page = ImportPage::load(visitor, id).await?;
     let upload = Upload::read(visitor, &form, request, LIST, &page.id).await?;
-    page.typed = upload.typed;
-    if page.typed.is("action", "delete") {
+    page.input = upload.input;
+    if page.input.is("action", "delete") {
         visitor
             .person()?
             .send(calls::imported_tickets_delete(&page.id))
@@ -152,8 +152,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
     } else if let Some(file) = upload.file {
         page.submit(visitor, file).await?;
     } else {
-        page.typed.refuse("file", page.i.no_file);
+        page.input.refuse("file", page.i.no_file);
     }
-    let status = form_status(page.faults.len() + page.typed.faults() > 0);
+    let status = form_status(page.faults.len() + page.input.faults() > 0);
     Ok(private_html_with(status, &page))
 }

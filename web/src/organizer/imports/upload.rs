@@ -16,7 +16,7 @@ use crate::shop::{Failure, Form, Visitor};
 use crate::texts::ImportTexts;
 
 pub struct Upload {
-    pub typed: FormState,
+    pub input: FormState,
     /// The file that was just chosen, or else that of the previous request.
     pub file: Option<Bytes>,
 }
@@ -30,7 +30,7 @@ impl Upload {
         rule: BodyRule,
         event_id: &str,
     ) -> Result<Self, Failure> {
-        let (mut typed, mut chosen, mut is_too_large) = (FormState::of(form), None, false);
+        let (mut input, mut chosen, mut is_too_large) = (FormState::of(form), None, false);
         let (language, bytes_max) = (visitor.language, rule.bytes_max);
         if form.0.is_empty() {
             let rule = BodyRule {
@@ -41,63 +41,63 @@ impl Upload {
                 ..rule
             };
             match FileForm::receive(visitor, request, rule, event_id).await? {
-                Some(form) => (typed, chosen) = (FormState::of(&Form(form.fields)), form.file),
+                Some(form) => (input, chosen) = (FormState::of(&Form(form.fields)), form.file),
                 None => is_too_large = true,
             }
         }
         if is_too_large || chosen.take_if(|(_, file)| file.len() > bytes_max).is_some() {
             let max = (bytes_max >> 20).to_string();
-            typed.refuse("file", fill(ImportTexts::of(language).too_large, &[&max]));
+            input.refuse("file", fill(ImportTexts::of(language).too_large, &[&max]));
         }
-        if typed.is("action", "remove_file") {
-            forget_file(&mut typed);
+        if input.is("action", "remove_file") {
+            forget_file(&mut input);
         }
-        let file = match (chosen, typed.get("kept")) {
+        let file = match (chosen, input.get("kept")) {
             (Some((name, file)), _) => {
-                forget_file(&mut typed);
-                typed.set("kept", BASE64.encode(&file));
-                typed.set("kept_name", name);
+                forget_file(&mut input);
+                input.set("kept", BASE64.encode(&file));
+                input.set("kept_name", name);
                 Some(file)
             }
             (None, "") => None,
             (None, kept) => Some(BASE64.decode(kept).map_err(|_| Failure::BadForm)?.into()),
         };
-        Ok(Self { typed, file })
+        Ok(Self { input, file })
     }
 }
 
 /// Removes the file, and with it the corrections.
-pub fn forget_file(typed: &mut FormState) {
+pub fn forget_file(input: &mut FormState) {
     for name in ["kept", "kept_name", "shown_sheet"] {
-        typed.set(name, "");
+        input.set(name, "");
     }
 }
 
 /// The corrections in the fields of `mapping.html`. Another sheet or header discards those that were made for the previous one.
-pub fn corrections(typed: &FormState) -> ImportQuery {
+pub fn corrections(input: &FormState) -> ImportQuery {
     let mut query = ImportQuery {
         check: true,
         ..ImportQuery::default()
     };
-    if typed.get("shown_sheet").is_empty() {
+    if input.get("shown_sheet").is_empty() {
         return query;
     }
-    query.sheet = typed.get("sheet").parse().ok();
-    if query.sheet.is_some() && typed.get("sheet") != typed.get("shown_sheet") {
+    query.sheet = input.get("sheet").parse().ok();
+    if query.sheet.is_some() && input.get("sheet") != input.get("shown_sheet") {
         return query;
     }
-    query.header_line = typed.get("header_line").parse().ok();
-    if query.header_line.is_some() && typed.get("header_line") != typed.get("shown_header") {
+    query.header_line = input.get("header_line").parse().ok();
+    if query.header_line.is_some() && input.get("header_line") != input.get("shown_header") {
         return query;
     }
     let list = |prefix: &str| {
-        let selects = typed.fields().filter(|name| {
+        let selects = input.fields().filter(|name| {
             ["column-", "status-", "party-"]
                 .iter()
                 .any(|start| name.starts_with(start))
         });
         let items: Vec<&str> = selects
-            .filter_map(|name| typed.get(name).strip_prefix(prefix))
+            .filter_map(|name| input.get(name).strip_prefix(prefix))
             .collect();
         (!items.is_empty()).then(|| items.join(","))
     };
@@ -111,11 +111,11 @@ pub fn corrections(typed: &FormState) -> ImportQuery {
 }
 
 /// Puts a hash of what the preview shows into the form, and returns whether it differs from what the visitor has seen.
-pub fn has_changed(typed: &mut FormState, shown: &impl Serialize) -> bool {
+pub fn has_changed(input: &mut FormState, shown: &impl Serialize) -> bool {
     let json = serde_json::to_vec(shown).expect("previews are JSON");
     let hash = BASE64.encode(Sha256::digest(json));
     // Forms of earlier releases lack the field.
-    let has_changed = !typed.get("shown").is_empty() && !typed.is("shown", &hash);
-    typed.set("shown", hash);
+    let has_changed = !input.get("shown").is_empty() && !input.is("shown", &hash);
+    input.set("shown", hash);
     has_changed
 }

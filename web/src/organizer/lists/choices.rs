@@ -41,16 +41,16 @@ impl Dates {
 }
 
 impl Select {
-    /// Values with their texts. A value in `typed` that is not among them is forgotten.
+    /// Values with their texts. A value in `input` that is not among them is forgotten.
     pub fn new(
-        typed: &mut FormState,
+        input: &mut FormState,
         name: &'static str,
         label: &'static str,
         choices: Vec<(String, String)>,
     ) -> Self {
-        let chosen = typed.get(name).to_owned();
+        let chosen = input.get(name).to_owned();
         if !choices.iter().any(|(value, _)| *value == chosen) {
-            typed.set(name, "");
+            input.set(name, "");
         }
         let choices = choices.into_iter().map(|(value, text)| Choice {
             is_chosen: value == chosen,
@@ -65,18 +65,18 @@ impl Select {
     }
 
     pub fn of_names(
-        typed: &mut FormState,
+        input: &mut FormState,
         name: &'static str,
         label: &'static str,
         names: Vec<String>,
     ) -> Self {
         let choices = names.into_iter().map(|name| (name.clone(), name));
-        Self::new(typed, name, label, choices.collect())
+        Self::new(input, name, label, choices.collect())
     }
 }
 
 /// Parts of the hall, price categories and ticket types, where there are several.
-pub fn places(l: &ListTexts, event: &EventView, typed: &mut FormState) -> Vec<Select> {
+pub fn places(l: &ListTexts, event: &EventView, input: &mut FormState) -> Vec<Select> {
     let mut blocks: Vec<String> = Vec::new();
     let mut categories: Vec<String> = Vec::new();
     for section in &event.sections {
@@ -89,9 +89,9 @@ pub fn places(l: &ListTexts, event: &EventView, typed: &mut FormState) -> Vec<Se
     }
     let types = event.ticket_types.iter().map(|kind| kind.name.clone());
     let selects = [
-        Select::of_names(typed, "block", l.block, blocks),
-        Select::of_names(typed, "category", l.category, categories),
-        Select::of_names(typed, "ticket_type", l.ticket_type, types.collect()),
+        Select::of_names(input, "block", l.block, blocks),
+        Select::of_names(input, "category", l.category, categories),
+        Select::of_names(input, "ticket_type", l.ticket_type, types.collect()),
     ];
     let selects = selects.into_iter();
     selects.filter(|select| select.choices.len() > 1).collect()

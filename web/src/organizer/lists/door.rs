@@ -48,16 +48,16 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let (caller, language) = (visitor.person()?, visitor.language);
     let l = ListTexts::of(language);
     let fields = filter::query_fields(&visitor.path);
-    let mut typed = FormState::of(&fields);
+    let mut input = FormState::of(&fields);
     let event = caller.send(calls::event_show(&id)).await?;
-    let selects = choices::places(l, &event, &mut typed);
+    let selects = choices::places(l, &event, &mut input);
     let is_by_name = fields.get("order") != "seat";
     let order = if is_by_name { "name" } else { "seat" };
     let query = ListQuery {
         limit: Some(LINES_MAX),
         language: Some(language.code().to_owned()),
         order: Some(order.to_owned()),
-        ..filter::api_query(&id, &[], &typed)?
+        ..filter::api_query(&id, &[], &input)?
     };
     let call = calls::lists("attendees").query(&query);
     let (lines, message) = match caller.send(call).await {

@@ -11,18 +11,18 @@ use crate::shop::{Id, PageResult, Visitor, redirect};
 pub async fn send(visitor: &Visitor, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let fields = filter::query_fields(&visitor.path);
-    let (typed, list) = (FormState::of(&fields), fields.get("list"));
+    let (input, list) = (FormState::of(&fields), fields.get("list"));
     let dates = fields.list("event");
     let query = ListQuery {
         format: Some(fields.get("format").to_owned()),
         language: Some(visitor.language.code().to_owned()),
-        ..filter::api_query(&id, &dates, &typed)?
+        ..filter::api_query(&id, &dates, &input)?
     };
     let request = calls::lists(list).query(&query).request();
     match caller.open(request).await {
         Ok(file) => Ok(private_file(file)),
         Err(refusal) if refusal.text("field") == Some("format") => {
-            let query = filter::page_query(list, &dates, &typed);
+            let query = filter::page_query(list, &dates, &input);
             let page = format!("/organizer/events/{id}/lists?{query}&too_long=1");
             Ok(redirect(&page))
         }

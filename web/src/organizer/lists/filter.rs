@@ -25,7 +25,7 @@ const FIELDS: [&str; 9] = [
     "text",
     "without_email",
 ];
-/// What somebody was looked for by is not kept, and other dates belong to one event.
+/// The search text is not kept because it names a person, and other dates belong to one event.
 const FORGOTTEN: [&str; 3] = ["text", "event", "too_long"];
 
 /// The fields in the query of a page's address.
@@ -65,9 +65,9 @@ pub fn remember(cookies: Cookies, caller: &Caller, fields: &Form) -> Option<Head
 ///
 /// # Errors
 /// `without_email` is neither `true` nor `false`.
-pub fn api_query(event: &str, dates: &[String], typed: &FormState) -> Result<ListQuery, Failure> {
+pub fn api_query(event: &str, dates: &[String], input: &FormState) -> Result<ListQuery, Failure> {
     let events = std::iter::once(event).chain(dates.iter().map(String::as_str));
-    let field = |name: &str| known(typed.text(name));
+    let field = |name: &str| known(input.text(name));
     let without_email = field("without_email").map(|value| value.parse());
     Ok(ListQuery {
         events: events.collect::<Vec<_>>().join(","),
@@ -85,8 +85,8 @@ pub fn api_query(event: &str, dates: &[String], typed: &FormState) -> Result<Lis
 }
 
 /// The same choice as a query of the pages.
-pub fn page_query(list: &str, dates: &[String], typed: &FormState) -> String {
-    let fields = FIELDS.into_iter().map(|name| (name, typed.text(name)));
+pub fn page_query(list: &str, dates: &[String], input: &FormState) -> String {
+    let fields = FIELDS.into_iter().map(|name| (name, input.text(name)));
     let dates = dates.iter().map(|date| ("event", date.as_str()));
     let all = std::iter::once(("list", list)).chain(fields).chain(dates);
     form_urlencoded::Serializer::new(String::new())

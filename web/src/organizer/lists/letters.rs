@@ -29,7 +29,7 @@ struct LettersPage {
     t: &'static LetterTexts,
     id: String,
     can_send: bool,
-    typed: FormState,
+    input: FormState,
     selects: Vec<Select>,
     dates: Dates,
     /// Idempotency key of the letter.
@@ -45,7 +45,7 @@ struct LettersPage {
 struct Preview {
     /// As recipients read it who have the organizer's language.
     mail: String,
-    /// How many people get it; empty if nobody does.
+    /// Number of recipients; empty if there are none.
     people: String,
 }
 
@@ -103,7 +103,7 @@ impl LettersPage {
         let call = calls::letters_list().query(&LettersQuery { event_id });
         let sent = caller.send(call).await.map_err(failure)?;
         let event = caller.send(calls::event_show(id)).await?;
-        let mut typed = FormState::of(form);
+        let mut input = FormState::of(form);
         let chosen = form.list("event");
         let is_latest = |letter: &LetterView| letter.letter_id.as_deref() == Some(latest);
         let (latest, earlier): (Vec<LetterView>, Vec<LetterView>) =
@@ -126,13 +126,13 @@ impl LettersPage {
             t,
             id: event.event_id.clone(),
             can_send: visitor.shop.state.config.shop.sends_mail,
-            selects: choices::places(l, &event, &mut typed),
+            selects: choices::places(l, &event, &mut input),
             dates: choices::dates(caller, language, &event, &chosen).await?,
             key: match form.get("key") {
                 "" => visitor.shop.new_key(),
                 key => key.to_owned(),
             },
-            typed,
+            input,
             preview: None,
             latest,
             earlier: earlier
@@ -147,11 +147,11 @@ impl LettersPage {
         let events = std::iter::once(self.id.clone()).chain(self.dates.chosen());
         let letter = NewLetter {
             events: events.collect(),
-            block: known(self.typed.get("block")),
-            category: known(self.typed.get("category")),
-            ticket_type: known(self.typed.get("ticket_type")),
-            subject: self.typed.text("subject").to_owned(),
-            text: self.typed.text("text").to_owned(),
+            block: known(self.input.get("block")),
+            category: known(self.input.get("category")),
+            ticket_type: known(self.input.get("ticket_type")),
+            subject: self.input.text("subject").to_owned(),
+            text: self.input.text("text").to_owned(),
         };
         let call = calls::letter_create(&letter).query(&NewLetterQuery { check });
         caller.send(call.key(key)).await
@@ -160,8 +160,8 @@ impl LettersPage {
     /// Notes what is wrong beside the fields, which keep what was typed.
     fn refuse(&mut self, shop: &Shop, refusal: Refusal) -> Result<(), Failure> {
         match (refusal.text("field"), refusal.code()) {
-            (Some("subject"), _) => self.typed.refuse("subject", self.t.no_subject),
-            (Some("text"), _) => self.typed.refuse("text", self.t.no_text),
+            (Some("subject"), _) => self.input.refuse("subject", self.t.no_subject),
+            (Some("text"), _) => self.input.refuse("text", self.t.no_text),
             (_, Some(Code::NO_RECIPIENTS)) => self.message = self.t.nobody,
             (_, Some(Code::MAIL_UNAVAILABLE)) => self.message = self.t.no_mail,
             (_, Some(Code::IDEMPOTENCY_KEY_REUSED)) => {

@@ -25,7 +25,7 @@ struct ListsPage {
     list: &'static str,
     /// Name, query and whether it is shown.
     tabs: Vec<(&'static str, String, bool)>,
-    typed: FormState,
+    input: FormState,
     selects: Vec<Select>,
     dates: Dates,
     is_filtered: bool,
@@ -65,7 +65,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     };
     let dates = fields.list("event");
     let page = ListsPage::read(visitor, &id, FormState::of(&fields), &dates).await?;
-    let status = page.typed.status();
+    let status = page.input.status();
     let mut response = private_html_with(status, &page);
     let cookie = filter::remember(visitor.shop.cookies(), caller, &fields);
     if let Some(cookie) = cookie.filter(|_| has_query) {
@@ -78,30 +78,30 @@ impl ListsPage {
     async fn read(
         visitor: &Visitor,
         id: &str,
-        mut typed: FormState,
+        mut input: FormState,
         chosen: &[String],
     ) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let l = ListTexts::of(language);
         require_own(caller, id).await?;
         let event = caller.send(calls::event_show(id)).await?;
-        let list = LISTS.into_iter().find(|list| *list == typed.get("list"));
+        let list = LISTS.into_iter().find(|list| *list == input.get("list"));
         let list = list.unwrap_or(LISTS[0]);
-        let mut selects = choices::places(l, &event, &mut typed);
-        selects.extend(states(l, list, &mut typed));
+        let mut selects = choices::places(l, &event, &mut input);
+        selects.extend(states(l, list, &mut input));
         // A receipt is about a whole order.
         selects.retain(|_| list != "journal");
         let dates = choices::dates(caller, language, &event, chosen).await?;
         let used = dates.chosen();
         let query = ListQuery {
             language: Some(language.code().to_owned()),
-            ..filter::api_query(id, &used, &typed)?
+            ..filter::api_query(id, &used, &input)?
         };
         let table = match caller.send(calls::lists(list).query(&query)).await {
             Ok(list) => Some(Table::new(language, list)),
             Err(refusal) => match refusal.text("field") {
                 Some(day @ ("from" | "to")) => {
-                    typed.refuse(day, l.no_day);
+                    input.refuse(day, l.no_day);
                     None
                 }
                 _ => return Err(failure(refusal)),
@@ -111,7 +111,7 @@ impl ListsPage {
         let tabs = LISTS.into_iter().zip(names).map(|(known, name)| {
             (
                 name,
-                filter::page_query(known, &used, &typed),
+                filter::page_query(known, &used, &input),
                 known == list,
             )
         });
@@ -120,7 +120,7 @@ impl ListsPage {
             .questions
             .as_ref()
             .is_some_and(|all| !all.is_empty());
-        let is_long = typed.get("too_long") == "1";
+        let is_long = input.get("too_long") == "1";
         Ok(Self {
             frame: visitor.frame(l.lists),
             o: OrganizerTexts::of(language),
@@ -131,10 +131,10 @@ impl ListsPage {
                 .filter(|(name, ..)| has_questions || *name != l.answers)
                 .collect(),
             selects,
-            is_filtered: filter::page_query(list, &used, &typed).contains('&'),
-            query: filter::page_query(list, &used, &typed),
+            is_filtered: filter::page_query(list, &used, &input).contains('&'),
+            query: filter::page_query(list, &used, &input),
             dates,
-            typed,
+            input,
             csv: language.compatible().code(),
             table,
             message: if is_long { l.too_long } else { "" },
@@ -142,8 +142,8 @@ impl ListsPage {
     }
 }
 
-/// What only some lists can be filtered by.
-fn states(l: &'static ListTexts, list: &str, typed: &mut FormState) -> Option<Select> {
+/// Filters that only some lists have.
+fn states(l: &'static ListTexts, list: &str, input: &mut FormState) -> Option<Select> {
     let choices = |choices: &[(&str, &str)]| {
         let choices = choices.iter();
         let choices = choices.map(|(value, text)| ((*value).to_owned(), (*text).to_owned()));
@@ -152,11 +152,11 @@ fn states(l: &'static ListTexts, list: &str, typed: &mut FormState) -> Option<Se
     match list {
         "orders" => {
             let states = [("paid", l.paid), ("refunded", l.refunded), ("open", l.open)];
-            Some(Select::new(typed, "state", l.state, choices(&states)))
+            Some(Select::new(input, "state", l.state, choices(&states)))
         }
         "attendees" | "answers" => {
             let answers = choices(&[("yes", l.yes), ("no", l.no)]);
-            Some(Select::new(typed, "checked_in", l.checked_in, answers))
+            Some(Select::new(input, "checked_in", l.checked_in, answers))
         }
         _ => None,
     }

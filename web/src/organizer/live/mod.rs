@@ -61,7 +61,7 @@ struct LivePage {
     at: String,
     clock: String,
     headline: String,
-    /// What the headline cannot say; empty if it says all.
+    /// Addition to the headline; empty if it needs none.
     lead: &'static str,
     income: String,
     buttons: Vec<(&'static str, &'static str)>,
@@ -73,7 +73,7 @@ struct LivePage {
     /// `None` without a waiting room.
     waiting_room: Option<String>,
     suggested_rate: String,
-    typed: FormState,
+    input: FormState,
     categories: Vec<CategoryLine>,
     days: Vec<DayLine>,
 }
@@ -81,7 +81,7 @@ struct LivePage {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct PageQuery {
-    /// What was done before: `saved` or `restored`.
+    /// The completed action: `saved` or `restored`.
     done: String,
     /// Set by the page's script, which needs no [`Summary`].
     refresh: bool,
@@ -89,11 +89,11 @@ pub struct PageQuery {
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let live = read(visitor, &id).await?;
-    let mut typed = FormState::default();
+    let mut input = FormState::default();
     if let Some(queue) = &live.queue {
-        typed.set("rate", queue.admit_per_minute.to_string());
+        input.set("rate", queue.admit_per_minute.to_string());
     }
-    let mut page = LivePage::new(visitor, id, live, typed);
+    let mut page = LivePage::new(visitor, id, live, input);
     page.message = match &*query.done {
         "saved" => page.o.saved,
         "restored" => page.a.restored,
@@ -116,10 +116,10 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             sale::set_state(visitor, action, &id).await?;
         }
         "rate" => {
-            let mut typed = FormState::of(&form);
-            if !sale::set_rate(visitor, &mut typed, &id).await? {
+            let mut input = FormState::of(&form);
+            if !sale::set_rate(visitor, &mut input, &id).await? {
                 let live = read(visitor, &id).await?;
-                let page = LivePage::new(visitor, id, live, typed);
+                let page = LivePage::new(visitor, id, live, input);
                 return Ok(invalid_form(&page));
             }
         }
@@ -137,16 +137,16 @@ async fn read(visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
 }
 
 impl LivePage {
-    /// `typed` is the form for the speed of the waiting room.
-    fn new(visitor: &Visitor, id: String, live: LiveSale, typed: FormState) -> Self {
+    /// `input` is the form for the speed of the waiting room.
+    fn new(visitor: &Visitor, id: String, live: LiveSale, input: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
         let zone = live.time_zone.as_deref().unwrap_or_default();
         let clock = Clock { language, zone };
         let now = text::parse_time(&live.at).unwrap_or_default();
         let mut frame = visitor.frame(l.title);
-        // A refused form must not disappear while somebody corrects it.
-        if typed.faults() == 0 {
+        // A refused form must not disappear while the organizer corrects it.
+        if input.faults() == 0 {
             frame = frame.refreshed_without_scripts(REFRESH_S);
         }
         let suggested = number(language, suggest(live.counts.capacity));
@@ -178,7 +178,7 @@ impl LivePage {
                 .as_ref()
                 .map(|queue| waiting_room(&clock, queue, live.sold_out.as_ref())),
             suggested_rate: fill(o.rate_suggested, &[&suggested]),
-            typed,
+            input,
             categories: CategoryLine::all(language, &live),
             days: DayLine::all(language, &live),
             hall: live.chart_id,

@@ -30,7 +30,7 @@ impl Clock<'_> {
     }
 }
 
-/// What the organizer wants to know first.
+/// The headline: the most important fact about the sale.
 pub fn headline(clock: &Clock<'_>, live: &LiveSale) -> String {
     let o = OrganizerTexts::of(clock.language);
     match (live.sale(), &live.sold_out) {

@@ -34,7 +34,7 @@ struct ChangePage {
     can_mail: bool,
     is_expired: bool,
     form: Fields,
-    typed: FormState,
+    input: FormState,
     key: String,
 }
 
@@ -50,17 +50,17 @@ impl ChangePage {
                 .iter()
                 .any(|it| it.ticket_type.as_deref() == Some(name))
         };
-        let (form, mut typed) = (Fields::new(language, &event, has), FormState::default());
-        form.fill(&mut typed, &view.tickets);
+        let (form, mut input) = (Fields::new(language, &event, has), FormState::default());
+        form.fill(&mut input, &view.tickets);
         let is_expired = view.status == "expired";
         if is_expired {
-            typed.set("until", form::usual_day(&event, shop.now()));
+            input.set("until", form::usual_day(&event, shop.now()));
         } else {
             for field in ["until", "until_before"] {
-                typed.set(field, form::day_of(&event, &view.until));
+                input.set(field, form::day_of(&event, &view.until));
             }
         }
-        typed.set("send", "1");
+        input.set("send", "1");
         let (g, about) = (GroupTexts::of(language), &event.about);
         Ok(Self {
             frame: visitor.frame(if is_expired { g.renew } else { g.change }),
@@ -78,7 +78,7 @@ impl ChangePage {
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
             is_expired,
             form,
-            typed,
+            input,
             key: shop.new_key(),
         })
     }
@@ -132,10 +132,10 @@ async fn confirm(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
 }
 
 async fn save(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
-    let mut typed = FormState::of(form);
-    let request = request(visitor, id, &mut typed).await?;
+    let mut input = FormState::of(form);
+    let request = request(visitor, id, &mut input).await?;
     let mut refused = None;
-    if typed.faults() == 0 {
+    if input.faults() == 0 {
         let call = calls::reservation_change(id, &request).key(form.get("key"));
         match visitor.person()?.send(call).await {
             Ok(changed) => {
@@ -147,17 +147,17 @@ async fn save(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         }
     }
     let page = ChangePage::read(visitor, id).await?;
-    if page.is_expired && !typed.text("until_before").is_empty() {
+    if page.is_expired && !input.text("until_before").is_empty() {
         // It has expired while the form was open, which the order's page explains.
         return Ok(redirect(&format!("/organizer/orders/{id}")));
     }
     if let Some(refusal) = refused {
         let tickets = request.tickets.unwrap_or_default();
-        page.form.explain(&mut typed, &tickets, refusal)?;
+        page.form.explain(&mut input, &tickets, refusal)?;
     }
     Ok(private_html_with(
-        typed.status(),
-        &ChangePage { typed, ..page },
+        input.status(),
+        &ChangePage { input, ..page },
     ))
 }
 
@@ -165,25 +165,25 @@ async fn save(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
 async fn request(
     visitor: &Visitor,
     id: &str,
-    typed: &mut FormState,
+    input: &mut FormState,
 ) -> Result<ReservationChange, Failure> {
     let caller = visitor.person()?;
     let order = caller.send(calls::order_show(id)).await?;
     let mut event = caller.send(calls::event_show(&order.event_id)).await?;
-    let tickets = Fields::new(visitor.language, &event, |_| true).tickets(typed);
-    let event_id = known(typed.text("date"));
+    let tickets = Fields::new(visitor.language, &event, |_| true).tickets(input);
+    let event_id = known(input.text("date"));
     if let Some(other) = &event_id {
         event = caller.send(calls::event_show(other)).await?;
     }
-    let seats = form::seats(visitor, &event, &tickets, typed).await?;
+    let seats = form::seats(visitor, &event, &tickets, input).await?;
     let is_extended =
-        typed.text("until_before").is_empty() || !typed.is("until_before", typed.text("until"));
+        input.text("until_before").is_empty() || !input.is("until_before", input.text("until"));
     Ok(ReservationChange {
         event_id,
         tickets: Some(tickets),
         seat_ids: seats.ids,
         sections: seats.sections,
-        until: is_extended.then(|| form::until(visitor, &event, typed)),
-        send_email: typed.is("send", "1"),
+        until: is_extended.then(|| form::until(visitor, &event, input)),
+        send_email: input.is("send", "1"),
     })
 }

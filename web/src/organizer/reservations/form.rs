@@ -74,7 +74,7 @@ impl Fields {
         }
     }
 
-    pub fn fill(&self, typed: &mut FormState, present: &[ReservedTickets]) {
+    pub fn fill(&self, input: &mut FormState, present: &[ReservedTickets]) {
         for count in &self.counts {
             let own = present
                 .iter()
@@ -82,27 +82,27 @@ impl Fields {
                     true => line.complimentary,
                     false => !line.complimentary && line.ticket_type == count.ticket_type,
                 });
-            typed.set(
+            input.set(
                 &count.field,
                 own.map(|line| line.count).sum::<u8>().to_string(),
             );
         }
     }
 
-    pub fn tickets(&self, typed: &mut FormState) -> Vec<ReservedTickets> {
+    pub fn tickets(&self, input: &mut FormState) -> Vec<ReservedTickets> {
         let mut tickets = Vec::new();
         for Count {
             field, ticket_type, ..
         } in &self.counts
         {
-            match typed.text(field).parse() {
+            match input.text(field).parse() {
                 Ok(count) => tickets.push(ReservedTickets {
                     ticket_type: ticket_type.clone(),
                     count,
                     complimentary: field == COMPLIMENTARY,
                 }),
-                Err(_) if typed.text(field).is_empty() => {}
-                Err(_) => typed.refuse(field, GroupTexts::of(self.language).no_count),
+                Err(_) if input.text(field).is_empty() => {}
+                Err(_) => input.refuse(field, GroupTexts::of(self.language).no_count),
             }
         }
         tickets
@@ -111,7 +111,7 @@ impl Fields {
     /// Notes at a field why the API has refused these tickets.
     pub fn explain(
         &self,
-        typed: &mut FormState,
+        input: &mut FormState,
         tickets: &[ReservedTickets],
         refusal: Refusal,
     ) -> Result<(), Failure> {
@@ -119,7 +119,7 @@ impl Fields {
             GroupTexts::of(self.language),
             CounterTexts::of(self.language),
         );
-        let seats = if typed.text("rows").is_empty() {
+        let seats = if input.text("rows").is_empty() {
             "zone"
         } else {
             "rows"
@@ -134,16 +134,16 @@ impl Fields {
             (_, Some("tickets")) if is_possible => (COMPLIMENTARY, g.has_promo_code),
             (_, Some("tickets")) => (FIRST_COUNT, g.no_count),
             (_, Some(field)) if field.starts_with("tickets[") => (FIRST_COUNT, g.no_type),
-            (_, Some("event_id")) if !typed.text("date").is_empty() => ("date", g.no_date),
+            (_, Some("event_id")) if !input.text("date").is_empty() => ("date", g.no_date),
             (_, Some("until")) => ("until", g.no_day),
             (_, Some("email")) => ("email", k.no_email),
             (_, Some("name")) => ("name", g.no_name),
             _ => {
-                typed.refuse(seats, explained(self.language, refusal)?.1);
+                input.refuse(seats, explained(self.language, refusal)?.1);
                 return Ok(());
             }
         };
-        typed.refuse(field, why);
+        input.refuse(field, why);
         Ok(())
     }
 }
@@ -157,26 +157,26 @@ pub async fn seats(
     visitor: &Visitor,
     event: &EventView,
     tickets: &[ReservedTickets],
-    typed: &mut FormState,
+    input: &mut FormState,
 ) -> Result<Seats, Failure> {
     let (g, mut seats) = (GroupTexts::of(visitor.language), Seats::default());
-    if typed.text("rows").is_empty() {
-        let chosen = category(event, typed.text("zone"));
+    if input.text("rows").is_empty() {
+        let chosen = category(event, input.text("zone"));
         let sections = chosen.into_iter().flat_map(|it| it.sections);
         seats.sections = sections.map(|it| it.name.clone()).collect();
-        if seats.sections.is_empty() && !typed.text("zone").is_empty() {
-            typed.refuse("zone", g.not_together);
+        if seats.sections.is_empty() && !input.text("zone").is_empty() {
+            input.refuse("zone", g.not_together);
         }
         return Ok(seats);
     }
     let all = EventSeats::load(&visitor.shop, visitor.person()?, event).await?;
-    match all.choose(typed.get("rows"), std::iter::empty()) {
+    match all.choose(input.get("rows"), std::iter::empty()) {
         Ok(chosen) if chosen.ids.len() == total(tickets) => seats.ids = chosen.ids,
         Ok(chosen) => {
             let [seats, tickets] = [chosen.ids.len(), total(tickets)].map(|it| it.to_string());
-            typed.refuse("rows", fill(g.other_count, &[&seats, &tickets]));
+            input.refuse("rows", fill(g.other_count, &[&seats, &tickets]));
         }
-        Err(line) => typed.refuse(
+        Err(line) => input.refuse(
             "rows",
             fill(CorrectTexts::of(visitor.language).no_seats, &[&line]),
         ),
@@ -196,8 +196,8 @@ pub fn usual_day(event: &EventView, now: Timestamp) -> String {
 }
 
 /// The end of the day in the field `until`. A day after the event is a typing error, and a reservation cannot be shortened.
-pub fn until(visitor: &Visitor, event: &EventView, typed: &mut FormState) -> String {
-    let until = end_of(event, typed.text("until"));
+pub fn until(visitor: &Visitor, event: &EventView, input: &mut FormState) -> String {
+    let until = end_of(event, input.text("until"));
     let last = event
         .about
         .ends_at
@@ -205,7 +205,7 @@ pub fn until(visitor: &Visitor, event: &EventView, typed: &mut FormState) -> Str
         .or(event.about.starts_at.as_ref());
     let today = day_of(event, &text::time(visitor.shop.now()));
     if last.is_some_and(|last| day_of(event, &until) > day_of(event, last).max(today)) {
-        typed.refuse("until", GroupTexts::of(visitor.language).after_event);
+        input.refuse("until", GroupTexts::of(visitor.language).after_event);
     }
     until
 }

@@ -39,7 +39,7 @@ struct InvoicePage {
     can_mail: bool,
     /// The day on which the reservation ends, as in a `date` field.
     last_day: String,
-    typed: FormState,
+    input: FormState,
     key: String,
 }
 
@@ -58,20 +58,20 @@ impl InvoicePage {
         let house = houses::of_event(caller, &view.event_id).await?;
         let stored = caller.send(calls::order_receipts(id)).await?.address;
         let latest = view.invoices.last();
-        let mut typed = FormState::default();
-        typed.set("company", view.name.clone().unwrap_or_default());
+        let mut input = FormState::default();
+        input.set("company", view.name.clone().unwrap_or_default());
         if let Some(address) = stored.or_else(|| latest.map(|it| it.address.clone())) {
-            fill_address(&mut typed, address);
+            fill_address(&mut input, address);
         }
         let bank = house
             .face
             .bank_details
             .or_else(|| latest.map(|it| it.bank_details.clone()));
-        typed.set("bank_details", bank.unwrap_or_default());
+        input.set("bank_details", bank.unwrap_or_default());
         let until = text::parse_time(&view.until).unwrap_or(shop.now());
         let due = text::time(proposed_due(shop.now(), until));
-        typed.set("due_at", day_of(&event, &due));
-        typed.set("send", "1");
+        input.set("due_at", day_of(&event, &due));
+        input.set("send", "1");
         let (g, about) = (GroupTexts::of(language), &event.about);
         Ok(Self {
             last_day: day_of(&event, &view.until),
@@ -87,20 +87,20 @@ impl InvoicePage {
             line: ReservationLine::new(language, &event, &view),
             event,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
-            typed,
+            input,
             key: shop.new_key(),
         })
     }
 }
 
-fn fill_address(typed: &mut FormState, address: Address) {
-    typed.set("company", address.company);
-    typed.set("address", address.address);
-    typed.set("postcode", address.postcode);
-    typed.set("town", address.town);
-    typed.set("country", address.country);
-    typed.set("vat_id", address.vat_id.unwrap_or_default());
-    typed.set("reference", address.reference.unwrap_or_default());
+fn fill_address(input: &mut FormState, address: Address) {
+    input.set("company", address.company);
+    input.set("address", address.address);
+    input.set("postcode", address.postcode);
+    input.set("town", address.town);
+    input.set("country", address.country);
+    input.set("vat_id", address.vat_id.unwrap_or_default());
+    input.set("reference", address.reference.unwrap_or_default());
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
@@ -115,10 +115,10 @@ pub async fn issue(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         Ok(page) => page,
         Err(failure) => return to_successor(visitor, &id, failure).await,
     };
-    let mut typed = FormState::of(&form);
-    let text = |field| typed.text(field).to_owned();
+    let mut input = FormState::of(&form);
+    let text = |field| input.text(field).to_owned();
     // On its last day, a reservation can end before midnight.
-    let due = Some(typed.text("due_at")).filter(|day| *day != page.last_day);
+    let due = Some(input.text("due_at")).filter(|day| *day != page.last_day);
     let request = ProFormaRequest {
         address: Address {
             company: text("company"),
@@ -126,13 +126,13 @@ pub async fn issue(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             postcode: text("postcode"),
             town: text("town"),
             country: text("country").to_uppercase(),
-            vat_id: known(typed.text("vat_id")),
-            reference: known(typed.text("reference")),
+            vat_id: known(input.text("vat_id")),
+            reference: known(input.text("reference")),
         },
         due_at: due.map(|day| end_of(&page.event, day)),
         bank_details: Some(text("bank_details")),
         language: visitor.language,
-        send_email: typed.is("send", "1"),
+        send_email: input.is("send", "1"),
     };
     let call = calls::reservation_invoice(&id, &request).key(form.get("key"));
     let change = visitor.person()?.send(call);
@@ -146,9 +146,9 @@ pub async fn issue(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         };
         Some((field.to_owned(), why))
     };
-    Ok(match typed.submit(change, explain).await? {
+    Ok(match input.submit(change, explain).await? {
         Some(_) => redirect(&format!("/organizer/orders/{id}?done=invoiced")),
-        None => invalid_form(&InvoicePage { typed, ..page }),
+        None => invalid_form(&InvoicePage { input, ..page }),
     })
 }
 

@@ -33,7 +33,7 @@ struct ListPage {
     can_mail: bool,
     languages: Vec<Language>,
     form: Fields,
-    typed: FormState,
+    input: FormState,
     key: String,
 }
 
@@ -66,7 +66,7 @@ impl ListPage {
             languages: Language::all().collect(),
             form: Fields::new(language, &event, |_| false),
             event,
-            typed: FormState::default(),
+            input: FormState::default(),
             key: shop.new_key(),
         })
     }
@@ -74,38 +74,38 @@ impl ListPage {
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let mut page = ListPage::read(visitor, &id).await?;
-    let (event, typed) = (&page.event, &mut page.typed);
-    typed.set("until", form::usual_day(event, visitor.shop.now()));
-    typed.set("language", visitor.language.without_region().code());
-    typed.set("send", "1");
+    let (event, input) = (&page.event, &mut page.input);
+    input.set("until", form::usual_day(event, visitor.shop.now()));
+    input.set("language", visitor.language.without_region().code());
+    input.set("send", "1");
     if !query.rows.is_empty() {
         let seats = EventSeats::load(&visitor.shop, visitor.person()?, event).await?;
         if let Ok(chosen) = seats.choose(&query.rows, std::iter::empty()) {
-            typed.set("count-0", chosen.ids.len().to_string());
+            input.set("count-0", chosen.ids.len().to_string());
         }
-        typed.set("rows", query.rows);
+        input.set("rows", query.rows);
     }
     Ok(private_html(&page))
 }
 
 pub async fn create(visitor: &Visitor, form: Form, headers: HeaderMap, Id(id): Id) -> PageResult {
     let mut page = ListPage::read(visitor, &id).await?;
-    page.typed = FormState::of(&form);
-    let (event, typed) = (&page.event, &mut page.typed);
-    let tickets = page.form.tickets(typed);
-    let seats = form::seats(visitor, event, &tickets, typed).await?;
-    let language = Language::find(typed.get("language")).unwrap_or(visitor.language);
+    page.input = FormState::of(&form);
+    let (event, input) = (&page.event, &mut page.input);
+    let tickets = page.form.tickets(input);
+    let seats = form::seats(visitor, event, &tickets, input).await?;
+    let language = Language::find(input.get("language")).unwrap_or(visitor.language);
     let request = ReservationRequest {
         tickets,
         seat_ids: seats.ids,
         sections: seats.sections,
-        name: typed.text("name").to_owned(),
-        email: known(typed.text("email")),
+        name: input.text("name").to_owned(),
+        email: known(input.text("email")),
         language: in_region(&visitor.shop, language, &headers),
-        until: form::until(visitor, event, typed),
-        send_email: typed.is("send", "1"),
+        until: form::until(visitor, event, input),
+        send_email: input.is("send", "1"),
     };
-    if typed.faults() == 0 {
+    if input.faults() == 0 {
         let call = calls::reservation_create(&id, &request).key(form.get("key"));
         match visitor.person()?.send(call).await {
             Ok(reserved) => {
@@ -114,7 +114,7 @@ pub async fn create(visitor: &Visitor, form: Form, headers: HeaderMap, Id(id): I
                     reserved.order_id
                 )));
             }
-            Err(refusal) => page.form.explain(typed, &request.tickets, refusal)?,
+            Err(refusal) => page.form.explain(input, &request.tickets, refusal)?,
         }
     }
     Ok(invalid_form(&page))

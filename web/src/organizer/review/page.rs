@@ -46,11 +46,11 @@ struct Suspect {
     tickets: String,
 }
 
-/// The entry that somebody looks at.
+/// The selected entry.
 struct Chosen {
     score: u8,
     title: &'static str,
-    /// When the tickets come, if somebody has decided so.
+    /// When the tickets come, if a reviewer has delayed them.
     comes: String,
     seats: Vec<String>,
     reasons: Vec<Line>,
@@ -61,7 +61,7 @@ struct Chosen {
     later: String,
     /// The text of the button.
     refund: String,
-    /// What has to be confirmed before it.
+    /// The question that confirms it.
     sure: String,
 }
 
@@ -159,7 +159,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     )))
 }
 
-/// What all texts of the page need.
+/// Context of all texts of the page.
 struct Words<'a> {
     language: Language,
     r: &'static ReviewTexts,
@@ -178,7 +178,7 @@ impl Words<'_> {
         known.map_or(self.r.nameless, String::as_str).to_owned()
     }
 
-    /// When the tickets of a group come, if somebody has decided so.
+    /// When the tickets of a group come, if a reviewer has delayed them.
     fn comes(&self, group: &ReviewedGroup) -> String {
         let at = self.time(group.delivered_at.as_deref());
         at.map_or(String::new(), |at| fill(self.r.comes, &[&at]))

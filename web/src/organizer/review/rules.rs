@@ -31,11 +31,11 @@ struct RulesPage {
     message: &'static str,
     /// Why nothing was saved or tried; empty if everything was.
     refused: &'static str,
-    typed: FormState,
+    input: FormState,
     /// Of the house that was read.
     revision: String,
     may_save: bool,
-    /// What the trial was about, in a sentence.
+    /// The scope of the trial, in a sentence.
     tried: String,
     signs: Vec<SignLine>,
     all: [String; 2],
@@ -53,8 +53,8 @@ struct SignLine {
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) -> PageResult {
     let rules = read_rules(visitor, &id).await?;
-    let typed = fill_form(&rules);
-    let mut page = RulesPage::new(visitor, id, rules, typed).await?;
+    let input = fill_form(&rules);
+    let mut page = RulesPage::new(visitor, id, rules, input).await?;
     if !query.done.is_empty() {
         page.message = page.r.done_save;
     }
@@ -65,12 +65,12 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let r = ReviewTexts::of(visitor.language);
     let rules = read_rules(visitor, &id).await?;
-    let mut typed = FormState::of(&form);
-    let revision: u64 = typed
+    let mut input = FormState::of(&form);
+    let revision: u64 = input
         .get("revision")
         .parse()
         .map_err(|_| Failure::BadForm)?;
-    let change = read_form(&rules, &mut typed, r.not_a_number);
+    let change = read_form(&rules, &mut input, r.not_a_number);
     if form.get("action") == "save"
         && let Some(ReviewTrialRequest { threshold, signs }) = change
     {
@@ -88,18 +88,18 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             Err(refusal) => {
                 let refused = refused(r, refusal)?;
                 // The page has the newest revision, so that the points can be saved again.
-                let mut page = RulesPage::new(visitor, id, rules, typed).await?;
+                let mut page = RulesPage::new(visitor, id, rules, input).await?;
                 page.refused = refused;
                 return Ok(invalid_form(&page));
             }
         }
     }
-    let page = RulesPage::new(visitor, id, rules, typed).await?;
-    let status = form_status(page.typed.faults() > 0 || !page.refused.is_empty());
+    let page = RulesPage::new(visitor, id, rules, input).await?;
+    let status = form_status(page.input.faults() > 0 || !page.refused.is_empty());
     Ok(private_html_with(status, &page))
 }
 
-/// What the page says about a refusal of the API.
+/// The message for a refusal of the API.
 fn refused(r: &'static ReviewTexts, refusal: Refusal) -> Result<&'static str, Refusal> {
     match (refusal.code(), refusal.text("field")) {
         (Some(Code::HOUSE_CHANGED), _) => Ok(r.conflict),
@@ -115,25 +115,25 @@ async fn read_rules(visitor: &Visitor, id: &str) -> Result<ReviewRulesView, Fail
 }
 
 fn fill_form(rules: &ReviewRulesView) -> FormState {
-    let mut typed = FormState::default();
-    typed.set("threshold", rules.threshold.to_string());
+    let mut input = FormState::default();
+    input.set("threshold", rules.threshold.to_string());
     for sign in &rules.signs {
-        typed.set(&sign.sign, sign.points.to_string());
+        input.set(&sign.sign, sign.points.to_string());
     }
-    typed
+    input
 }
 
-/// What was typed, as the API expects it. `None` if a field has no number.
+/// The entered values, as the API expects them. `None` if a field has no number.
 fn read_form(
     rules: &ReviewRulesView,
-    typed: &mut FormState,
+    input: &mut FormState,
     why: &str,
 ) -> Option<ReviewTrialRequest> {
     let mut points = |field: &str, min: u8| {
-        let number = typed.text(field).parse::<u8>().ok();
+        let number = input.text(field).parse::<u8>().ok();
         let number = number.filter(|number| (min..=POINTS_MAX).contains(number));
         if number.is_none() {
-            typed.refuse(field, why);
+            input.refuse(field, why);
         }
         number
     };
@@ -158,11 +158,11 @@ impl RulesPage {
         visitor: &Visitor,
         id: String,
         rules: ReviewRulesView,
-        mut typed: FormState,
+        mut input: FormState,
     ) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         let (language, r) = (visitor.language, ReviewTexts::of(visitor.language));
-        let change = read_form(&rules, &mut typed, r.not_a_number);
+        let change = read_form(&rules, &mut input, r.not_a_number);
         let (trial, refused) = match change {
             Some(change) => trial(caller, &id, r, &change).await?,
             None => (ReviewTrial::default(), ""),
@@ -192,7 +192,7 @@ impl RulesPage {
             signs: rules.signs.iter().map(line).collect(),
             all: format_hits(language, trial.all),
             listed: format_hits(language, trial.listed),
-            typed,
+            input,
             id,
         })
     }

@@ -40,7 +40,7 @@ struct ChoosePage {
     event: EventView,
     map: Option<MapFrame>,
     has_wheelchair_places: bool,
-    typed: FormState,
+    input: FormState,
     seats_max: u16,
 }
 
@@ -60,8 +60,8 @@ pub struct ChosenPage {
     is_one_order: bool,
     message: &'static str,
     k: &'static CounterTexts,
-    /// The form with which seats are kept for somebody.
-    typed: FormState,
+    /// The form with which seats are reserved for a customer.
+    input: FormState,
     key: String,
 }
 
@@ -69,7 +69,7 @@ pub struct ChosenPage {
 #[serde(default)]
 pub struct SeatsQuery {
     rows: String,
-    /// What was done before.
+    /// The completed action.
     done: String,
 }
 
@@ -108,10 +108,10 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuer
     let (event, seats) = load(&visitor.shop, visitor.person()?, &id).await?;
     let language = visitor.language;
     let s = SeatingTexts::of(language);
-    let mut typed = FormState::default();
-    typed.set("rows", query.rows.clone());
+    let mut input = FormState::default();
+    input.set("rows", query.rows.clone());
     if query.rows.is_empty() {
-        return Ok(choose(visitor, event, typed));
+        return Ok(choose(visitor, event, input));
     }
     let chosen = seats.choose(&query.rows, std::iter::empty());
     match (refusal(language, &chosen), chosen) {
@@ -125,8 +125,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuer
             Ok(private_html(&ChosenPage { message, ..page }))
         }
         (why, _) => {
-            typed.refuse("rows", why.unwrap_or_default());
-            Ok(choose(visitor, event, typed))
+            input.refuse("rows", why.unwrap_or_default());
+            Ok(choose(visitor, event, input))
         }
     }
 }
@@ -134,20 +134,20 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuer
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let (event, seats) = load(&visitor.shop, caller, &id).await?;
-    let mut typed = FormState::of(&form);
-    let chosen = seats.choose(typed.get("rows"), form.all("seat"));
+    let mut input = FormState::of(&form);
+    let chosen = seats.choose(input.get("rows"), form.all("seat"));
     let chosen = match (refusal(visitor.language, &chosen), chosen) {
         (None, Ok(chosen)) => chosen,
         (why, _) => {
-            typed.refuse("rows", why.unwrap_or_default());
-            let page = choose(visitor, event, typed);
+            input.refuse("rows", why.unwrap_or_default());
+            let page = choose(visitor, event, input);
             return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
         }
     };
     let own = format!("/organizer/events/{id}/seats?rows={}", encode(&chosen.rows));
     let action = form.get("action");
     if action == "keep" {
-        return keep(visitor, event, &seats, chosen, typed).await;
+        return keep(visitor, event, &seats, chosen, input).await;
     }
     if matches!(action, "block" | "release") {
         let (block, release) = match action {
@@ -167,11 +167,11 @@ impl ChosenPage {
         event: &EventView,
         seats: &EventSeats,
         chosen: Chosen,
-        typed: FormState,
+        input: FormState,
     ) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
-        let key = Some(typed.get("key")).filter(|key| !key.is_empty());
+        let key = Some(input.get("key")).filter(|key| !key.is_empty());
         Self {
             frame: visitor.frame(s.title),
             o: OrganizerTexts::of(language),
@@ -186,12 +186,12 @@ impl ChosenPage {
             rows: chosen.rows,
             message: "",
             key: key.map_or_else(|| visitor.shop.new_key(), str::to_owned),
-            typed,
+            input,
         }
     }
 }
 
-fn choose(visitor: &Visitor, event: EventView, typed: FormState) -> Response {
+fn choose(visitor: &Visitor, event: EventView, input: FormState) -> Response {
     let language = visitor.language;
     let s = SeatingTexts::of(language);
     let frame = visitor.frame(s.title);
@@ -208,7 +208,7 @@ fn choose(visitor: &Visitor, event: EventView, typed: FormState) -> Response {
         }),
         has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
         event,
-        typed,
+        input,
         seats_max: TAPPED_MAX,
     })
 }

@@ -27,22 +27,22 @@ impl GuestList {
     pub async fn read(
         visitor: &Visitor,
         event: &str,
-        typed: &mut FormState,
+        input: &mut FormState,
         file: Option<Bytes>,
     ) -> Result<Self, Failure> {
         let (language, has_file) = (visitor.language, file.is_some());
         let names =
-            (!typed.text("names").is_empty()).then(|| Bytes::from(typed.get("names").to_owned()));
+            (!input.text("names").is_empty()).then(|| Bytes::from(input.get("names").to_owned()));
         let mut list = Self::default();
         for (content, is_typed) in [(names, true), (file, false)] {
             let Some(content) = content else { continue };
             let is_mapped = is_typed != has_file;
             let mut query = if is_mapped {
-                corrections(typed)
+                corrections(input)
             } else {
                 ImportQuery::default()
             };
-            query.typed = is_typed;
+            query.input = is_typed;
             let call = calls::guest_list_preview(event, content).query(&query);
             let answer = visitor.person()?.send(call).await?;
             let preview = &answer.preview;
@@ -66,20 +66,20 @@ impl GuestList {
                 if !is_mapped && needs_answer {
                     faults = format!("{faults} {}", ImportTexts::of(language).names_first);
                 }
-                let of_file = format!("{}: {faults}", typed.get("kept_name"));
-                typed.refuse("names", if is_typed { faults } else { of_file });
+                let of_file = format!("{}: {faults}", input.get("kept_name"));
+                input.refuse("names", if is_typed { faults } else { of_file });
             }
             list.notes.extend(sentences(language, &preview.notes));
             list.guests.extend(answer.guests);
         }
         if list.mapping.is_none() {
-            forget_file(typed);
+            forget_file(input);
         }
         if list.guests.is_empty() {
-            typed.refuse("names", SeatingTexts::of(language).no_names);
+            input.refuse("names", SeatingTexts::of(language).no_names);
         } else if tickets(&list.guests) > GUESTS_MAX {
             let too_many = ImportTexts::of(language).too_many_tickets;
-            typed.refuse("names", fill(too_many, &[&GUESTS_MAX.to_string()]));
+            input.refuse("names", fill(too_many, &[&GUESTS_MAX.to_string()]));
         }
         Ok(list)
     }

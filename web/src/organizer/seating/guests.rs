@@ -47,9 +47,9 @@ struct GuestsPage {
     /// The visitor has confirmed, but has also edited the form.
     is_outdated: bool,
     id: String,
-    typed: FormState,
+    input: FormState,
     zones: Vec<Zone>,
-    /// Who gets which seat. Empty before the first click.
+    /// The proposed seats of each guest. Empty before the first click.
     lines: Vec<Line>,
     button: String,
     given: Vec<Line>,
@@ -83,7 +83,7 @@ pub struct GuestsQuery {
 }
 
 impl GuestsPage {
-    fn new(visitor: &Visitor, event: &EventView, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, event: &EventView, input: FormState) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
         let zone = |category: &Category<'_>| Zone {
@@ -100,10 +100,10 @@ impl GuestsPage {
             is_outdated: false,
             id: event.event_id.clone(),
             zones: categories(event).iter().map(zone).collect(),
-            key: Some(typed.get("key").to_owned())
+            key: Some(input.get("key").to_owned())
                 .filter(|key| !key.is_empty())
                 .unwrap_or_else(|| visitor.shop.new_key()),
-            typed,
+            input,
             lines: Vec::new(),
             button: String::new(),
             given: Vec::new(),
@@ -115,29 +115,29 @@ impl GuestsPage {
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<GuestsQuery>) -> PageResult {
     let (event, _) = load(&visitor.shop, visitor.person()?, &id).await?;
-    let mut typed = FormState::default();
-    typed.set("rows", query.rows);
-    Ok(private_html(&GuestsPage::new(visitor, &event, typed)))
+    let mut input = FormState::default();
+    input.set("rows", query.rows);
+    Ok(private_html(&GuestsPage::new(visitor, &event, input)))
 }
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) -> PageResult {
     let caller = visitor.person()?;
     let (event, seats) = load(&visitor.shop, caller, &id).await?;
     let language = visitor.language;
-    let Upload { mut typed, file } =
+    let Upload { mut input, file } =
         Upload::read(visitor, &form, request, BodyRule::GUEST_LIST, &id).await?;
-    let list = GuestList::read(visitor, &id, &mut typed, file).await?;
+    let list = GuestList::read(visitor, &id, &mut input, file).await?;
     let (guests, count) = (&list.guests, tickets(&list.guests));
-    let Some(places) = places(language, &event, &seats, count, &mut typed) else {
+    let Some(places) = places(language, &event, &seats, count, &mut input) else {
         let page = GuestsPage {
             list,
-            ..GuestsPage::new(visitor, &event, typed)
+            ..GuestsPage::new(visitor, &event, input)
         };
         return Ok(invalid_form(&page));
     };
-    let is_confirmed = typed.is("action", "give");
+    let is_confirmed = input.is("action", "give");
     let (Places::Seats(names) | Places::Best(names)) = &places;
-    if has_changed(&mut typed, &(guests, names)) || !is_confirmed {
+    if has_changed(&mut input, &(guests, names)) || !is_confirmed {
         return Ok(private_html(&GuestsPage {
             lines: proposed(&visitor.shop, language, &event, guests, &places),
             button: fill(
@@ -146,15 +146,15 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
             ),
             is_outdated: is_confirmed,
             list,
-            ..GuestsPage::new(visitor, &event, typed)
+            ..GuestsPage::new(visitor, &event, input)
         }));
     }
-    let request = list_request(language, typed.get("key"), guests, places);
+    let request = list_request(language, input.get("key"), guests, places);
     let outcome = match caller.send(calls::guest_list_issue(&id, &request)).await {
         Ok(answer) => Outcome::of(language, guests, answer.orders),
         Err(refusal) => Outcome::refused(language, guests, &refusal),
     };
-    Ok(result(visitor, &event, typed, list, outcome))
+    Ok(result(visitor, &event, input, list, outcome))
 }
 
 /// The form's key is not the `Idempotency-Key`, because the form can be sent again with further guests.
@@ -184,41 +184,41 @@ fn places(
     event: &EventView,
     seats: &EventSeats,
     count: usize,
-    typed: &mut FormState,
+    input: &mut FormState,
 ) -> Option<Places> {
     let s = SeatingTexts::of(language);
-    let places = if typed.text("rows").is_empty() {
+    let places = if input.text("rows").is_empty() {
         let all = categories(event);
         match all
             .iter()
-            .find(|it| all.len() == 1 || it.key == typed.get("zone"))
+            .find(|it| all.len() == 1 || it.key == input.get("zone"))
         {
             Some(category) => {
                 let names = category.sections.iter().map(|section| section.name.clone());
                 Some(Places::Best(names.collect()))
             }
             None => {
-                typed.refuse("zone", s.choose_price);
+                input.refuse("zone", s.choose_price);
                 None
             }
         }
     } else {
-        let chosen = seats.choose(typed.get("rows"), std::iter::empty());
+        let chosen = seats.choose(input.get("rows"), std::iter::empty());
         match (refusal(language, &chosen), chosen) {
             (None, Ok(chosen)) if chosen.ids.len() < count => {
                 let counts = [count, chosen.ids.len()];
                 let [names, seats] = counts.map(|count| number(language, count as u64));
-                typed.refuse("rows", fill(s.too_few, &[&names, &seats]));
+                input.refuse("rows", fill(s.too_few, &[&names, &seats]));
                 None
             }
             (None, Ok(chosen)) => Some(Places::Seats(chosen.ids)),
             (why, _) => {
-                typed.refuse("rows", why.unwrap_or_default());
+                input.refuse("rows", why.unwrap_or_default());
                 None
             }
         }
     };
-    places.filter(|_| typed.faults() == 0)
+    places.filter(|_| input.faults() == 0)
 }
 
 fn way(s: &SeatingTexts, guest: &GuestRequest) -> String {
@@ -311,7 +311,7 @@ impl Outcome {
 fn result(
     visitor: &Visitor,
     event: &EventView,
-    mut typed: FormState,
+    mut input: FormState,
     mut list: GuestList,
     outcome: Outcome,
 ) -> Response {
@@ -319,13 +319,13 @@ fn result(
     let s = SeatingTexts::of(language);
     // An unfinished request is sent again as it is. Otherwise the remaining guests need other seats.
     if !outcome.is_unfinished {
-        typed.set("names", outcome.left.join("\n"));
-        typed.set("rows", "");
-        typed.set("key", "");
-        forget_file(&mut typed);
+        input.set("names", outcome.left.join("\n"));
+        input.set("rows", "");
+        input.set("key", "");
+        forget_file(&mut input);
         list = GuestList::default();
     }
-    let mut page = GuestsPage::new(visitor, event, typed);
+    let mut page = GuestsPage::new(visitor, event, input);
     page.list = list;
     page.given = outcome.given;
     page.message = fill(s.given, &[&number(language, outcome.given_count as u64)]);

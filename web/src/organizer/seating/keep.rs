@@ -24,27 +24,27 @@ pub async fn keep(
     event: EventView,
     seats: &EventSeats,
     chosen: Chosen,
-    mut typed: FormState,
+    mut input: FormState,
 ) -> PageResult {
     let caller = visitor.person()?;
     let (s, k) = (
         SeatingTexts::of(visitor.language),
         CounterTexts::of(visitor.language),
     );
-    let name = typed.text("name").to_owned();
+    let name = input.text("name").to_owned();
     if name.is_empty() {
-        typed.refuse("name", s.no_name);
+        input.refuse("name", s.no_name);
     }
-    let until = end_of_day(&event, typed.text("until"));
+    let until = end_of_day(&event, input.text("until"));
     if until.is_none() {
-        typed.refuse("until", k.no_day);
+        input.refuse("until", k.no_day);
     }
     let mut orders = Vec::new();
     for (number, part) in chosen.ids.chunks(SEATS_PER_ORDER).enumerate() {
-        let Some(until) = until.filter(|_| typed.faults() == 0) else {
+        let Some(until) = until.filter(|_| input.faults() == 0) else {
             break;
         };
-        let email = Some(typed.text("email")).filter(|email| !email.is_empty());
+        let email = Some(input.text("email")).filter(|email| !email.is_empty());
         let request = OfficeRequest {
             event_id: event.event_id.clone(),
             seat_ids: part.to_vec(),
@@ -58,7 +58,7 @@ pub async fn keep(
             language: visitor.language,
             until: Some(text::time(until)),
         };
-        let key = format!("{}-{number}", typed.get("key"));
+        let key = format!("{}-{number}", input.get("key"));
         let call = calls::office_reserve(&request).key(&key);
         match caller.send(call).await {
             Ok(order) => orders.push(order.order_id),
@@ -66,22 +66,22 @@ pub async fn keep(
                 return Err(refusal.into());
             }
             Err(refusal) => match refusal.text("field") {
-                Some("until") => typed.refuse("until", k.no_day),
-                Some("email") => typed.refuse("email", k.no_email),
+                Some("until") => input.refuse("until", k.no_day),
+                Some("email") => input.refuse("email", k.no_email),
                 Some("name" | "names[0]") => {
                     let strange = OrganizerTexts::of(visitor.language).strange_letters;
-                    typed.refuse("name", strange);
+                    input.refuse("name", strange);
                 }
                 _ => {
                     let why = problem_text(visitor.language, refusal.code());
-                    typed.refuse("until", fill(s.not_kept, &[why.title]));
+                    input.refuse("until", fill(s.not_kept, &[why.title]));
                 }
             },
         }
     }
     match &orders[..] {
-        _ if typed.faults() > 0 => {
-            let page = ChosenPage::new(visitor, &event, seats, chosen, typed);
+        _ if input.faults() > 0 => {
+            let page = ChosenPage::new(visitor, &event, seats, chosen, input);
             Ok(invalid_form(&page))
         }
         [order] => Ok(redirect(&format!(

@@ -3,8 +3,8 @@
 //! | module | page |
 //! |---|---|
 //! | `choose` | seats on the map, or as rows that are written down; taking them out of the sale, and putting them back |
-//! | `keep` | there: keeping seats for somebody until a day |
-//! | `reseat` | other seats for everybody in a row that is no longer used |
+//! | `keep` | there: reserving seats for a customer until a day |
+//! | `reseat` | other seats for all holders in a row that is no longer used |
 //! | `guests` | complimentary tickets for a list of names |
 //! | `guest_list` | that list, typed or from a file |
 //! | `words` | the seats of an event as rows of text |

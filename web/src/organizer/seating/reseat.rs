@@ -1,7 +1,7 @@
-//! `/organizer/events/{id}/reseat`: other seats for everybody who sits in rows that are no longer used.
+//! `/organizer/events/{id}/reseat`: other seats for all holders in rows that are no longer used.
 //!
-//! Nothing is kept between the steps. Whoever still has one of the seats is on the page, with a new proposal; so it can be opened again
-//! after a crash, and pressing the button twice moves nobody twice (ADR 0066).
+//! Nothing is kept between the steps. Each order that still has one of the seats is on the page, with a new proposal; so it can be opened again
+//! after a crash, and pressing the button twice moves no order twice (ADR 0066).
 
 use std::collections::BTreeMap;
 
@@ -42,9 +42,9 @@ struct ReseatPage {
     seats: String,
     rows: String,
     query: String,
-    /// What the last press has done.
+    /// Result of the last submission.
     done: Vec<String>,
-    /// Whether everybody who was to move has moved.
+    /// Whether all proposed moves have succeeded.
     is_done: bool,
     title: String,
     lines: Vec<Line>,
@@ -52,7 +52,7 @@ struct ReseatPage {
     unpaid: String,
 }
 
-/// Seats that the box office keeps for somebody who has not paid yet.
+/// Seats that the box office has reserved for a customer who has not paid yet.
 struct Reservation {
     order: String,
     who: String,
@@ -67,7 +67,7 @@ struct Line {
     from: String,
     /// Empty without a proposal.
     to: String,
-    /// What the clerk should know.
+    /// Remarks for the clerk.
     note: &'static str,
     /// Why the last attempt has failed.
     failed: String,
@@ -86,7 +86,7 @@ pub struct ReseatQuery {
     done: String,
 }
 
-/// What a press of the button has done.
+/// Result of a submission.
 #[derive(Default)]
 struct Outcome {
     moved: u64,

@@ -23,7 +23,7 @@ enum HallSource {
     Sections(Box<Hall>),
 }
 
-/// Seats that somebody has chosen.
+/// Seats that a clerk has selected.
 pub struct Chosen {
     pub ids: Vec<String>,
     /// With a row on each line.

@@ -48,7 +48,7 @@ struct DetailPage {
     show_key: &'static str,
     zone: HouseZone,
     deliveries: Vec<Delivery>,
-    typed: FormState,
+    input: FormState,
     notice: Option<Notice>,
     /// Idempotency key of the page's forms.
     key: String,
@@ -139,7 +139,7 @@ impl DetailPage {
             show_key,
             zone,
             deliveries,
-            typed: FormState::default(),
+            input: FormState::default(),
             notice: query.notice(w, &log),
             key: visitor.shop.new_key(),
         })
@@ -185,9 +185,9 @@ pub async fn act(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageR
     };
     let mut page = DetailPage::read(visitor, &id, &DetailQuery::default()).await?;
     let w = page.w;
-    page.typed = FormState::of(&form);
+    page.input = FormState::of(&form);
     match (action, refusal.code()) {
-        ("replay", Some(Code::FIELD_INVALID)) => page.typed.refuse("since", w.since_invalid),
+        ("replay", Some(Code::FIELD_INVALID)) => page.input.refuse("since", w.since_invalid),
         ("resend", Some(Code::FIELD_INVALID)) => {
             page.notice = Some(Notice::Failed(w.fact_unavailable.to_owned()));
         }

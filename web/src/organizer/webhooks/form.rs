@@ -31,12 +31,12 @@ struct FormPage {
     is_new: bool,
     /// Path of the page from which the form was opened.
     back: String,
-    typed: FormState,
+    input: FormState,
     /// Ids and labels.
     events: Vec<(String, String)>,
     groups: Vec<TypeGroup>,
     /// A refusal that belongs to no field.
-    wrong: &'static str,
+    error: &'static str,
     /// Idempotency key of the creation.
     key: String,
 }
@@ -46,7 +46,7 @@ impl FormPage {
     async fn read(
         visitor: &Visitor,
         id: Option<&str>,
-        typed: FormState,
+        input: FormState,
         types: &[&str],
     ) -> Result<Self, Failure> {
         let w = WebhookTexts::of(visitor.language);
@@ -56,10 +56,10 @@ impl FormPage {
             w,
             is_new: id.is_none(),
             back: id.map_or(PATH.to_owned(), |id| format!("{PATH}/{}", encode(id))),
-            events: event_choices(visitor, typed.get("event_id")).await?,
-            typed,
+            events: event_choices(visitor, input.get("event_id")).await?,
+            input,
             groups: fact_types::groups(visitor.language, types),
-            wrong: "",
+            error: "",
             key: visitor.shop.new_key(),
         })
     }
@@ -104,12 +104,12 @@ pub async fn show_new(visitor: &Visitor) -> PageResult {
 pub async fn show_edit(visitor: &Visitor, Path(id): Path<String>) -> PageResult {
     let caller = visitor.person()?;
     let webhook = caller.send(calls::subscription_show(&id)).await?;
-    let mut typed = FormState::default();
-    typed.set("url", webhook.url);
-    typed.set("description", webhook.description);
-    typed.set("event_id", webhook.event_id.unwrap_or_default());
+    let mut input = FormState::default();
+    input.set("url", webhook.url);
+    input.set("description", webhook.description);
+    input.set("event_id", webhook.event_id.unwrap_or_default());
     let types = fact_types::effective(&webhook.types);
-    let page = FormPage::read(visitor, Some(&id), typed, &types).await?;
+    let page = FormPage::read(visitor, Some(&id), input, &types).await?;
     Ok(private_html(&page))
 }
 
@@ -168,20 +168,20 @@ async fn refused(
     let mut page = FormPage::read(visitor, id, FormState::of(form), &types).await?;
     let w = page.w;
     match refusal {
-        None => page.typed.refuse("types", w.types_missing),
+        None => page.input.refuse("types", w.types_missing),
         Some(refusal) => match (refusal.code(), refusal.text("field")) {
-            (Some(Code::FIELD_INVALID), Some("url")) => page.typed.refuse("url", w.url_invalid),
+            (Some(Code::FIELD_INVALID), Some("url")) => page.input.refuse("url", w.url_invalid),
             (Some(Code::FIELD_INVALID), Some("description")) => {
-                page.typed.refuse("description", w.description_invalid);
+                page.input.refuse("description", w.description_invalid);
             }
             (Some(Code::FIELD_INVALID), Some(field)) if field.starts_with("types") => {
-                page.typed.refuse("types", w.types_missing);
+                page.input.refuse("types", w.types_missing);
             }
             (Some(Code::EVENT_UNKNOWN), _) => {
-                page.typed.refuse("event_id", w.event_unknown);
+                page.input.refuse("event_id", w.event_unknown);
             }
-            (Some(Code::WEBHOOKS_MAX), _) => page.wrong = w.too_many,
-            (Some(Code::WEBHOOK_CHANGED), _) => page.wrong = w.conflict,
+            (Some(Code::WEBHOOKS_MAX), _) => page.error = w.too_many,
+            (Some(Code::WEBHOOK_CHANGED), _) => page.error = w.conflict,
             _ => return Err(refusal.into()),
         },
     }

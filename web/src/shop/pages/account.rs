@@ -22,10 +22,10 @@ struct AccountPage {
     person: MeView,
     /// For a new passkey, as JSON; `None` if the shop's address has no host name.
     options: Option<String>,
-    /// What was typed as the person's name.
+    /// The entered name.
     name: String,
     /// Why it was refused.
-    wrong: String,
+    error: String,
 }
 
 pub async fn show(visitor: &Visitor) -> PageResult {
@@ -41,7 +41,7 @@ async fn page(visitor: &Visitor) -> Result<AccountPage, Failure> {
         frame: visitor.frame(title).with_script("passkeys.js"),
         a: AccountTexts::of(visitor.language),
         name: person.name.clone().unwrap_or_default(),
-        wrong: String::new(),
+        error: String::new(),
         person,
         options: options.ok().map(|options| json!(options).to_string()),
     })
@@ -59,7 +59,7 @@ async fn set_name(visitor: &Visitor, name: &str) -> PageResult {
         Ok(_) => Ok(redirect("/account")),
         Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
             let mut page = page(visitor).await?;
-            page.wrong = page.a.name_wrong.to_owned();
+            page.error = page.a.name_wrong.to_owned();
             page.name = name.to_owned();
             Ok(invalid_form(&page))
         }
@@ -107,7 +107,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
     Ok(signed_out(&visitor.shop))
 }
 
-/// Ends the session of an area to which the page does not belong. Whoever signs out leaves this browser to others.
+/// Ends the session of an area to which the page does not belong. After signing out, other people may use this browser.
 pub async fn end_other(visitor: &Visitor, headers: &HeaderMap, area: Area) -> Result<(), Failure> {
     let (cookies, now) = (visitor.shop.cookies(), visitor.shop.now());
     let other = session::read(cookies, visitor.caller(), headers, now, area);

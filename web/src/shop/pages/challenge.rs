@@ -17,7 +17,7 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::visitor::ProviderOrigins;
 use crate::shop::{Caller, Form, Frame, Refusal, Shop, Visitor, private_html};
 
-/// What the page says.
+/// Texts of the page.
 pub struct Why {
     /// The event whose waiting room is being joined.
     pub event: Option<EventFacts>,
@@ -38,7 +38,7 @@ struct ChallengePage<'a> {
     fields: &'a [(&'static str, &'a str)],
     /// JSON, for the script.
     challenge: String,
-    /// What the form sends from `wait_until` on if nothing solves the challenge.
+    /// The answer that the form sends from `wait_until` on if nothing solves the challenge.
     waited: String,
     wait_until: String,
     wait_until_ms: u64,

@@ -20,7 +20,7 @@ fn has_changing_codes(event: &EventView) -> bool {
     event.about.changing_codes == Some(true)
 }
 
-/// What people have to know about the codes; empty if they do not change.
+/// Explanation of changing codes; empty if they do not change.
 pub fn explanation(language: Language, event: &EventView) -> &'static str {
     match has_changing_codes(event) {
         true => ChangingTexts::of(language).changes,

@@ -39,7 +39,7 @@ struct CheckoutPage<'a> {
     frame: Frame,
     event: &'a EventView,
     order_id: &'a str,
-    /// What the page is for. Its first title is another one if it begins with seats that the shop has found.
+    /// The page's purpose. Its first title is another one if it begins with seats that the shop has found.
     title: &'static str,
     /// `None` if the visitor has kept or chosen the seats.
     offered: Option<Offered>,
@@ -50,7 +50,7 @@ struct CheckoutPage<'a> {
     ticket_types: Vec<String>,
     /// `None` if the organizer asks nothing.
     holders: Option<Holders>,
-    /// What is to be noticed about the chosen ticket types.
+    /// Notices about the chosen ticket types.
     types_message: Option<&'static str>,
     /// `None` if there are no codes for the event.
     code: Option<CodeField>,
@@ -69,7 +69,7 @@ struct CheckoutPage<'a> {
     /// Why the price cannot be paid online, instead of a form.
     not_payable: Option<ProblemText>,
     pay: String,
-    /// What the button says after it was pressed.
+    /// Label of the button after it was pressed.
     waiting: &'static str,
     time: Countdown,
     seller: String,
@@ -98,8 +98,8 @@ struct CheckoutPage<'a> {
 /// The field for a voucher's code, or what the code saves.
 struct CodeField {
     c: &'static CodeTexts,
-    typed: String,
-    wrong: Option<&'static str>,
+    input: String,
+    error: Option<&'static str>,
     /// Empty until a code was accepted.
     saved: String,
     /// For how many tickets it counts, if not for all.
@@ -118,8 +118,8 @@ impl CodeField {
         let c = CodeTexts::of(language);
         let mut field = Self {
             c,
-            typed: chosen.code.clone(),
-            wrong: c.refusal(Code::named(&chosen.why)),
+            input: chosen.code.clone(),
+            error: c.refusal(Code::named(&chosen.why)),
             saved: String::new(),
             counts_for: String::new(),
             is_required: order.voucher.as_ref().is_some_and(|used| used.required),
@@ -174,7 +174,7 @@ impl Countdown {
         }
     }
 
-    /// Whether there are hours left, which nobody counts in minutes.
+    /// Whether there are hours left, which are not shown as minutes.
     pub fn is_long(&self) -> bool {
         self.left_s > LONG_S
     }
@@ -251,7 +251,7 @@ pub async fn checkout(
         }
     };
     let seller = event.seller().unwrap_or(&event.venue);
-    // The page is complete without the address, so a failure does not keep anybody from paying.
+    // The page is complete without the address, so a failure does not prevent the payment.
     let person = visitor.caller().send(calls::me_show());
     let (email, name) = match person.await {
         Ok(person) => (Some(person.email), person.name),

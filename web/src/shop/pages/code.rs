@@ -33,10 +33,10 @@ struct CodePage {
     event: EventView,
     /// Date and time; empty if they are not known.
     when: String,
-    typed: String,
+    input: String,
     /// Why the code is not accepted.
-    wrong: Option<&'static str>,
-    /// What it is good for; empty before it was typed.
+    error: Option<&'static str>,
+    /// Terms of the promo code; empty before it was entered.
     good_for: Vec<String>,
     /// Path and text of the button that leads on.
     next: (String, &'static str),
@@ -199,26 +199,26 @@ pub async fn show(
     let mut page = CodePage {
         frame: visitor.frame(c.title),
         c,
-        typed: query.code.trim().to_owned(),
-        wrong: None,
+        input: query.code.trim().to_owned(),
+        error: None,
         good_for: Vec::new(),
         next: (format!("/e/{id}"), c.to_event),
         when: EventFacts::of(language, &event).when,
         event,
     };
-    if page.typed.is_empty() {
+    if page.input.is_empty() {
         return Ok(private_html(&page));
     }
 
-    if page.typed.len() > CODE_BYTES_MAX {
-        page.wrong = Some(c.unknown);
+    if page.input.len() > CODE_BYTES_MAX {
+        page.error = Some(c.unknown);
         return Ok(invalid_form(&page));
     }
-    match Offer::ask(visitor, &id, &page.typed).await {
+    match Offer::ask(visitor, &id, &page.input).await {
         Ok(offer) => {
             let held = current_order::held(visitor, &headers, &id).await?;
             if offer.is_used_up(held.as_ref()) {
-                page.wrong = Some(c.used_up);
+                page.error = Some(c.used_up);
                 return Ok(invalid_form(&page));
             }
             let is_early = offer.opens_early(&visitor.shop, &page.event);
@@ -228,12 +228,12 @@ pub async fn show(
             }
             page.good_for = offer.words(language, &page.event, held.as_ref());
             let mut response = private_html(&page);
-            write(&visitor.shop, &id, &page.typed, &mut response);
+            write(&visitor.shop, &id, &page.input, &mut response);
             Ok(response)
         }
         Err(refusal) => {
-            page.wrong = c.refusal(refusal.code());
-            match page.wrong {
+            page.error = c.refusal(refusal.code());
+            match page.error {
                 Some(_) => Ok(invalid_form(&page)),
                 None => Err(refusal.into()),
             }

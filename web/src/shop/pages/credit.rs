@@ -11,7 +11,7 @@ use crate::shop::texts::fill;
 use crate::shop::{Caller, Language, PageResult, Refusal, Visitor, redirect};
 use crate::texts::CreditTexts;
 
-/// What the checkout offers and says. Texts that do not apply are empty.
+/// Texts and buttons for credit in the checkout. Texts that do not apply are empty.
 pub struct CreditChoice {
     pub spend: String,
     pub pays: String,
@@ -44,7 +44,7 @@ pub async fn sentences(visitor: &Visitor) -> Result<Vec<String>, Refusal> {
     Ok(balances.into_iter().map(sentence).collect())
 }
 
-/// What an order has done with credit, each sentence after a space; empty for most orders.
+/// An order's use of credit, each sentence after a space; empty for most orders.
 pub fn of_order(language: Language, order: &OrderView) -> String {
     let (c, Some(credit)) = (CreditTexts::of(language), &order.credit) else {
         return String::new();

@@ -24,7 +24,7 @@ pub struct CurrentOrder {
     pub id: String,
     /// Ids of the numbered seats.
     pub seats: Vec<String>,
-    /// What the shop has found the seats for; `None` if the visitor has chosen them.
+    /// The search that found the seats; `None` if the visitor has chosen them.
     pub wish: Option<Wish>,
     /// Ids of seats that the shop has found before and the visitor did not keep, the latest ones last.
     pub seen: Vec<String>,
@@ -90,7 +90,7 @@ pub async fn held(
     };
     let order = match visitor.caller().send(calls::order_show(&known.id)).await {
         Ok(order) => order,
-        // The order is forgotten, or somebody else has signed in.
+        // The order is forgotten, or another person has signed in.
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => return Ok(None),
         Err(refusal) => return Err(refusal),
     };

@@ -25,7 +25,7 @@ struct DrawPage {
     d: &'static DrawTexts,
     event_id: String,
     event_name: String,
-    /// What the page says instead if nothing was drawn.
+    /// The text instead if nothing was drawn.
     lead: &'static str,
     drawn: Option<Drawn>,
 }

@@ -58,7 +58,7 @@ pub struct EventPage<'a> {
     pub is_over: bool,
     /// Names of the ticket types with their prices, if there are several.
     pub type_names: Vec<&'a str>,
-    /// Who may have a companion's ticket; empty if there is none.
+    /// Conditions for a companion's ticket; empty if there is none.
     pub companion: String,
     /// How many tickets a person may have.
     pub limit: String,
@@ -297,7 +297,7 @@ fn action(visitor: &Visitor, event: &EventView) -> Action {
     }
 }
 
-/// What is said about a cancelled event.
+/// The notice of a cancelled event.
 pub fn cancelled(t: &PageTexts, event: &EventView) -> ProblemText {
     let explanation = match event.is_free() {
         true => t.tickets_void,

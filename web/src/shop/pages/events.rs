@@ -84,7 +84,7 @@ enum View {
     Wall(Vec<Entry>),
 }
 
-/// What the page says about its only event in addition.
+/// Further details if the page has only one event.
 struct Only {
     description: String,
     when: String,
@@ -229,7 +229,7 @@ impl Listed {
         }
     }
 
-    /// `None` if nobody can go there.
+    /// `None` if the event cannot be attended.
     fn sign(&self) -> Option<Sign> {
         match self.event.sale() {
             SaleState::Open | SaleState::Paused => Some(Sign::Tickets),

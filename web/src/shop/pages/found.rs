@@ -30,7 +30,7 @@ pub struct RefusedQuery {
     refused: String,
 }
 
-/// What the visitor can do with seats that the shop has found.
+/// The visitor's options for seats that the shop has found.
 pub struct Offered {
     /// Why the same seats are shown again.
     pub message: Option<ProblemText>,

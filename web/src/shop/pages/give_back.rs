@@ -33,16 +33,16 @@ struct ReturnPage {
     event: EventFacts,
     event_id: String,
     lines: Vec<Line>,
-    /// What goes back, once tickets are chosen.
+    /// The refund, once tickets are chosen.
     chosen: Option<Chosen>,
-    /// What selling on brings instead; empty if it is not more.
+    /// The proceeds of a resale instead; empty if it is not more.
     instead: String,
     /// Leads to selling tickets on.
     resell: &'static str,
-    /// Somebody is buying a ticket that would be returned; empty if not.
+    /// Notice that a resale buyer has reserved one of the tickets; otherwise empty.
     being_bought: String,
     cancels_transfer: bool,
-    wrong: String,
+    error: String,
     back: String,
 }
 
@@ -147,7 +147,7 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ReturnP
         resell: ResellTexts::of(visitor.language).title,
         being_bought,
         cancels_transfer,
-        wrong: String::new(),
+        error: String::new(),
         back: format!("/o/{order}"),
         event: EventFacts::of(visitor.language, &event),
         event_id: event.event_id,
@@ -175,7 +175,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let tickets: Vec<&str> = form.all("ticket").collect();
-    let mut wrong = String::new();
+    let mut error = String::new();
     if form.get("action") == "return" {
         let amount: u64 = form.parse("refund")?;
         let credit: u64 = match form.get("credit") {
@@ -193,20 +193,20 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         };
         let caller = visitor.person()?;
         match caller.send(calls::ticket_return(&request)).await {
-            // Who got the tickets from somebody else has no order.
+            // The recipient of a transfer has no order.
             Ok(_) => {
                 let done = if amount == 0 { "return_free" } else { "return" };
                 let event = encode(form.get("event"));
                 return Ok(redirect(&format!("/my?done={done}&event={event}")));
             }
-            Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
+            Err(refusal) => (_, error) = explained(visitor.language, refusal)?,
         }
     }
     let mut page = page(visitor, &id, &tickets).await?;
-    if page.chosen.is_none() && wrong.is_empty() {
-        wrong = PassOnTexts::of(visitor.language).nothing.to_owned();
+    if page.chosen.is_none() && error.is_empty() {
+        error = PassOnTexts::of(visitor.language).nothing.to_owned();
     }
-    let status = form_status(!wrong.is_empty());
-    page.wrong = wrong;
+    let status = form_status(!error.is_empty());
+    page.error = error;
     Ok(private_html_with(status, &page))
 }

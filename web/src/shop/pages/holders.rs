@@ -47,7 +47,7 @@ pub struct Field {
     pub value: String,
     pub is_optional: bool,
     pub is_per_order: bool,
-    /// What browsers may fill in.
+    /// Value of the attribute `autocomplete`.
     pub autocomplete: &'static str,
 }
 
@@ -141,7 +141,7 @@ impl Holders {
         }
     }
 
-    /// The fields for tickets that somebody else offers; `None` if the organizer asks nothing.
+    /// The fields for tickets of an incoming transfer; `None` if the organizer asks nothing.
     pub fn of_offers(language: Language, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
         let questions = offers.first()?.questions.clone();
         let ticket = |offer: &OfferView| TicketAnswers {

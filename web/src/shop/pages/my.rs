@@ -35,7 +35,7 @@ struct MyPage {
     frame: Frame,
     /// Leads to tickets that others offer; empty without any.
     offers: &'static str,
-    /// What the visitor has just done; otherwise empty.
+    /// Confirmation of the last action; otherwise empty.
     done: &'static str,
     /// The event that `done` is about.
     done_for: Option<EventFacts>,
@@ -303,7 +303,7 @@ fn received(orders: &OrderList, tickets: &TicketList) -> Vec<OrderSummary> {
     found
 }
 
-/// Whoever has an offer finds it among the seats that are still to be paid.
+/// An offer from the waiting list appears among the seats that are still to be paid.
 async fn waiting(visitor: &Visitor, caller: &Caller) -> Result<Vec<Waiting>, Refusal> {
     let entries = match standby::entries(caller).await {
         Ok(entries) => entries.into_iter(),

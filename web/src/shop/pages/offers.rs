@@ -46,7 +46,7 @@ struct OffersPage {
     other_account: String,
     /// Idempotency key of the sign-in form.
     key: String,
-    wrong: String,
+    error: String,
 }
 
 struct Preview {
@@ -77,7 +77,7 @@ pub struct LinkQuery {
     transfer: String,
 }
 
-/// What others offer to a person.
+/// A person's incoming transfers.
 pub async fn load(caller: &Caller) -> Result<Vec<OfferView>, Refusal> {
     let loaded = caller.send(calls::ticket_offers_list()).await?;
     Ok(loaded.offers)
@@ -153,7 +153,7 @@ impl OffersPage {
             other_account: format!("/signin?change=1&return_to={}", encode(&return_to)),
             return_to,
             key: visitor.shop.new_key(),
-            wrong: String::new(),
+            error: String::new(),
         };
         if visitor.is_signed_in() || token.is_empty() {
             let own = own_profile(visitor.person()?).await?;
@@ -214,9 +214,9 @@ pub async fn act(visitor: &Visitor, form: Form, Params(link): Params<LinkQuery>)
             _ => "/my",
         }));
     };
-    let (status, wrong) = explained(visitor.language, refusal)?;
+    let (status, error) = explained(visitor.language, refusal)?;
     let page = OffersPage::load(visitor, &link.transfer).await?;
-    Ok(private_html_with(status, &OffersPage { wrong, ..page }))
+    Ok(private_html_with(status, &OffersPage { error, ..page }))
 }
 
 /// Accepts or declines the tickets of a form.

@@ -384,7 +384,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         action @ ("credit" | "no_credit") => {
             super::credit::act(caller, &id, action == "credit").await
         }
-        // Nobody pays another price than the page has shown.
+        // The buyer pays only the price that the page has shown.
         "pay" if price.is_some_and(|price| price.to_string() != form.get("amount")) => {
             Ok(redirect(&format!("{own}?new_price=true")))
         }
@@ -439,7 +439,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     }
 }
 
-/// Uses a voucher, or none if `code` is empty. The page then shows the new price, also to somebody who wanted to pay at once.
+/// Uses a voucher, or none if `code` is empty. The page then shows the new price, also to a buyer who wanted to pay at once.
 async fn use_code(caller: &Caller, id: &str, code: &str) -> PageResult {
     let code = Some(code).filter(|code| !code.is_empty());
     let request = VoucherCodeRequest {

@@ -42,7 +42,7 @@ struct OverPage {
     receipts_title: &'static str,
 }
 
-/// What can be said about seats whose time is over.
+/// Availability of the seats of an expired reservation.
 enum Seats {
     Free,
     Taken,

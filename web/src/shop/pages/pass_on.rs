@@ -1,4 +1,4 @@
-//! `/o/{order}/pass-on`: a holder gives tickets to somebody else. They stay with the holder until they are accepted.
+//! `/o/{order}/pass-on`: a holder transfers tickets to another person. They stay with the holder until they are accepted.
 //!
 //! A ticket that is for sale cannot be passed on; the page leads to where it is taken back.
 
@@ -35,7 +35,7 @@ struct PassOnPage {
     email: String,
     words: String,
     /// Why the last attempt was refused.
-    wrong: String,
+    error: String,
     message: &'static str,
     /// Address of the tickets.
     back: String,
@@ -49,7 +49,7 @@ struct Line {
     is_chosen: bool,
 }
 
-/// The visitor's tickets of an order, which can be that of somebody else, as long as nobody has come in with them.
+/// The visitor's tickets of an order, which can be another buyer's, as long as they were not scanned.
 pub async fn own_tickets(caller: &Caller, order: &str) -> Result<Vec<TicketView>, Refusal> {
     let mut tickets = held_tickets(caller, order).await?;
     tickets.retain(|ticket| ticket.state() == TicketState::Valid);
@@ -111,8 +111,8 @@ fn refused(
     let field = refusal
         .text("field")
         .filter(|_| refusal.is(Code::FIELD_INVALID));
-    let wrong = match field {
-        Some("email") if Address::typed(email).is_ok() => p.own_address.to_owned(),
+    let error = match field {
+        Some("email") if Address::input(email).is_ok() => p.own_address.to_owned(),
         Some("email") => {
             let text = wrong_address(language, email);
             format!("{} {}", text.title, text.explanation)
@@ -120,7 +120,7 @@ fn refused(
         Some("words") => p.long_words.to_owned(),
         _ => return explained(language, refusal),
     };
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, wrong))
+    Ok((StatusCode::UNPROCESSABLE_ENTITY, error))
 }
 
 impl PassOnPage {
@@ -152,7 +152,7 @@ impl PassOnPage {
             offered,
             email: String::new(),
             words: String::new(),
-            wrong: String::new(),
+            error: String::new(),
             message: "",
             back: format!("/o/{order}"),
             event: EventFacts::of(visitor.language, &event),
@@ -209,10 +209,10 @@ async fn again(
     visitor: &Visitor,
     order: &str,
     form: &Form,
-    (status, wrong): (StatusCode, String),
+    (status, error): (StatusCode, String),
 ) -> PageResult {
     let mut page = PassOnPage::load(visitor, order).await?;
-    page.wrong = wrong;
+    page.error = error;
     page.email = form.get("email").to_owned();
     page.words = form.get("words").to_owned();
     for line in &mut page.own {

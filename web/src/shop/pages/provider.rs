@@ -41,7 +41,7 @@ pub struct LoginQuery {
     return_to: Option<String>,
 }
 
-/// What the provider adds to the address (OpenID Connect Core 1.0 §3.1.2.5).
+/// Parameters that the provider adds to the address (OpenID Connect Core 1.0 §3.1.2.5).
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Answer {

@@ -35,7 +35,7 @@ struct QueuePage {
     event_name: String,
     /// Date and time; empty if they are not known.
     when: String,
-    /// What is said if it is the visitor's turn soon.
+    /// The notice that the visitor's turn is near.
     soon: &'static str,
     view: View,
     /// For the script, while the position can change.
@@ -89,7 +89,7 @@ struct Poll {
     position: String,
     /// The number of people who have joined.
     people: u64,
-    /// What the page will show if the visitor gets no turn: the queue's status in the API, and a text.
+    /// The outcomes without a turn: the queue's status in the API, and a text.
     endings: [(&'static str, ProblemText); 3],
 }
 
@@ -158,7 +158,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
             return Ok(redirect(&format!("/e/{id}/seats")));
         }
         Some(position) => {
-            // A turn that has ended begins again when nobody waits.
+            // A turn that has ended begins again when the queue is empty.
             let mut people = 0;
             if matches!(position.state(), QueueState::Waiting | QueueState::Expired) {
                 people = people_of(visitor, &id).await;

@@ -34,7 +34,7 @@ struct Field {
     label: &'static str,
     value: String,
     autocomplete: &'static str,
-    is_wrong: bool,
+    has_error: bool,
 }
 
 #[derive(Template)]
@@ -117,7 +117,7 @@ fn fields(r: &'static ReceiptTexts, known: Option<&Address>) -> Vec<Field> {
         label,
         value,
         autocomplete,
-        is_wrong: false,
+        has_error: false,
     };
     vec![
         field(
@@ -228,7 +228,7 @@ pub async fn change(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             let mut page = ReceiptsPage::read(visitor, &id).await?;
             for field in &mut page.fields {
                 field.value = form.get(field.name).to_owned();
-                field.is_wrong = refusal.text("field") == Some(field.name);
+                field.has_error = refusal.text("field") == Some(field.name);
             }
             Ok(invalid_form(&page))
         }

@@ -46,7 +46,7 @@ fn with_details(notice: &RefundNotice, first: Option<String>) -> String {
     ])
 }
 
-/// What was paid for an order with valid tickets, and what of it goes back. Empty if nothing was paid.
+/// The paid and the refunded amount of an order with valid tickets. Empty if nothing was paid.
 pub fn of_paid_order(language: Language, order: &OrderView) -> String {
     let Some(notice) = notice(language, order) else {
         return String::new();

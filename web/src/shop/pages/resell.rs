@@ -1,4 +1,4 @@
-//! `/o/{order}/resell`: a holder sells tickets on, and sees before what comes back. They stay valid until somebody has bought them.
+//! `/o/{order}/resell`: a holder lists tickets for resale, and sees the proceeds first. They stay valid until they are sold.
 
 use api_types::after_sale::{ResaleRequest, ResoldTickets};
 use api_types::client::calls;
@@ -33,22 +33,22 @@ struct ResellPage {
     /// Tickets that are offered to a friend.
     offered: Vec<Line>,
     offered_title: &'static str,
-    /// What comes back, once tickets are chosen.
+    /// The proceeds, once tickets are chosen.
     chosen: Option<Chosen>,
     /// Leads to passing tickets on; empty if that is not possible.
     pass_on: &'static str,
     message: &'static str,
-    wrong: String,
+    error: String,
     back: String,
 }
 
 struct Line {
     id: String,
     plate: Plate,
-    /// What comes back, or until when the ticket is for sale.
+    /// The proceeds, or until when the ticket is for sale.
     fact: String,
     is_chosen: bool,
-    /// Somebody has reserved the seat, so the ticket cannot be taken back now.
+    /// A buyer has reserved the seat, so the listing cannot be removed now.
     is_being_bought: bool,
 }
 
@@ -56,7 +56,7 @@ struct Chosen {
     /// In minor units.
     amount: u64,
     money: String,
-    /// Which part of the price that is.
+    /// Its share of the price.
     about: String,
     stays: &'static str,
     then: String,
@@ -125,7 +125,7 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ResellP
             false => "",
         },
         message: "",
-        wrong: String::new(),
+        error: String::new(),
         back: format!("/o/{order}"),
         frame: visitor.frame(r.title).of_event(&visitor.shop, &event),
         event: EventFacts::of(visitor.language, &event),
@@ -143,7 +143,7 @@ pub fn is_being_bought(ticket: &TicketView) -> bool {
     resale.is_some_and(|resale| resale.reserved_until.is_some())
 }
 
-/// Until when a ticket is for sale, or until when somebody has time to pay for it.
+/// Until when a ticket is for sale, or until when its buyer has time to pay for it.
 fn sale_fact(language: Language, resale: &Resale, zone: &str) -> String {
     let r = ResellTexts::of(language);
     let (words, until) = match &resale.reserved_until {
@@ -230,18 +230,18 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             Some(("withdraw", calls::ticket_resale_withdraw(&request)))
         }
     };
-    let mut wrong = String::new();
+    let mut error = String::new();
     if let Some((done, call)) = request {
         match caller.send(call).await {
             Ok(()) => return Ok(redirect(&format!("/o/{id}/resell?done={done}"))),
-            Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
+            Err(refusal) => (_, error) = explained(visitor.language, refusal)?,
         }
     }
     let mut page = page(visitor, &id, &tickets).await?;
-    if page.chosen.is_none() && wrong.is_empty() {
-        wrong = PassOnTexts::of(visitor.language).nothing.to_owned();
+    if page.chosen.is_none() && error.is_empty() {
+        error = PassOnTexts::of(visitor.language).nothing.to_owned();
     }
-    let status = form_status(!wrong.is_empty());
-    page.wrong = wrong;
+    let status = form_status(!error.is_empty());
+    page.error = error;
     Ok(private_html_with(status, &page))
 }

@@ -133,7 +133,7 @@ pub async fn show(
 ) -> PageResult {
     let return_to = query.return_to.as_deref().map(own_path);
     let pending = Pending::read(&visitor.shop, &headers);
-    // Somebody who is signed in can still take another address.
+    // A visitor who is signed in can still change to another email address.
     let changes = query.change.is_some() || pending.is_some() && return_to.is_none();
     // Buyers sign in again for the organizer's pages.
     let is_for_shop = Area::of(return_to.unwrap_or_default()) == Area::Shop;
@@ -253,7 +253,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
     };
     let pending = Pending {
         id: sent.sign_in_id,
-        email: Address::typed(email).map_or(email.to_owned(), |address| address.shown()),
+        email: Address::input(email).map_or(email.to_owned(), |address| address.shown()),
         return_to: return_to.to_owned(),
         key: shop.new_key(),
     };
@@ -265,7 +265,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
 /// Why the API refuses an address.
 pub fn wrong_address(language: Language, email: &str) -> ProblemText {
     let text = |problem: PageProblem| problem.text(language);
-    match Address::typed(email) {
+    match Address::input(email) {
         Err(NotAnAddress::Several) => text(PageProblem::EmailSeveral),
         Err(NotAnAddress::Space) => text(PageProblem::EmailSpace),
         Err(NotAnAddress::Letter(letter)) => text(PageProblem::EmailLetter(letter)),
@@ -315,7 +315,7 @@ struct Started<'a> {
     return_to: &'a str,
 }
 
-/// Starts a session for the page to which its owner returns. Whoever lacks the role for that gets a buyer's session, and the
+/// Starts a session for the page to which its owner returns. A person without the role for that gets a buyer's session, and the
 /// organizer's first page says so. `call` makes the request for a role.
 async fn start<'a>(
     visitor: &Visitor,

@@ -25,13 +25,13 @@ struct StandbyPage {
     /// Start of the event; empty if it has no date.
     when: String,
     list: StandbyView,
-    /// What the visitor waits for, if they are on the list.
+    /// The visitor's request, if they are on the list.
     entry: Option<EntryView>,
-    /// What the form shows.
+    /// Values of the form.
     wish: StandbyRequest,
     /// When the list closes; empty if the event has no date.
     closes: String,
-    /// Why nobody can join, or what was refused.
+    /// Why the list cannot be joined, or why the form was refused.
     message: &'static str,
 }
 

@@ -31,10 +31,10 @@ pub struct TicketCard {
     pub code: String,
     /// Content of the code without what changes, its short form, and the secret from which the rest follows.
     pub changing: Option<(String, String, String)>,
-    /// What is said in place of the code.
+    /// The notice in place of the code.
     pub no_code: String,
     pub is_later: bool,
-    /// What can be typed at the door.
+    /// The code for manual entry at the door.
     pub short_code: String,
     /// Text of the link to the ticket's history.
     pub history: String,

@@ -1,4 +1,4 @@
-//! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because anybody may
+//! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because any person may
 //! have photographed the code.
 
 use api_types::client::calls;

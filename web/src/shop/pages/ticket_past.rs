@@ -22,7 +22,7 @@ pub struct PastLine {
     pub words: String,
 }
 
-/// What happened to a ticket last, as the API names it; `None` while that is not known.
+/// The type of a ticket's latest history entry, as the API names it; `None` while that is not known.
 pub async fn last_kind(caller: &Caller, ticket: &str) -> Result<Option<String>, Refusal> {
     let history = caller.send(calls::ticket_history(ticket)).await?;
     Ok(history.history.last().map(|entry| entry.kind.to_string()))

@@ -58,7 +58,7 @@ struct TicketsPage {
     /// Links to what the holder can do with the tickets.
     ways: Vec<(&'static str, String)>,
     past: Option<TicketPast>,
-    /// What people have to know about codes that change; empty if they do not.
+    /// Explanation of changing codes; empty if the codes do not change.
     changes: &'static str,
     /// Whether mails about the order can be sent.
     has_mail: bool,
@@ -103,14 +103,14 @@ pub async fn of_order(
     Ok(private_html(&page))
 }
 
-/// What was paid, and what of it goes back.
+/// The paid and the refunded amount.
 fn charged(language: Language, order: &OrderView) -> String {
     let credit = super::credit::of_order(language, order);
     let money = super::refunds::of_paid_order(language, order);
     format!("{money}{credit}").trim_start().to_owned()
 }
 
-/// Tickets that somebody else has bought and passed on to the visitor.
+/// Tickets that another buyer has transferred to the visitor.
 pub async fn received(visitor: &Visitor, order: &str, showing: Showing) -> PageResult {
     let caller = visitor.person()?;
     let tickets = held_tickets(caller, order).await?;
@@ -246,7 +246,7 @@ fn can_mail(shop: &Shop, event: &EventView) -> bool {
     shop.state.config.shop.sends_mail && archived.is_none()
 }
 
-/// What the holder of valid tickets can do with them.
+/// The actions that the holder of valid tickets has.
 fn ways(
     language: Language,
     order: &str,
@@ -268,7 +268,7 @@ fn ways(
         format!("/o/{order}/return"),
     );
     let is_resold = rules.is_some_and(|rules| rules.resale.is_some());
-    // The page says why a ticket that is offered to somebody cannot be sold on.
+    // The page says why a ticket with a pending transfer cannot be resold.
     let can_resell = tickets.iter().any(|ticket| {
         ticket.resale.is_some()
             || ticket.resale_refund.is_some()

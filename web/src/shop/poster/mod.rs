@@ -110,7 +110,7 @@ impl Variety {
     }
 }
 
-/// What is drawn, whatever the format.
+/// The shapes and colours of a poster, for every format.
 struct Poster {
     /// Ground, rows, lit seats, stage.
     colours: [&'static str; 4],

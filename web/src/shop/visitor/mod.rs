@@ -108,7 +108,7 @@ impl Visitor {
         }
     }
 
-    /// Like [`Self::person`]. Whoever signs in in another browser, which does not have the form, comes back to `path`.
+    /// Like [`Self::person`]. A visitor who signs in in another browser, which does not have the form, comes back to `path`.
     pub fn person_or_back_to(&self, path: &str) -> Result<&Caller, Failure> {
         self.person().map_err(|failure| match failure {
             Failure::SignIn { .. } => Failure::SignIn {
@@ -151,7 +151,7 @@ impl Visitor {
         verified(&self.shop, self.caller.token.as_deref()?).ok()
     }
 
-    /// What the layout of a page with this title needs.
+    /// The layout's data for a page with this title.
     pub fn frame(&self, title: impl Into<String>) -> Frame {
         let shop = &self.shop;
         let frame = Frame {

@@ -5,7 +5,7 @@
 //! request without it and with the second one is the signal to renew.
 //!
 //! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them as for
-//! everybody.
+//! every buyer.
 
 use api_types::accounts::{RenewalRequest, StartedSession};
 use api_types::client::calls;
@@ -76,7 +76,7 @@ impl Area {
     }
 }
 
-/// What a request's cookies say about the visitor.
+/// The visitor's session according to a request's cookies.
 pub enum Session {
     SignedOut,
     SignedIn {
@@ -179,8 +179,8 @@ pub async fn menu(
     is_organizer.then(|| cookies.write(MENU, "organizer", lifetime))?
 }
 
-/// A name for the person whose token this is: the same in each of their sessions, and of no use to anybody else. Empty if the
-/// token names nobody.
+/// A name for the person whose token this is: the same in each of their sessions, and of no use to others. Empty if the
+/// token has no subject.
 pub fn person(token: &str) -> String {
     let payload = token.split('.').nth(1).unwrap_or_default();
     let claims = URL_SAFE_NO_PAD.decode(payload).unwrap_or_default();

@@ -153,7 +153,7 @@ impl Choice {
     }
 }
 
-/// What a visitor has chosen before signing in.
+/// A visitor's selection from before signing in.
 pub struct ChosenBefore {
     pub event: String,
     /// Date and time; empty if they are not known.

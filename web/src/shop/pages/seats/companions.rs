@@ -1,4 +1,4 @@
-//! Ticket types for people who come along with somebody on a wheelchair place.
+//! Ticket types for companions of wheelchair users.
 
 use api_types::events::TicketTypeView;
 use api_types::orders::SeatView;
@@ -14,7 +14,7 @@ pub(super) fn has_wheelchair(seats: &[SeatView]) -> bool {
 }
 
 /// The name of each ticket's type: one companion for each wheelchair place, on the seats for companions first. `None` if the event has
-/// no such type, or if nobody comes along.
+/// no such type, or if there is no companion.
 pub(super) fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<&'a str>> {
     let ordinary = known.first()?;
     let companion = known

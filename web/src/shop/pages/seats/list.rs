@@ -50,7 +50,7 @@ pub struct Row {
     pub seats: Vec<FreeSeat>,
     /// Number of seats behind the last free one.
     pub gone_after: usize,
-    /// What is special about some of the seats, in words: `1, 24: wheelchair place`.
+    /// Features of some of the seats, in words: `1, 24: wheelchair place`.
     pub notes: Vec<String>,
 }
 
@@ -60,7 +60,7 @@ pub struct FreeSeat {
     pub label: String,
     /// `Stalls F 12`.
     pub name: String,
-    /// What is special about the seat, in words; empty for most seats.
+    /// Features of the seat, in words; empty for most seats.
     pub features: String,
     /// Classes in the stylesheet, by which seats are filtered.
     pub kind: &'static str,
@@ -99,7 +99,7 @@ pub async fn seat_map(
     caller.send(call.answered_with()).await
 }
 
-/// What the list shows.
+/// Content of the list.
 #[derive(Clone, Copy)]
 pub struct SeatList<'a> {
     pub language: Language,

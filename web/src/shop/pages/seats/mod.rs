@@ -124,14 +124,14 @@ fn request_key(form: &Form, choice: &ReserveRequest, earlier: Option<&OrderView>
     text::hex(&hash.chain_update(earlier).finalize()[..16])
 }
 
-/// What the page and its refusals have in common.
+/// Context that the page and its refusals share.
 struct SeatsRequest<'a> {
     visitor: &'a Visitor,
     event: &'a str,
     headers: &'a HeaderMap,
 }
 
-/// What seats are found for.
+/// A search for the best available seats.
 struct SeatSearch {
     wish: Wish,
     /// Ids of seats that the visitor did not keep.
@@ -140,7 +140,7 @@ struct SeatSearch {
 
 /// The time in which the visitor can choose seats.
 struct Turn {
-    /// `None` if it has no end because nobody waits.
+    /// `None` if it has no end because the queue is empty.
     until: Option<Time>,
 }
 
@@ -163,7 +163,7 @@ impl<'a> SeatsRequest<'a> {
         current_order::held(self.visitor, self.headers, self.event).await
     }
 
-    /// What the seats of an order were found for, with these seats as the latest that the visitor did not keep.
+    /// The search that found the seats of an order, with these seats as the latest that the visitor did not keep.
     fn found_before(&self, order: &OrderView) -> SeatSearch {
         let known = CurrentOrder::read(&self.visitor.shop, self.headers, self.event);
         let known = known.filter(|known| known.id == order.order_id);
@@ -190,7 +190,7 @@ impl<'a> SeatsRequest<'a> {
         wanted: &ReserveRequest,
         earlier: Option<&OrderView>,
     ) -> Result<ReserveAnswer, Refusal> {
-        // A code that has ended is left out, so that nobody loses seats because of it.
+        // A code that has ended is left out, so that the buyer does not lose the seats because of it.
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let code = offer.map(|offer| offer.code);
         let request = async |earlier: Option<&OrderView>| {
@@ -296,7 +296,7 @@ impl<'a> SeatsRequest<'a> {
         Ok((status.unwrap_or(StatusCode::CONFLICT), page).into_response())
     }
 
-    /// What the refusal means, with its numbers.
+    /// The explanation of the refusal, with its numbers.
     fn explained(&self, refusal: &Refusal) -> ProblemText {
         let t = PageTexts::of(self.visitor.language);
         let text = problem_text(self.visitor.language, refusal.code());

@@ -78,7 +78,7 @@ struct Held {
     next: &'static str,
 }
 
-/// What the map's script needs.
+/// Data for the map's script.
 pub struct MapFrame {
     pub chart: String,
     /// The price zones.
@@ -99,7 +99,7 @@ struct PriceLimit {
     text: String,
 }
 
-/// What the page shows beside the seats.
+/// Content of the page beside the seats.
 #[derive(Default)]
 pub struct About {
     pub message: Option<ProblemText>,

@@ -20,7 +20,7 @@ pub struct Wish {
 }
 
 impl Default for Wish {
-    /// What most people want.
+    /// The most common request.
     fn default() -> Self {
         Self {
             count: 2,

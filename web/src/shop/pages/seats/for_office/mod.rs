@@ -43,7 +43,7 @@ struct ChoosePage<'a> {
     title: &'static str,
     from: Vec<Plate>,
     instruction: String,
-    wrong: String,
+    error: String,
     back: (&'static str, String),
     map: Option<MapFrame>,
     list_title: &'static str,
@@ -173,7 +173,7 @@ impl Moving {
         visitor: &Visitor,
         section: Option<&str>,
         choice: &Choice,
-        wrong: String,
+        error: String,
     ) -> PageResult {
         let (language, event) = (visitor.language, &self.event);
         let m = MoveTexts::of(language);
@@ -208,7 +208,7 @@ impl Moving {
             dated_name: dated_name(language, event),
             from: self.plates(PageTexts::of(language)),
             instruction: fill(m.choose, &[&count.to_string()]),
-            wrong,
+            error,
             back: self.back(m),
             map: event.chart_id.clone().map(|chart| MapFrame {
                 chart,
@@ -233,7 +233,7 @@ impl Moving {
         choice: &Choice,
         decision: Option<Decision>,
     ) -> PageResult {
-        let (status, wrong) = match self.request(choice) {
+        let (status, error) = match self.request(choice) {
             None => {
                 let (m, count) = (
                     MoveTexts::of(visitor.language),
@@ -255,7 +255,7 @@ impl Moving {
                 }
             }
         };
-        let page = self.choose(visitor, None, choice, wrong).await?;
+        let page = self.choose(visitor, None, choice, error).await?;
         Ok((status, page).into_response())
     }
 
@@ -290,15 +290,15 @@ pub async fn show(
     Params(query): Params<MovePageQuery>,
 ) -> PageResult {
     let moving = Moving::load(visitor.person()?, &id, &query).await?;
-    let mut wrong = String::new();
+    let mut error = String::new();
     if query.propose {
         match moving.same_seats(visitor).await? {
             Some(choice) => return moving.respond(visitor, &choice, None).await,
-            None => wrong.push_str(ExchangeTexts::of(visitor.language).seats_taken),
+            None => error.push_str(ExchangeTexts::of(visitor.language).seats_taken),
         }
     }
     moving
-        .choose(visitor, query.section.as_deref(), &no_seats(), wrong)
+        .choose(visitor, query.section.as_deref(), &no_seats(), error)
         .await
 }
 
