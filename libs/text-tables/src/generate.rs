@@ -88,7 +88,7 @@ fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)]) -> St
         pub struct {name}Texts {{ {fields} }}
         impl {name}Texts {{
             pub(crate) const TABLE: &'static locale::Table = &TABLES[{index}];
-            pub(crate) fn of(language: locale::Language) -> &'static Self {{
+            pub fn of(language: locale::Language) -> &'static Self {{
                 static CACHE: locale::TableCache<{name}Texts> = locale::TableCache::empty();
                 CACHE.get(Self::TABLE, language, |all| Self {{ {values} }})
             }}

@@ -269,29 +269,3 @@ fn list(items: &[impl Debug], more: bool) -> String {
     let items: Vec<String> = items.iter().map(|item| format!("{item:?}")).collect();
     items.join(", ") + if more { " und weitere" } else { "" }
 }
-
-#[cfg(test)]
-mod tests {
-    use serde_json::{Value, json};
-
-    use super::*;
-
-    #[test]
-    fn a_refusal_is_translated_by_its_cause_and_stays_english_without_a_known_one() {
-        let shown = |language, cause: Value| {
-            let problem = json!({"field": "prices.A", "detail": "reworded", "cause": cause});
-            let shown = event_refusal(language, &Refusal::read(problem.to_string().as_bytes()));
-            format!("{}: {}", shown.language, shown.text)
-        };
-        let missing = json!({"code": "price_missing", "category": "Stalls"});
-        assert_eq!(
-            shown(Language::DE, missing.clone()),
-            "de: Stalls hat keinen Preis."
-        );
-        assert_eq!(shown(Language::EN, missing), "en: Stalls has no price.");
-        assert_eq!(
-            shown(Language::DE, json!({"code": "newer"})),
-            "en: prices.A: reworded"
-        );
-    }
-}

@@ -141,27 +141,3 @@ pub async fn show(
         is_printed,
     }))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_closing_says_what_is_missing() {
-        let closing = |difference: i64| {
-            let closing = serde_json::json!({
-                "number": 1, "at": "2027-03-05T20:10:00Z", "clerk": null, "clerk_id": "1", "till": "1", "currency": "EUR",
-                "opening": 20000, "remark": "", "sums": [{
-                    "method": "cash", "taken": 0, "returned": 0, "payments": 0, "expected": 20000,
-                    "counted": 20000 + difference, "difference": difference,
-                }],
-            });
-            let closing = serde_json::from_value(closing).expect("a closing");
-            cash_difference(Language::EN, &closing)
-        };
-        assert_eq!(closing(0), "The till is balanced");
-        assert_eq!(closing(-500), "€5 short");
-        assert_eq!(closing(250), "€2.50 over");
-        assert_eq!(signed(Language::EN, -500, "EUR"), "−€5");
-    }
-}

@@ -47,7 +47,7 @@ impl FileForm {
     }
 
     /// `None` if the body is incomplete, has too many fields, or is no such form.
-    fn read(content_type: &str, body: &Bytes) -> Option<Self> {
+    pub fn read(content_type: &str, body: &Bytes) -> Option<Self> {
         let boundary = content_type.split(';').find_map(|part| {
             let (name, value) = part.trim().split_once('=')?;
             let is_boundary = name.eq_ignore_ascii_case("boundary");
@@ -113,47 +113,4 @@ fn parameter(disposition: &str, name: &str) -> Option<String> {
 
 fn find(text: &[u8], sought: &[u8]) -> Option<usize> {
     text.windows(sought.len()).position(|part| part == sought)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const TYPE: &str = "multipart/form-data; boundary=----WebKitFormBoundaryAbc";
-
-    fn body(parts: &[(&str, &str)]) -> Bytes {
-        let parts = parts.iter().map(|(headers, content)| {
-            format!("------WebKitFormBoundaryAbc\r\nContent-Disposition: form-data; {headers}\r\n\r\n{content}\r\n")
-        });
-        let parts: String = parts.collect();
-        (parts + "------WebKitFormBoundaryAbc--\r\n").into()
-    }
-
-    #[test]
-    fn fields_and_the_file_are_found() {
-        let table = "row;seat\r\nA;1\r\n--\r\n";
-        let sent = body(&[
-            ("name=\"revision\"", "7"),
-            (
-                "name=\"plan\"; filename=\"Hall %22A%22.csv\"\r\nContent-Type: text/csv",
-                table,
-            ),
-        ]);
-        let form = FileForm::read(TYPE, &sent).expect("a form");
-        assert_eq!(form.get("revision"), "7");
-        assert_eq!(form.get("other"), "");
-        assert_eq!(form.file, Some(("Hall \"A\".csv".to_owned(), table.into())));
-        let none = body(&[("name=\"plan\"; filename=\"\"", "")]);
-        assert_eq!(FileForm::read(TYPE, &none), Some(FileForm::default()));
-    }
-
-    #[test]
-    fn an_incomplete_form_is_refused() {
-        let sent = body(&[("name=\"plan\"; filename=\"a\"", "1234")]);
-        for end in 0..sent.len() - 4 {
-            assert_eq!(FileForm::read(TYPE, &sent.slice(..end)), None, "{end}");
-        }
-        assert_eq!(FileForm::read("multipart/form-data", &sent), None);
-        assert_eq!(FileForm::read(TYPE, &Bytes::from_static(b"a=b")), None);
-    }
 }

@@ -28,7 +28,7 @@ pub fn pieces(language: Language, currency: &str) -> Vec<Piece> {
     values.map(piece).collect()
 }
 
-fn field(value: u64) -> String {
+pub fn field(value: u64) -> String {
     format!("piece-{value}")
 }
 
@@ -47,26 +47,4 @@ pub fn add_up(input: &mut FormState, why: &str) -> u64 {
         }
     }
     sum
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn notes_and_coins_are_added_up() {
-        let mut input = FormState::default();
-        for (value, count) in [(10_000, "2"), (5_000, "12"), (200, " 11 "), (50, "")] {
-            input.set(&field(value), count);
-        }
-        assert_eq!(add_up(&mut input, "no number"), 82_200);
-        assert_eq!(input.faults(), 0);
-        input.set(&field(20), "some");
-        assert_eq!(add_up(&mut input, "no number"), 82_200);
-        assert_eq!(input.error(&field(20)), Some("no number"));
-        let labels = pieces(Language::EN, "EUR").into_iter();
-        let labels: Vec<_> = labels.map(|piece| piece.label).collect();
-        assert_eq!([&*labels[0], &*labels[8]], ["€200", "€0.50"]);
-        assert!(pieces(Language::EN, "JPY").is_empty());
-    }
 }

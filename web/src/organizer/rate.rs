@@ -12,14 +12,3 @@ const MOST: u64 = 600;
 pub fn suggest(places: u64) -> u64 {
     (places / TICKETS / MINUTES).clamp(LEAST, MOST)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_places_of_most_halls_last_ten_minutes() {
-        let suggested = [0, 160, 3_000, 12_000, 70_000].map(suggest);
-        assert_eq!(suggested, [10, 10, 150, 600, 600]);
-    }
-}

@@ -60,7 +60,7 @@ pub async fn zone(caller: &Caller) -> Result<String, Refusal> {
 }
 
 /// When the day began by the clock of a place.
-fn midnight(now: Timestamp, zone: &str) -> Timestamp {
+pub fn midnight(now: Timestamp, zone: &str) -> Timestamp {
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     let ms = i64::try_from(now.0).unwrap_or(i64::MAX);
     let now = jiff::Timestamp::from_millisecond(ms).unwrap_or(jiff::Timestamp::MAX);
@@ -89,18 +89,5 @@ impl Line {
             more,
             clerk: taken.clerk.unwrap_or_else(|| k.program.to_owned()),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_day_begins_at_midnight_of_the_place() {
-        let now = text::parse_time("2027-03-05T23:30:00Z").expect("a time");
-        let begins = |zone| text::time(midnight(now, zone));
-        assert_eq!(begins("Europe/Berlin"), "2027-03-05T23:00:00.000Z");
-        assert_eq!(begins(""), "2027-03-05T00:00:00.000Z");
     }
 }

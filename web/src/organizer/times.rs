@@ -29,21 +29,3 @@ pub fn end_of_day(event: &EventView, day: &str) -> Option<Timestamp> {
     let zone = TimeZone::get(event.about.time_zone.as_deref().unwrap_or_default());
     from_field(&format!("{day}T23:59"), &zone.unwrap_or(TimeZone::UTC))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_field_shows_the_clock_at_the_venue() {
-        let berlin = TimeZone::get("Europe/Berlin").expect("a zone");
-        let evening = from_field("2027-03-05T19:30", &berlin).map(text::time);
-        assert_eq!(evening.as_deref(), Some("2027-03-05T18:30:00.000Z"));
-        let shown = to_field(evening.as_deref(), "Europe/Berlin");
-        assert_eq!(shown, "2027-03-05T19:30");
-        assert_eq!(to_field(None, "Europe/Berlin"), "");
-        for input in ["", "tomorrow", "2027-02-30T19:30", "1960-01-01T00:00"] {
-            assert_eq!(from_field(input, &berlin), None, "{input}");
-        }
-    }
-}

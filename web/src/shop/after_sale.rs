@@ -11,7 +11,7 @@ use services::after_sale::RESALE_BEFORE_DOORS_MS;
 use super::texts::Language;
 use crate::texts::RuleTexts;
 
-fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<String> {
+pub fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<String> {
     let t = RuleTexts::of(language);
     let mut said = vec![if rules.pass_on { t.pass_on } else { t.personal }.to_owned()];
     let mut say = |kept: Option<u16>, all: &str, part| match kept {
@@ -106,66 +106,4 @@ pub fn with_rules(mut event: EventView, language: Language) -> EventView {
         });
     }
     event
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn buyers_read_what_they_can_do_and_until_when() {
-        let rules = AfterSaleRules {
-            pass_on: true,
-            returns: Some(ReturnRules {
-                kept: 1_050,
-                as_credit: false,
-            }),
-            resale: None,
-            ends_at: Some("2027-01-05T18:00:00Z".to_owned()),
-            returns_end_at: None,
-            law: None,
-        };
-        let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
-        assert_eq!(
-            said,
-            "You can transfer tickets to other people. You can return tickets online and get 89.5% of the price back. These options end on Tuesday 5 January 2027, 19:00 CET."
-        );
-        let resold = AfterSaleRules {
-            pass_on: false,
-            returns: None,
-            resale: Some(ReturnRules {
-                kept: 0,
-                as_credit: false,
-            }),
-            ends_at: None,
-            returns_end_at: None,
-            law: None,
-        };
-        let said = sentences(Language::EN, &resold, "Europe/Berlin").join(" ");
-        assert!(said.ends_with("You get a full refund once they are sold."));
-        let both = |kept| AfterSaleRules {
-            returns: Some(ReturnRules {
-                kept: 1_000,
-                as_credit: false,
-            }),
-            resale: Some(ReturnRules {
-                kept,
-                as_credit: false,
-            }),
-            ..resold.clone()
-        };
-        let instead = |kept| sale_instead(Language::EN, &both(kept));
-        assert!(instead(0).contains("a full refund"));
-        assert!(instead(550).contains("94.5%"));
-        assert!(sale_instead(Language::DE, &both(550)).contains("94,5\u{a0}% des"));
-        assert_eq!(instead(1_000), "", "it brings no more");
-        assert_eq!(sale_instead(Language::EN, &resold), "");
-        let personal = AfterSaleRules {
-            pass_on: false,
-            returns: None,
-            ..rules
-        };
-        let said = sentences(Language::DE, &personal, "Europe/Berlin");
-        assert_eq!(said.len(), 1, "{said:?}");
-    }
 }

@@ -21,7 +21,7 @@ use sha2::{Digest, Sha256};
 pub const ROUTE: &str = "/assets/{hash}/{*name}";
 
 const CSS: &str = "text/css; charset=utf-8";
-const JS: &str = "text/javascript; charset=utf-8";
+pub const JS: &str = "text/javascript; charset=utf-8";
 const WOFF2: &str = "font/woff2";
 
 macro_rules! file {
@@ -36,7 +36,7 @@ macro_rules! file {
 
 type File = (&'static str, &'static str, &'static [u8]);
 
-static FILES: &[File] = &[
+pub static FILES: &[File] = &[
     file!("shop.css", CSS),
     file!("events.css", CSS),
     file!("order.css", CSS),
@@ -196,7 +196,7 @@ fn has_code_behind(line: &[u8]) -> bool {
 
 /// A script or stylesheet without indentation and comment lines, which are a sixth of what a phone would load. No text in a
 /// script has several lines.
-fn without_comments(bytes: &[u8]) -> Vec<u8> {
+pub fn without_comments(bytes: &[u8]) -> Vec<u8> {
     let mut is_comment = false;
     let mut code = Vec::with_capacity(bytes.len());
     for line in bytes.split_inclusive(|byte| *byte == b'\n') {
@@ -240,27 +240,5 @@ pub async fn serve(Path((hash, name)): Path<(String, String)>, request: HeaderMa
             (headers, gzip, compressed).into_response()
         }
         None => (headers, bytes).into_response(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_comment_lines_and_indentation_are_left_out() {
-        let script = "// One\n/**\n * Two\n */\nconst a = 1; // three\n  /** four */\n  b(\"//x\");\n/* x */ c();\n\nd();\n";
-        let code = "const a = 1; // three\nb(\"//x\");\n/* x */ c();\nd();\n";
-        assert_eq!(without_comments(script.as_bytes()), code.as_bytes());
-    }
-
-    #[test]
-    fn no_text_in_a_script_has_several_lines() {
-        for (name, _, bytes) in FILES.iter().filter(|(_, kind, _)| *kind == JS) {
-            let text = std::str::from_utf8(bytes).expect("scripts are UTF-8");
-            let mut lines = text.lines().filter(|line| !line.trim().starts_with("//"));
-            let is_open = |line: &&str| line.matches('`').count() % 2 == 1;
-            assert_eq!(lines.find(is_open), None, "{name}");
-        }
     }
 }

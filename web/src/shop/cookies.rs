@@ -52,37 +52,3 @@ impl Cookies {
         format!("{prefix}usher_{name}")
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_secure_cookie_has_the_host_prefix_and_is_read_by_it() {
-        let cookies = Cookies {
-            has_prefix: true,
-            secure: true,
-        };
-        let set = cookies.write("session", "a.b-c_d", 60).expect("plain");
-        assert_eq!(
-            set.to_str().expect("text"),
-            "__Host-usher_session=a.b-c_d; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure"
-        );
-        let mut headers = HeaderMap::new();
-        let sent = "usher_session=forged; __Host-usher_session=a.b-c_d";
-        headers.insert(header::COOKIE, HeaderValue::from_static(sent));
-        assert_eq!(cookies.read(&headers, "session"), Some("a.b-c_d"));
-        assert_eq!(cookies.read(&headers, "other"), None);
-    }
-
-    #[test]
-    fn values_that_could_add_attributes_are_refused() {
-        let cookies = Cookies {
-            has_prefix: false,
-            secure: false,
-        };
-        for value in ["a;b", "a b", "a\r\nb", "ä", "a=b", "a,b"] {
-            assert_eq!(cookies.write("x", value, 1), None, "{value:?}");
-        }
-    }
-}

@@ -59,7 +59,7 @@ pub enum Show {
 pub struct Time {
     iso: String,
     show: &'static str,
-    text: String,
+    pub text: String,
 }
 
 /// Up to which distance the clock alone says when something ends. Beyond, it could be that of another day.
@@ -89,22 +89,5 @@ impl Time {
             show: name,
             text,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn times_are_utc_until_a_script_replaces_them() {
-        let at = text::parse_time("2026-12-18T20:10:00Z").expect("a time");
-        let time = |language, show| Time::new(language, at, show).text;
-        assert_eq!(time(Language::EN, Show::Short), "Fri 18 Dec, 20:10 UTC");
-        assert_eq!(time(Language::DE, Show::Day), "Freitag, 18. Dezember");
-        let html = Time::new(Language::EN, at, Show::Clock).to_string();
-        let expected =
-            r#"<time datetime="2026-12-18T20:10:00.000Z" data-show="clock">20:10 UTC</time>"#;
-        assert_eq!(html, expected);
     }
 }

@@ -47,50 +47,10 @@ impl LinkPicture {
 }
 
 /// Whether messengers show the picture. Some of them do not know WebP.
-fn is_shown(picture: &Picture) -> bool {
+pub fn is_shown(picture: &Picture) -> bool {
     matches!(picture.kind, "image/jpeg" | "image/png")
         && picture.bytes <= BYTES_MAX
         && picture.width >= WIDTH_MIN
         && picture.height >= HEIGHT_MIN
         && picture.width <= picture.height * ASPECT_MAX
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pictures_that_some_messenger_refuses_are_not_offered() {
-        let photo = Picture {
-            kind: "image/jpeg",
-            width: 1_200,
-            height: 630,
-            bytes: 600_000,
-        };
-        assert!(is_shown(&photo));
-        for refused in [
-            Picture {
-                kind: "image/webp",
-                ..photo
-            },
-            Picture {
-                bytes: 600_001,
-                ..photo
-            },
-            Picture {
-                width: 299,
-                ..photo
-            },
-            Picture {
-                height: 199,
-                ..photo
-            },
-            Picture {
-                height: 299,
-                ..photo
-            },
-        ] {
-            assert!(!is_shown(&refused), "{refused:?}");
-        }
-    }
 }

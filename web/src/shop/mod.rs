@@ -32,7 +32,7 @@ pub(crate) mod after_sale;
 
 pub(crate) mod api_client;
 pub(crate) mod assets;
-mod calendar;
+pub(crate) mod calendar;
 pub(crate) mod categories;
 pub(crate) mod compression;
 pub(crate) mod cookies;
@@ -42,7 +42,7 @@ mod extract;
 pub(crate) mod format;
 pub(crate) mod frame;
 pub(crate) mod hall_drawing;
-mod link_preview;
+pub(crate) mod link_preview;
 pub(crate) mod navigation;
 pub(crate) mod own_path;
 pub(crate) mod pages;

@@ -91,38 +91,3 @@ pub fn joined(t: &PageTexts, items: &[String]) -> String {
         [first @ .., last] => format!("{} {} {last}", list(first), t.and),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::shop::texts::Language;
-
-    fn place(block: &str, row: &str, seat: &str) -> PlaceView {
-        PlaceView {
-            block: block.to_owned(),
-            row_label: row.to_owned(),
-            seat_label: seat.to_owned(),
-            features: Vec::new(),
-            entrance: None,
-        }
-    }
-
-    #[test]
-    fn a_block_is_named_once_for_neighbours() {
-        let seats = [
-            place("Stalls", "F", "12"),
-            place("Stalls", "F", "13"),
-            place("Circle", "3", "4"),
-        ];
-        let names = |language, count: usize| {
-            let names = names(PageTexts::of(language), &seats[..count]);
-            names.replace('\u{a0}', " ")
-        };
-        assert_eq!(names(Language::EN, 1), "Stalls F 12");
-        assert_eq!(names(Language::DE, 2), "Stalls F 12 und F 13");
-        assert_eq!(
-            names(Language::EN, 3),
-            "Stalls F 12, F 13 and Circle, Row 3, Seat 4"
-        );
-    }
-}

@@ -51,6 +51,7 @@ mod sharing;
 mod signin;
 mod standby;
 mod transfer_link;
+mod units;
 mod vouchers;
 mod wallets;
 mod webhooks;

@@ -46,17 +46,3 @@ pub fn pieces(language: Language, mut change: u64, currency: &str) -> String {
     }
     parts.join(" + ")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn tenders_are_the_total_and_round_amounts_above_it() {
-        assert_eq!(tenders(13_600, "EUR"), [13_600, 14_000, 15_000, 20_000]);
-        assert_eq!(tenders(1_250, "EUR"), [1_250, 1_500, 2_000, 5_000]);
-        assert_eq!(tenders(10_000, "EUR"), [10_000]);
-        assert_eq!(tenders(6_800, "JPY"), [6_800, 7_000, 8_000, 10_000]);
-        assert_eq!(tenders(0, "EUR"), [0]);
-    }
-}

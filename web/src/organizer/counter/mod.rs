@@ -12,7 +12,7 @@
 //! | `cash` | likely amounts, and the change |
 //! | `page`, `summary` | the screen |
 
-mod cash;
+pub(crate) mod cash;
 mod page;
 mod pricing;
 mod proposal;

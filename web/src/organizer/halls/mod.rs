@@ -16,9 +16,9 @@
 mod draft_hall;
 mod draw;
 mod faults;
-mod lines;
+pub(crate) mod lines;
 mod list;
-mod row_names;
+pub(crate) mod row_names;
 mod upload;
 mod work;
 

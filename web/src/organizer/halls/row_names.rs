@@ -48,21 +48,3 @@ pub fn letters_of(mut place: usize, letters: &[char]) -> String {
     }
     name.into_iter().rev().collect()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn rows_are_named_by_letters_or_numbers() {
-        assert_eq!(row_names("A", "C", false).concat(), "ABC");
-        assert_eq!(row_names("g", "k", true).concat(), "GHJK");
-        assert_eq!(row_names("H", "I", true).concat(), "HI");
-        assert_eq!(row_names("3", "1", true).concat(), "321");
-        assert_eq!(row_names("Y", "AB", false).join(" "), "Y Z AA AB");
-        assert_eq!(row_names("C", "", false).concat(), "C");
-        for (first, last) in [("A", "7"), ("", "H"), ("1", "999"), ("Ä", "C"), ("A", "ZZ")] {
-            assert!(row_names(first, last, false).is_empty(), "{first} {last}");
-        }
-    }
-}

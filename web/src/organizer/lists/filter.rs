@@ -93,36 +93,3 @@ pub fn page_query(list: &str, dates: &[String], input: &FormState) -> String {
         .extend_pairs(all.filter(|(_, value)| !value.is_empty()))
         .finish()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_browser_remembers_the_filter_of_its_person_without_names() {
-        let cookies = Cookies {
-            has_prefix: false,
-            secure: false,
-        };
-        let token = |subject: &str| {
-            let claims = format!(r#"{{"iss":"x","sub":"{subject}"}}"#);
-            format!("a.{}.b", URL_SAFE_NO_PAD.encode(claims))
-        };
-        let api = crate::shop::api_client::ApiClient::new(axum::Router::new());
-        let caller = |subject| Caller::new(&api, &Default::default()).with_token(&token(subject));
-        let fields = query_fields("/x?category=Loge+%26+Rang&text=Olsen&from=&event=7");
-        let cookie = remember(cookies, &caller("olga"), &fields).expect("it is short");
-        let cookie = cookie
-            .to_str()
-            .expect("text")
-            .split(';')
-            .next()
-            .map(str::to_owned);
-        let mut headers = HeaderMap::new();
-        let cookie = HeaderValue::from_str(&cookie.expect("a value")).expect("plain");
-        headers.insert(http::header::COOKIE, cookie);
-        let known = remembered(cookies, &headers, &caller("olga"));
-        assert_eq!(known.0, [("category".to_owned(), "Loge & Rang".to_owned())]);
-        assert!(remembered(cookies, &headers, &caller("otto")).0.is_empty());
-    }
-}

@@ -12,7 +12,7 @@
 mod choices;
 mod door;
 mod file;
-mod filter;
+pub(crate) mod filter;
 mod letters;
 mod page;
 

@@ -13,7 +13,7 @@
 
 mod charts;
 mod message;
-mod shapes;
+pub(crate) mod shapes;
 mod summary;
 mod tables;
 mod words;

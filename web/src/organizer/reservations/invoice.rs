@@ -170,19 +170,6 @@ pub async fn pdf(visitor: &Visitor, Id(id): Id, Params(query): Params<FileQuery>
 }
 
 /// A transfer on the due date has to arrive before the reservation ends. The customer keeps at least half of the remaining time.
-fn proposed_due(now: Timestamp, until: Timestamp) -> Timestamp {
+pub fn proposed_due(now: Timestamp, until: Timestamp) -> Timestamp {
     Timestamp(until.0 - TRANSFER_MS.min(until.0.saturating_sub(now.0) / 2))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_proposed_due_date_leaves_time_for_the_transfer() {
-        let day = |number: u64| Timestamp(number * 86_400_000);
-        for (until, due) in [(40, 35), (14, 12), (9, 9)] {
-            assert_eq!(proposed_due(day(10), day(until)), day(due));
-        }
-    }
 }

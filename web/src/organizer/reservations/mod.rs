@@ -12,7 +12,7 @@
 
 mod change;
 mod form;
-mod invoice;
+pub(crate) mod invoice;
 mod line;
 mod list;
 mod panel;

@@ -8,7 +8,7 @@
 //! | `texts` | the words |
 
 mod page;
-mod reasons;
+pub(crate) mod reasons;
 mod rules;
 
 use crate::shop::Pages;

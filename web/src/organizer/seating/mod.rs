@@ -14,7 +14,7 @@ mod choose;
 mod guest_list;
 mod guests;
 mod keep;
-mod reseat;
+pub(crate) mod reseat;
 mod words;
 
 pub use self::words::EventSeats;

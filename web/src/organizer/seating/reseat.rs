@@ -122,7 +122,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 }
 
 /// A proposal as the value of a field. `None` if a ticket has no new seat.
-fn move_value(order: &ReseatedOrder) -> Option<String> {
+pub fn move_value(order: &ReseatedOrder) -> Option<String> {
     let mut value = order.order_id.clone();
     for ticket in &order.tickets {
         for part in [&ticket.ticket_id, ticket.to.as_ref()?] {
@@ -133,7 +133,7 @@ fn move_value(order: &ReseatedOrder) -> Option<String> {
     Some(value)
 }
 
-fn read_move(value: &str) -> Option<OrderMove> {
+pub fn read_move(value: &str) -> Option<OrderMove> {
     let mut parts = value.split(SEPARATOR).map(str::to_owned);
     let order_id = parts.next()?;
     let mut tickets = Vec::new();
@@ -294,43 +294,5 @@ impl Line {
             number: order.number.clone(),
             who,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use api_types::after_sale::ReseatedTicket;
-
-    use super::*;
-
-    #[test]
-    fn a_form_sends_back_what_the_page_has_proposed() {
-        let ticket = |id: &str, to: Option<&str>| ReseatedTicket {
-            ticket_id: id.to_owned(),
-            from: "Box Left, 2-1-1".to_owned(),
-            to: to.map(str::to_owned),
-        };
-        let mut order = ReseatedOrder {
-            order_id: "7".to_owned(),
-            number: "000007".to_owned(),
-            name: None,
-            tickets: vec![
-                ticket("1", Some("Box Left, 2-1-2")),
-                ticket("2", Some("A-1-1")),
-            ],
-            together: true,
-            error: None,
-        };
-        let value = move_value(&order).expect("all have a seat");
-        let moved = read_move(&value).expect("its own value");
-        let seats = [("1", "Box Left, 2-1-2"), ("2", "A-1-1")];
-        let seats = seats.map(|(ticket, seat)| TicketMove {
-            ticket_id: ticket.to_owned(),
-            seat_id: seat.to_owned(),
-        });
-        assert_eq!((&*moved.order_id, &*moved.tickets), ("7", &seats[..]));
-        order.tickets.push(ticket("3", None));
-        assert_eq!(move_value(&order), None);
-        assert_eq!(read_move("7\t1"), None);
     }
 }

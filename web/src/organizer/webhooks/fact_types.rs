@@ -83,7 +83,7 @@ fn group_title(w: &WebhookTexts, name: &str) -> &'static str {
     }
 }
 
-fn meaning(language: Language, fact_type: &FactType) -> &'static str {
+pub fn meaning(language: Language, fact_type: &FactType) -> &'static str {
     let german = GERMAN.iter().find(|(name, _)| *name == fact_type.name);
     match (language.compatible(), german) {
         (Language::DE, Some((_, meaning))) => meaning,
@@ -92,7 +92,7 @@ fn meaning(language: Language, fact_type: &FactType) -> &'static str {
 }
 
 #[rustfmt::skip] // one type a line
-const GERMAN: &[(&str, &str)] = &[
+pub const GERMAN: &[(&str, &str)] = &[
     ("event_created", "Eine Veranstaltung wurde veröffentlicht."),
     ("event_changed", "Angaben, Preise, Aktionscodes, gesperrte Plätze oder der Verkaufsstatus wurden geändert."),
     ("event_deleted", "Die Veranstaltung wurde gelöscht."),
@@ -139,25 +139,3 @@ const GERMAN: &[(&str, &str)] = &[
     ("ticket_imported", "Ein Ticket eines anderen Systems wurde importiert."),
     ("imported_ticket_void", "Ein importiertes Ticket wurde ungültig gemacht."),
 ];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_type_has_a_german_meaning() {
-        for fact_type in FACT_TYPES {
-            assert_ne!(meaning(Language::DE, fact_type), fact_type.description);
-        }
-        assert_eq!(GERMAN.len(), FACT_TYPES.len());
-    }
-
-    #[test]
-    fn only_the_default_selection_gives_the_empty_filter() {
-        let default = DEFAULT_TYPES.iter().rev().copied();
-        assert_eq!(filter(default), Some(Vec::new()));
-        let one = filter(["order_paid"].into_iter());
-        assert_eq!(one, Some(vec!["order_paid".to_owned()]));
-        assert_eq!(filter(std::iter::empty()), None);
-    }
-}

@@ -13,7 +13,7 @@
 mod delete;
 mod deliveries;
 mod detail;
-mod fact_types;
+pub(crate) mod fact_types;
 mod form;
 mod list;
 mod secret;

@@ -100,17 +100,3 @@ pub async fn act(caller: &Caller, id: &str, spend: bool) -> PageResult {
     }
     Ok(redirect(&format!("/o/{id}#payment")))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn money_and_credit_are_named_as_far_as_there_are_any() {
-        let said = |both| amounts(Language::EN, both, "EUR");
-        assert_eq!(said([0, 0]), "€0");
-        assert_eq!(said([2_000, 0]), "€20");
-        assert_eq!(said([0, 2_550]), "€25.50 of credit");
-        assert_eq!(said([2_000, 2_500]), "€20 and €25 of credit");
-    }
-}

@@ -60,7 +60,7 @@ impl TicketPast {
         Ok(Self::of(&history, language, zone.unwrap_or_default()))
     }
 
-    fn of(history: &TicketHistory, language: Language, zone: &str) -> Self {
+    pub fn of(history: &TicketHistory, language: Language, zone: &str) -> Self {
         let t = PastTexts::of(language);
         let lines = history.history.iter().filter_map(|entry| {
             let at = text::parse_time(&entry.at)?;
@@ -109,30 +109,4 @@ fn words(t: &PastTexts, entry: &TicketHistoryEntry) -> Option<String> {
         "resold" => t.resold.to_owned(),
         _ => return None,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn names_stand_where_the_reader_may_know_them() {
-        let history = serde_json::json!({"complete": false, "history": [
-            {"at": "2027-03-04T22:30:00.000Z", "type": "bought"},
-            {"at": "2027-03-04T23:30:00.000Z", "type": "passed_on", "from": "Ann", "to": "Ben"},
-            {"at": "2027-03-04T23:40:00.000Z", "type": "of_a_later_release"},
-            {"at": "2027-03-05T18:30:00.000Z", "type": "moved", "earlier_place": "F 12", "place": "H 15"},
-        ]});
-        let history = serde_json::from_value(history).expect("a history");
-        let past = TicketPast::of(&history, Language::EN, "Europe/Berlin");
-        let words = past.lines.iter().map(|line| line.words.as_str());
-        let expected = [
-            "Purchased.",
-            "Transferred by Ann to Ben.",
-            "Seat changed: F 12 → H 15.",
-        ];
-        assert_eq!(words.collect::<Vec<_>>(), expected);
-        assert!(past.lines[1].when.contains("00:30"), "the clock there");
-        assert!(!past.missing.is_empty());
-    }
 }

@@ -4,7 +4,7 @@
 //! know that format, the pixels (PNG).
 
 mod pixels;
-mod svg;
+pub(crate) mod svg;
 
 use api_types::client::calls;
 use axum::extract::{Path, Request, State};
@@ -18,7 +18,7 @@ use super::Shop;
 use super::api_client::{Caller, Refusal};
 
 /// Height of a poster, and width of a square one.
-const SIZE: f64 = 400.0;
+pub const SIZE: f64 = 400.0;
 const STAGE_RADIUS: f64 = 34.0;
 
 /// Ground, rows, lit seats, stage.
@@ -111,7 +111,7 @@ impl Variety {
 }
 
 /// The shapes and colours of a poster, for every format.
-struct Poster {
+pub struct Poster {
     /// Ground, rows, lit seats, stage.
     colours: [&'static str; 4],
     dark_seats: Vec<[f64; 2]>,
@@ -123,7 +123,7 @@ struct Poster {
 
 impl Poster {
     /// A poster that is `width` wide and [`SIZE`] high.
-    fn new(id: u128, width: f64) -> Self {
+    pub fn new(id: u128, width: f64) -> Self {
         let mut variety = Variety::of(id);
         let colours = PALETTES[variety.below(PALETTES.len() as u64) as usize];
         // Rows are arcs around a point above the stage or on it.

@@ -27,19 +27,3 @@ fn dots(seats: &[[f64; 2]]) -> String {
     }
     path
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_picture_depends_on_the_id_alone_and_is_small() {
-        let drawn = |id| draw(&Poster::new(id, SIZE));
-        for id in 0..200u128 {
-            let svg = drawn(id << 64);
-            assert_eq!(svg, drawn(id << 64));
-            assert!((1_000..12_000).contains(&svg.len()), "{id}: {}", svg.len());
-        }
-        assert_ne!(drawn(1), drawn(2));
-    }
-}

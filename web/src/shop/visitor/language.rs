@@ -42,7 +42,7 @@ fn accepted(headers: &HeaderMap) -> &str {
 }
 
 /// English if the area has none of the accepted languages.
-fn preferred(accepted: &str, area: Area) -> Language {
+pub fn preferred(accepted: &str, area: Area) -> Language {
     best(accepted, |it| is_offered(it, area)).unwrap_or(Language::EN)
 }
 
@@ -61,33 +61,4 @@ fn best(accepted: &str, fits: impl Fn(Language) -> bool) -> Option<Language> {
         }
     }
     best.1
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_preferred_known_language_is_used() {
-        for (accepted, expected) in [
-            ("", Language::EN),
-            ("de", Language::DE),
-            ("de-AT,de;q=0.9,en;q=0.8", Language::DE),
-            ("fr, de;q=0.5, en;q=0.7", Language::EN),
-            ("de;q=0, fr", Language::EN),
-            ("\u{e4}", Language::EN),
-        ] {
-            assert_eq!(preferred(accepted, Area::Organizer), expected, "{accepted}");
-        }
-        for (accepted, expected) in [
-            ("fr-CA, de;q=0.5", "fr"),
-            ("en-us", "en-US"),
-            ("en-GB", "en"),
-            ("es-MX,es;q=0.9", "es-MX"),
-            ("it, de; q=0.5", "de"),
-            ("frr", "en"),
-        ] {
-            assert_eq!(preferred(accepted, Area::Shop).code(), expected);
-        }
-    }
 }

@@ -207,30 +207,3 @@ fn seconds_until(time: &str, now: Timestamp) -> u64 {
     let at = text::parse_time(time).map_or(0, |time| time.0);
     at.saturating_sub(now.0) / 1_000
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_page_belongs_to_one_area_also_while_its_form_waits() {
-        for path in [
-            "/organizer",
-            "/organizer/new",
-            "/organizer?after=1",
-            "/resume?to=%2Forganizer%2Fnew",
-        ] {
-            assert_eq!(Area::of(path), Area::Organizer, "{path}");
-        }
-        for path in [
-            "/",
-            "/organizers",
-            "/e/organizer",
-            "/resume",
-            "/resume?to=%2Fe%2F1",
-            "/resume?to=%2Fresume%3Fto%3D%252Forganizer",
-        ] {
-            assert_eq!(Area::of(path), Area::Shop, "{path}");
-        }
-    }
-}

@@ -15,7 +15,7 @@ pub(super) fn has_wheelchair(seats: &[SeatView]) -> bool {
 
 /// The name of each ticket's type: one companion for each wheelchair place, on the seats for companions first. `None` if the event has
 /// no such type, or if there is no companion.
-pub(super) fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<&'a str>> {
+pub fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<&'a str>> {
     let ordinary = known.first()?;
     let companion = known
         .iter()
@@ -36,44 +36,4 @@ pub(super) fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Opti
         false => &*ordinary.name,
     };
     (!others.is_empty()).then(|| (0..tickets.len()).map(name).collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::{from_value, json};
-
-    use super::*;
-
-    #[test]
-    fn each_wheelchair_place_has_one_companion() {
-        let known = [("Full price", false), ("Companion", true)];
-        let known = known.map(|(name, companion)| TicketTypeView {
-            name: name.to_owned(),
-            companion,
-            retired: false,
-        });
-        let chosen = |features: &[&str]| {
-            let seat = |feature: &&str| {
-                let place = json!({"seat_id": "A-1-1", "section": "A", "row": 1, "number": 1, "price": 1, "block": "A", "row_label": "1", "seat_label": "1", "features": [feature]});
-                from_value::<SeatView>(place).expect("a seat")
-            };
-            let seats: Vec<SeatView> = features.iter().map(seat).collect();
-            types(&known, &seats).map(|types| types.join(", "))
-        };
-        let expected = |text: &str| Some(text.to_owned());
-        assert_eq!(
-            chosen(&["wheelchair", "companion"]),
-            expected("Full price, Companion")
-        );
-        assert_eq!(
-            chosen(&["", "companion", "wheelchair"]),
-            expected("Full price, Companion, Full price")
-        );
-        assert_eq!(
-            chosen(&["wheelchair", "", ""]),
-            expected("Full price, Companion, Full price")
-        );
-        assert_eq!(chosen(&["wheelchair"]), None);
-        assert_eq!(chosen(&["", ""]), None);
-    }
 }

@@ -3,12 +3,12 @@
 //! The chosen seats become an order. Choosing again changes that order, as long as it is not paid ([`current_order`]).
 
 mod choice;
-mod companions;
+pub(crate) mod companions;
 pub mod for_office;
 mod list;
 mod page;
 mod promo;
-mod taken;
+pub(crate) mod taken;
 mod wish;
 
 use api_types::client::calls;

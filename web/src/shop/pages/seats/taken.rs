@@ -62,7 +62,7 @@ pub fn instead(
 }
 
 /// `count` neighbours if there are some, and otherwise the first ones, which are nearest to the seats that were taken.
-fn choose<'a>(offered: &[&'a str], count: usize) -> Option<Vec<&'a str>> {
+pub fn choose<'a>(offered: &[&'a str], count: usize) -> Option<Vec<&'a str>> {
     if count == 0 || offered.len() < count {
         return None;
     }
@@ -87,19 +87,4 @@ fn choose<'a>(offered: &[&'a str], count: usize) -> Option<Vec<&'a str>> {
     let run = runs.min_by_key(distances);
     let run = run.map(|run| run.iter().map(|(_, id)| *id).collect());
     Some(run.unwrap_or_else(|| offered[..count].to_vec()))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn neighbours_are_preferred_and_then_the_nearest_seats() {
-        let offered = ["A-3-9", "A-3-5", "A-4-7", "A-4-8", "A-2-1", "A-2-2"];
-        assert_eq!(choose(&offered, 2), Some(vec!["A-4-7", "A-4-8"]));
-        assert_eq!(choose(&offered, 1), Some(vec!["A-3-9"]));
-        assert_eq!(choose(&offered, 3), Some(vec!["A-3-9", "A-3-5", "A-4-7"]));
-        assert_eq!(choose(&offered, 7), None);
-        assert_eq!(choose(&offered, 0), None);
-    }
 }

@@ -1,0 +1,139 @@
+//! Unit tests of the checks of a visitor's request: origin, cookies, language and paths.
+
+use http::{HeaderMap, header, HeaderName, HeaderValue};
+use locale::Language;
+use web::for_tests::{is_same_origin, Cookies, Area, preferred, encode, own_path};
+
+#[test]
+fn only_forms_of_the_shops_own_pages_are_accepted() {
+    let cases: [(&[(&'static str, &'static str)], bool); 9] = [
+        (&[("sec-fetch-site", "same-origin")], true),
+        (&[("sec-fetch-site", "none")], true),
+        (&[("sec-fetch-site", "same-site")], false),
+        (&[("sec-fetch-site", "cross-site")], false),
+        (
+            &[("host", "a.example"), ("origin", "http://a.example")],
+            true,
+        ),
+        (
+            &[("host", "a.example"), ("origin", "http://b.example")],
+            false,
+        ),
+        (&[("host", "a.example"), ("origin", "null")], false),
+        (
+            &[("host", "10.0.0.1"), ("origin", "https://shop.example")],
+            true,
+        ),
+        (&[("host", "a.example")], false),
+    ];
+    for (lines, expected) in cases {
+        let line = |(name, value): &(&'static str, &'static str)| {
+            (
+                HeaderName::from_static(name),
+                HeaderValue::from_static(value),
+            )
+        };
+        let headers = lines.iter().map(line).collect();
+        let actual = is_same_origin(&headers, Some("https://shop.example"));
+        assert_eq!(actual, expected, "{lines:?}");
+    }
+}
+
+#[test]
+fn a_secure_cookie_has_the_host_prefix_and_is_read_by_it() {
+    let cookies = Cookies {
+        has_prefix: true,
+        secure: true,
+    };
+    let set = cookies.write("session", "a.b-c_d", 60).expect("plain");
+    assert_eq!(
+        set.to_str().expect("text"),
+        "__Host-usher_session=a.b-c_d; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure"
+    );
+    let mut headers = HeaderMap::new();
+    let sent = "usher_session=forged; __Host-usher_session=a.b-c_d";
+    headers.insert(header::COOKIE, HeaderValue::from_static(sent));
+    assert_eq!(cookies.read(&headers, "session"), Some("a.b-c_d"));
+    assert_eq!(cookies.read(&headers, "other"), None);
+}
+
+#[test]
+fn values_that_could_add_attributes_are_refused() {
+    let cookies = Cookies {
+        has_prefix: false,
+        secure: false,
+    };
+    for value in ["a;b", "a b", "a\r\nb", "ä", "a=b", "a,b"] {
+        assert_eq!(cookies.write("x", value, 1), None, "{value:?}");
+    }
+}
+
+#[test]
+fn a_page_belongs_to_one_area_also_while_its_form_waits() {
+    for path in [
+        "/organizer",
+        "/organizer/new",
+        "/organizer?after=1",
+        "/resume?to=%2Forganizer%2Fnew",
+    ] {
+        assert_eq!(Area::of(path), Area::Organizer, "{path}");
+    }
+    for path in [
+        "/",
+        "/organizers",
+        "/e/organizer",
+        "/resume",
+        "/resume?to=%2Fe%2F1",
+        "/resume?to=%2Fresume%3Fto%3D%252Forganizer",
+    ] {
+        assert_eq!(Area::of(path), Area::Shop, "{path}");
+    }
+}
+
+#[test]
+fn the_preferred_known_language_is_used() {
+    for (accepted, expected) in [
+        ("", Language::EN),
+        ("de", Language::DE),
+        ("de-AT,de;q=0.9,en;q=0.8", Language::DE),
+        ("fr, de;q=0.5, en;q=0.7", Language::EN),
+        ("de;q=0, fr", Language::EN),
+        ("\u{e4}", Language::EN),
+    ] {
+        assert_eq!(preferred(accepted, Area::Organizer), expected, "{accepted}");
+    }
+    for (accepted, expected) in [
+        ("fr-CA, de;q=0.5", "fr"),
+        ("en-us", "en-US"),
+        ("en-GB", "en"),
+        ("es-MX,es;q=0.9", "es-MX"),
+        ("it, de; q=0.5", "de"),
+        ("frr", "en"),
+    ] {
+        assert_eq!(preferred(accepted, Area::Shop).code(), expected);
+    }
+}
+
+#[test]
+fn only_paths_of_this_site_are_followed() {
+    for own in ["/", "/e/1/seats?section=A%20B#list"] {
+        assert_eq!(own_path(own), own);
+    }
+    for foreign in [
+        "",
+        "//evil.example",
+        "/\\evil.example",
+        "https://evil.example",
+        "evil",
+        "/\t/evil.example",
+        "/a\r\nset-cookie: x",
+        "javascript:alert(1)",
+    ] {
+        assert_eq!(own_path(foreign), "/", "{foreign:?}");
+    }
+}
+
+#[test]
+fn encoded_text_stays_one_segment() {
+    assert_eq!(encode("Loge 1/2 & ü"), "Loge%201%2F2%20%26%20%C3%BC");
+}
