@@ -13,7 +13,7 @@ use super::{Form, PendingForm, Visitor, session};
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::{Frame, Refresh};
 use crate::shop::own_path::encode;
-use crate::shop::render::{html, redirect};
+use crate::shop::render::{html, private_html_with, redirect};
 use crate::shop::texts::{PageProblem, ProblemText, problem_text};
 use crate::texts::AccountTexts;
 
