@@ -4,7 +4,10 @@ use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::Language;
-use web::for_tests::{read_amount, whole, write_amount, add_up, piece_field, pieces, tenders, suggest_rate, from_field, to_field, midnight, proposed_due, FormState};
+use web::for_tests::{
+    FormState, add_up, from_field, midnight, piece_field, pieces, proposed_due, read_amount,
+    suggest_rate, tenders, to_field, whole, write_amount,
+};
 
 #[test]
 fn amounts_are_read_as_people_write_them() {
@@ -58,7 +61,11 @@ fn what_is_written_can_be_read() {
     for currency in ["EUR", "JPY", "KWD"] {
         for amount in [0, 5, 65, 100, 6_500, 6_550, 123_456, 1_000_000] {
             let text = write_amount(amount, currency);
-            assert_eq!(read_amount(&text, currency), Some(amount), "{text} {currency}");
+            assert_eq!(
+                read_amount(&text, currency),
+                Some(amount),
+                "{text} {currency}"
+            );
         }
     }
     assert_eq!(write_amount(6_500, "EUR"), "65");

@@ -1,7 +1,7 @@
 //! Unit tests of scripts and pictures.
 
 use services::halls::Picture;
-use web::for_tests::{Poster, SIZE, FILES, JS, without_comments, is_shown, draw};
+use web::for_tests::{FILES, JS, Poster, SIZE, draw, is_shown, without_comments};
 
 #[test]
 fn only_comment_lines_and_indentation_are_left_out() {

@@ -1,6 +1,6 @@
 //! Unit tests of forms of the back office: files, filters and hidden fields.
 
-use api_types::after_sale::{ReseatedOrder, TicketMove, ReseatedTicket};
+use api_types::after_sale::{ReseatedOrder, ReseatedTicket, TicketMove};
 use api_types::feed::FACT_TYPES;
 use api_types::subscriptions::DEFAULT_TYPES;
 use base64::Engine;
@@ -8,7 +8,10 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue};
 use locale::Language;
-use web::for_tests::{ApiClient, Caller, Cookies, FileForm, query_fields, remember, remembered, move_value, read_move, GERMAN, filter, meaning};
+use web::for_tests::{
+    ApiClient, Caller, Cookies, FileForm, GERMAN, filter, meaning, move_value, query_fields,
+    read_move, remember, remembered,
+};
 
 const TYPE: &str = "multipart/form-data; boundary=----WebKitFormBoundaryAbc";
 

@@ -2,7 +2,10 @@
 
 use charts::Hall;
 use locale::Language;
-use web::for_tests::{FormState, HallTexts, read_hall, row_names, held_back_ids, is_named, of_ids, read_held_back, write_held_back};
+use web::for_tests::{
+    FormState, HallTexts, held_back_ids, is_named, of_ids, read_hall, read_held_back, row_names,
+    write_held_back,
+};
 
 fn input(fields: &[(&str, &str)]) -> FormState {
     let mut input = FormState::default();
@@ -52,12 +55,21 @@ fn what_is_wrong_is_said_at_its_field() {
         ("standing_1", "0"),
     ]);
     assert!(read_hall(h, &mut form).is_none());
-    assert_eq!(form.error("from_0"), Some("Enter rows such as A to H, or 1 to 12."));
+    assert_eq!(
+        form.error("from_0"),
+        Some("Enter rows such as A to H, or 1 to 12.")
+    );
     assert_eq!(form.error("seats_0"), Some("Enter a number from 1 to 500."));
-    assert_eq!(form.error("standing_1"), Some("Enter a number from 1 to 100000."));
+    assert_eq!(
+        form.error("standing_1"),
+        Some("Enter a number from 1 to 100000.")
+    );
     let mut form = input(&[("from_0", "A"), ("seats_0", "12"), ("aisle_0", "12")]);
     assert!(read_hall(h, &mut form).is_none());
-    assert_eq!(form.error("aisle_0"), Some("Enter a seat before the last one in the row."));
+    assert_eq!(
+        form.error("aisle_0"),
+        Some("Enter a seat before the last one in the row.")
+    );
     let mut empty = FormState::default();
     assert!(read_hall(h, &mut empty).is_none());
     assert_eq!(empty.error("from_0"), Some("Enter some rows first."));

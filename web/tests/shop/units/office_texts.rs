@@ -5,7 +5,7 @@ use api_types::office::OrderHistory;
 use api_types::review::ReviewReason;
 use locale::Language;
 use serde_json::{Value, json};
-use web::for_tests::{ReviewTexts, event_refusal, cash_difference, signed, days, ReasonLine};
+use web::for_tests::{ReasonLine, ReviewTexts, cash_difference, days, event_refusal, signed};
 
 #[test]
 fn a_refusal_is_translated_by_its_cause_and_stays_english_without_a_known_one() {

@@ -1,8 +1,8 @@
 //! Unit tests of the checks of a visitor's request: origin, cookies, language and paths.
 
-use http::{HeaderMap, header, HeaderName, HeaderValue};
+use http::{HeaderMap, HeaderName, HeaderValue, header};
 use locale::Language;
-use web::for_tests::{is_same_origin, Cookies, Area, preferred, encode, own_path};
+use web::for_tests::{Area, Cookies, encode, is_same_origin, own_path, preferred};
 
 #[test]
 fn only_forms_of_the_shops_own_pages_are_accepted() {

@@ -3,7 +3,7 @@
 use api_types::events::TicketTypeView;
 use api_types::orders::SeatView;
 use serde_json::{from_value, json};
-use web::for_tests::{types, choose};
+use web::for_tests::{choose, types};
 
 #[test]
 fn each_wheelchair_place_has_one_companion() {

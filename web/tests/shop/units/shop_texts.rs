@@ -4,7 +4,7 @@ use api_types::after_sale::{AfterSaleRules, ReturnRules};
 use api_types::orders::PlaceView;
 use catalogue::text;
 use locale::Language;
-use web::for_tests::{PageTexts, sale_instead, sentences, Show, Time, names, amounts, TicketPast};
+use web::for_tests::{PageTexts, Show, TicketPast, Time, amounts, names, sale_instead, sentences};
 
 #[test]
 fn buyers_read_what_they_can_do_and_until_when() {
