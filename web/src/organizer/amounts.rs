@@ -6,10 +6,10 @@ use locale::format::{decimal, decimals};
 ///
 /// Of several separators the last one begins the decimals. A single one with three digits behind it separates thousands, except in
 /// currencies with three decimals.
-pub fn read(typed: &str, currency: &str) -> Option<u64> {
+pub fn read(input: &str, currency: &str) -> Option<u64> {
     let decimals = decimals(currency) as usize;
     let is_currency = |letter: char| letter.is_alphabetic() || "€£$¥".contains(letter);
-    let text = typed.trim().trim_matches(is_currency).trim();
+    let text = input.trim().trim_matches(is_currency).trim();
     let is_space = |letter: char| matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
     let text: String = text.chars().filter(|letter| !is_space(*letter)).collect();
     // As in 65,-
@@ -49,10 +49,10 @@ pub fn read(typed: &str, currency: &str) -> Option<u64> {
 }
 
 /// Reads a whole number, such as `1250`, `1.250` or `1,250`.
-pub fn whole(typed: &str) -> Option<u64> {
-    let has_letters = typed.chars().any(char::is_alphabetic);
+pub fn whole(input: &str) -> Option<u64> {
+    let has_letters = input.chars().any(char::is_alphabetic);
     // A currency without decimals.
-    read(typed, "JPY").filter(|_| !has_letters)
+    read(input, "JPY").filter(|_| !has_letters)
 }
 
 /// An amount as it stands in a form: whole ones without decimals.
@@ -60,68 +60,4 @@ pub fn write(amount: u64, currency: &str) -> String {
     let text = decimal(amount, currency);
     let whole = text.strip_suffix(&format!(".{}", "0".repeat(decimals(currency) as usize)));
     whole.unwrap_or(&text).to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn amounts_are_read_as_people_write_them() {
-        for (typed, cents) in [
-            ("65", 6_500),
-            ("65.00", 6_500),
-            ("65,00 €", 6_500),
-            ("€ 65.5", 6_550),
-            ("EUR 65", 6_500),
-            ("65,-", 6_500),
-            (" 0 ", 0),
-            ("0.65", 65),
-            ("1.250", 125_000),
-            ("1,250.00", 125_000),
-            ("1.250,50", 125_050),
-            ("1 250,50", 125_050),
-            ("1'250.50", 125_050),
-            ("1.250.000", 125_000_000),
-            ("1,25,000", 12_500_000),
-        ] {
-            assert_eq!(read(typed, "EUR"), Some(cents), "{typed}");
-        }
-        for typed in [
-            "",
-            "€",
-            "abc",
-            "65 or 70",
-            "-5",
-            "65.0050",
-            "6.5.0",
-            "1.25.000",
-            "65,0,0",
-            "1e3",
-            "٣",
-            "99999999999999999999999",
-        ] {
-            assert_eq!(read(typed, "EUR"), None, "{typed}");
-        }
-        assert_eq!(read("1,250", "JPY"), Some(1_250));
-        assert_eq!(read("12.5", "JPY"), None);
-        assert_eq!(read("1.250", "KWD"), Some(1_250));
-        let numbers = ["600", "1.250", "1,250", "12.5", "ten", "600 a"].map(whole);
-        assert_eq!(
-            numbers,
-            [Some(600), Some(1_250), Some(1_250), None, None, None]
-        );
-    }
-
-    #[test]
-    fn what_is_written_can_be_read() {
-        for currency in ["EUR", "JPY", "KWD"] {
-            for amount in [0, 5, 65, 100, 6_500, 6_550, 123_456, 1_000_000] {
-                let text = write(amount, currency);
-                assert_eq!(read(&text, currency), Some(amount), "{text} {currency}");
-            }
-        }
-        assert_eq!(write(6_500, "EUR"), "65");
-        assert_eq!(write(6_550, "EUR"), "65.50");
-    }
 }

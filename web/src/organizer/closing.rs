@@ -4,9 +4,6 @@ use api_types::client::calls;
 use api_types::office::{ClosingRequest, ClosingView, ClosingsQuery, OpenSum};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill, number, price};
@@ -17,13 +14,11 @@ use super::closing_page::{cash_difference, method_name, summary};
 use super::form_state::FormState;
 use super::pieces::{Piece, add_up, pieces};
 use super::takings::zone;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_file, private_html, redirect};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::render::private_file;
+use crate::shop::{
+    Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, invalid_form,
+    private_html, private_html_with, redirect,
+};
 use crate::texts::{ClosingTexts, OrganizerTexts};
 
 const LINES: usize = 50;
@@ -34,14 +29,14 @@ struct ClosingsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     c: &'static ClosingTexts,
-    /// What was taken since the last closing.
+    /// Takings since the last closing.
     sums: Vec<SumLine>,
     /// When that was; empty if there was none.
     since: String,
     currency: String,
     /// Other currencies in which the person has taken money.
     others: Vec<String>,
-    typed: FormState,
+    input: FormState,
     pieces: Vec<Piece>,
     seen: String,
     /// Cash that was taken since the last closing, without what was returned.
@@ -98,10 +93,10 @@ impl ClosingsPage {
 
     fn has_pieces(&self) -> bool {
         let mut pieces = self.pieces.iter();
-        pieces.any(|piece| self.typed.has_any(&[&piece.field]))
+        pieces.any(|piece| self.input.has_any(&[&piece.field]))
     }
 
-    async fn read(shop: &Shop, visitor: &Visitor, query: &PageQuery) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, query: &PageQuery) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let c = ClosingTexts::of(language);
         let page = ClosingsQuery {
@@ -109,21 +104,18 @@ impl ClosingsPage {
             limit: Some(LINES),
             format: None,
         };
-        let mut list = shop
-            .api
-            .send(caller, calls::closings_list().query(&page))
-            .await?;
-        let zone = zone(shop, caller).await?;
+        let mut list = caller.send(calls::closings_list().query(&page)).await?;
+        let zone = zone(caller).await?;
         let mut wanted = list.open.iter();
         let wanted = wanted.position(|till| till.currency == query.currency);
         if list.open.is_empty() {
             return Err(Failure::NotFound);
         }
         let till = list.open.swap_remove(wanted.unwrap_or(0));
-        let mut typed = FormState::default();
-        typed.set("till", till.till.as_deref().unwrap_or(c.first_till));
+        let mut input = FormState::default();
+        input.set("till", till.till.as_deref().unwrap_or(c.first_till));
         let left = till.left.map(|left| amounts::write(left, &till.currency));
-        typed.set("opening", left.unwrap_or_default());
+        input.set("opening", left.unwrap_or_default());
         let cash = till.sums.iter().filter(|sum| sum.method == "cash");
         let cash = cash
             .map(|sum| i128::from(sum.taken) - i128::from(sum.returned))
@@ -132,7 +124,7 @@ impl ClosingsPage {
         let is_full = list.closings.len() == LINES;
         let since = till.since.as_deref().and_then(text::parse_time);
         Ok(Self {
-            frame: visitor.frame(shop, c.title),
+            frame: visitor.frame(c.title),
             o: OrganizerTexts::of(language),
             c,
             sums: till
@@ -147,11 +139,11 @@ impl ClosingsPage {
             pieces: pieces(language, &till.currency),
             currency: till.currency,
             others: list.open.into_iter().map(|till| till.currency).collect(),
-            typed,
+            input,
             cash,
             compared: String::new(),
             seen: till.seen,
-            key: shop.new_key(),
+            key: visitor.shop.new_key(),
             message: "",
             older: if is_full && last > 1 { last } else { 0 },
             closings: list
@@ -189,87 +181,74 @@ impl Line {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = ClosingsPage::read(&shop, &visitor, &query).await?;
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let page = ClosingsPage::read(visitor, &query).await?;
     Ok(private_html(&page))
 }
 
-pub async fn close(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
     let currency = form.get("currency").to_owned();
-    let (mut typed, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));
+    let (mut input, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));
     // Enter compares, and adds up notes and coins first if their sum is missing.
-    let is_piece = |field: &str| field.starts_with("piece-") && !typed.text(field).is_empty();
-    let lacks_sum = typed.text("counted").is_empty() && typed.fields().any(is_piece);
+    let is_piece = |field: &str| field.starts_with("piece-") && !input.text(field).is_empty();
+    let lacks_sum = input.text("counted").is_empty() && input.fields().any(is_piece);
     if form.get("action") == "count" || (form.get("action") == "compare" && lacks_sum) {
-        return count(&shop, &visitor, typed, currency).await;
+        return count(visitor, input, currency).await;
     }
     let mut amount = |field: &str, is_needed: bool| {
-        let value = typed.text(field);
+        let value = input.text(field);
         let read = amounts::read(value, &currency);
         if read.is_none() && (is_needed || !value.is_empty()) {
-            typed.refuse(field, c.no_amount);
+            input.refuse(field, c.no_amount);
         }
         read
     };
     let [opening, counted, terminal] = [("opening", true), ("counted", true), ("terminal", false)]
         .map(|(field, is_needed)| amount(field, is_needed));
     let mut message = "";
-    let is_compared = typed.faults() == 0 && form.get("action") == "compare";
-    if typed.faults() == 0
+    let is_compared = input.faults() == 0 && form.get("action") == "compare";
+    if input.faults() == 0
         && !is_compared
         && let (Some(opening), Some(counted)) = (opening, counted)
     {
         let request = ClosingRequest {
-            till: typed.text("till").to_owned(),
+            till: input.text("till").to_owned(),
             currency: currency.clone(),
             opening,
             counted,
             terminal,
-            remark: Some(typed.text("remark").to_owned()),
+            remark: Some(input.text("remark").to_owned()),
             seen: Some(form.get("seen").to_owned()),
         };
         let call = calls::till_close(&request).key(form.get("key"));
-        match shop.api.send(visitor.person()?, call).await {
+        match visitor.person()?.send(call).await {
             Ok(closing) => {
                 let page = format!("/organizer/closings/{}", closing.number);
                 return Ok(redirect(&page));
             }
-            Err(refusal) => message = explain(&mut typed, c, refusal)?,
+            Err(refusal) => message = explain(&mut input, c, refusal)?,
         }
     }
     let query = PageQuery {
         currency,
         before: String::new(),
     };
-    let mut page = ClosingsPage::read(&shop, &visitor, &query).await?;
-    page.typed = typed;
+    let mut page = ClosingsPage::read(visitor, &query).await?;
+    page.input = input;
     page.message = message;
     if let (true, Some(opening), Some(counted)) = (is_compared, opening, counted) {
         page.compare(visitor.language, i128::from(counted) - i128::from(opening));
         return Ok(private_html(&page));
     }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }
 
 /// Fills in the sum of notes and coins, and closes nothing.
-async fn count(
-    shop: &Shop,
-    visitor: &Visitor,
-    mut typed: FormState,
-    currency: String,
-) -> Result<Response, Failure> {
-    let sum = add_up(&mut typed, ClosingTexts::of(visitor.language).no_count);
-    let status = match typed.faults() {
+async fn count(visitor: &Visitor, mut input: FormState, currency: String) -> PageResult {
+    let sum = add_up(&mut input, ClosingTexts::of(visitor.language).no_count);
+    let status = match input.faults() {
         0 => {
-            typed.set("counted", amounts::write(sum, &currency));
+            input.set("counted", amounts::write(sum, &currency));
             StatusCode::OK
         }
         _ => StatusCode::UNPROCESSABLE_ENTITY,
@@ -278,14 +257,14 @@ async fn count(
         currency,
         before: String::new(),
     };
-    let mut page = ClosingsPage::read(shop, visitor, &query).await?;
-    page.typed = typed;
-    Ok((status, private_html(&page)).into_response())
+    let mut page = ClosingsPage::read(visitor, &query).await?;
+    page.input = input;
+    Ok(private_html_with(status, &page))
 }
 
-/// What the page says about a refusal, if it is not about a field.
+/// The message for a refusal that is not about a field.
 fn explain(
-    typed: &mut FormState,
+    input: &mut FormState,
     c: &'static ClosingTexts,
     refusal: Refusal,
 ) -> Result<&'static str, Failure> {
@@ -294,25 +273,21 @@ fn explain(
         (_, Some("till")) => ("till", c.no_till),
         (_, Some("remark")) => ("remark", c.long_remark),
         (_, Some(field @ ("opening" | "counted" | "terminal"))) => {
-            typed.refuse(field, c.no_amount);
+            input.refuse(field, c.no_amount);
             return Ok("");
         }
         _ => return Err(refusal.into()),
     };
-    typed.refuse(field, why);
+    input.refuse(field, why);
     Ok("")
 }
 
 /// All closings for spreadsheets.
-pub async fn file(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<FileQuery>,
-) -> Result<Response, Failure> {
+pub async fn file(visitor: &Visitor, Params(query): Params<FileQuery>) -> PageResult {
     let call = calls::closings_list().query(&ClosingsQuery {
         format: Some(query.format),
         ..ClosingsQuery::default()
     });
-    let file = shop.api.open(visitor.person()?, call.request()).await?;
+    let file = visitor.person()?.open(call.request()).await?;
     Ok(private_file(file))
 }

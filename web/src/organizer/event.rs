@@ -6,10 +6,7 @@ use api_types::client::calls;
 use api_types::events::{About, ChangeRequest, EventView, RefundsAnswer};
 use api_types::problem::{Code, FieldCause};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Redirect, Response};
-use http::StatusCode;
+use axum::response::{IntoResponse, Redirect};
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -19,12 +16,10 @@ use super::facts::{self, require};
 use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::{archive, sale, series};
-use crate::shop::Shop;
-use crate::shop::api_client::Caller;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Caller, Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 
 #[derive(Template)]
@@ -35,25 +30,13 @@ struct EventPage {
     /// Whether the visitor may change the event and its sale.
     may_sell: bool,
     is_changeable: bool,
-    typed: FormState,
+    input: FormState,
     dates: DateChoice,
     message: &'static str,
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-pub struct PageQuery {
-    /// What was done before: `saved` or `announced`.
-    done: String,
-}
-
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = EventPage::read(&shop, &visitor, &id).await?;
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) -> PageResult {
+    let page = EventPage::read(visitor, &id).await?;
     if !page.may_sell || page.frame.is_archived {
         return Ok(redirect(&format!("/organizer/events/{id}/live")));
     }
@@ -65,69 +48,53 @@ pub async fn show(
     Ok(private_html(&EventPage { message, ..page }))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
-        "open" | "pause" | "resume" | "close" | "cancel" => {
-            sale::act(&shop, &visitor, &form, &id).await
-        }
-        action @ ("archive" | "restore") => archive::act(&shop, &visitor, action, &id).await,
+        "open" | "pause" | "resume" | "close" | "cancel" => sale::act(visitor, &form, &id).await,
+        action @ ("archive" | "restore") => archive::act(visitor, action, &id).await,
         // The browser repeats the form there.
         "rate" => Ok(Redirect::temporary(&format!("/organizer/events/{id}/live")).into_response()),
-        "copy" | "more_dates" | "publish_copies" => series::copy(&shop, &visitor, &form, &id).await,
-        "change" => change(&shop, &visitor, &form, &id).await,
+        "copy" | "more_dates" | "publish_copies" => series::copy(visitor, &form, &id).await,
+        "change" => change(visitor, &form, &id).await,
         _ => Err(Failure::BadForm),
     }
 }
 
 /// Changes what people read about the event.
-async fn change(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
+async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
-    let mut typed = FormState::of(form);
-    let before = shop.api.send(caller, calls::event_show(id)).await?;
-    let about = edited(o, &mut typed, &before, shop.now());
-    require(o, &mut typed, &["name", "venue"]);
-    if typed.faults() == 0 {
+    let mut input = FormState::of(form);
+    let before = caller.send(calls::event_show(id)).await?;
+    let about = edited(o, &mut input, &before, visitor.shop.now());
+    require(o, &mut input, &["name", "venue"]);
+    if input.faults() == 0 {
         let about = About::deserialize(Value::Object(about)).map_err(|error| {
             tracing::error!(%error, "the form of an event does not fit the API");
             Failure::Internal
         })?;
         let change = ChangeRequest {
-            name: Some(typed.text("name").to_owned()).filter(|it| it != before.name.trim()),
-            venue: Some(typed.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
+            name: Some(input.text("name").to_owned()).filter(|it| it != before.name.trim()),
+            venue: Some(input.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
             about: Some(about),
             all_dates: is_all(form.get("dates")),
             ..ChangeRequest::default()
         };
-        match shop
-            .api
-            .send(caller, calls::event_change(id, &change))
-            .await
-        {
+        match caller.send(calls::event_change(id, &change)).await {
             Err(refusal) if refusal.text("field") == Some("about.changing_codes") => {
-                typed.refuse("changing_codes", o.codes_printed);
+                input.refuse("changing_codes", o.codes_printed);
             }
             Err(refusal) if refusal.text("field").is_some_and(is_of_one_door) => {
-                typed.refuse("doors", o.door_closes_early);
+                input.refuse("doors", o.door_closes_early);
             }
             Err(refusal)
                 if refusal.is(Code::TRANSITION_ILLEGAL)
                     && refusal.text("field") == Some("about.starts_at") =>
             {
-                typed.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
+                input.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
             }
             Err(refusal) if refusal.cause() == Some(FieldCause::DateExists) => {
-                typed.refuse("starts", o.date_exists);
+                input.refuse("starts", o.date_exists);
             }
             changed => {
                 let changed = changed?;
@@ -137,38 +104,37 @@ async fn change(
                 };
                 let back = format!("/organizer/events/{id}?done={done}");
                 let change = Change::Event(Box::new(change));
-                return Ok(change.results(shop, visitor, id, &back, changed.dates));
+                return Ok(change.results(visitor, id, &back, changed.dates));
             }
         }
     }
-    let page = EventPage::read(shop, visitor, id).await?;
-    let page = private_html(&EventPage { typed, ..page });
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response())
+    let page = EventPage::read(visitor, id).await?;
+    Ok(invalid_form(&EventPage { input, ..page }))
 }
 
 fn shown_form(event: &EventView) -> FormState {
-    let (mut typed, about, none) = (FormState::default(), json!(event.about), Map::new());
+    let (mut input, about, none) = (FormState::default(), json!(event.about), Map::new());
     let about = about.as_object().unwrap_or(&none);
-    facts::show(&mut typed, &event.name, &event.venue, about);
-    typed
+    facts::show(&mut input, &event.name, &event.venue, about);
+    input
 }
 
 /// The fields of `about` that the visitor has edited. The others are left out, so that other dates keep theirs.
 fn edited(
     o: &OrganizerTexts,
-    typed: &mut FormState,
+    input: &mut FormState,
     event: &EventView,
     now: Timestamp,
 ) -> Map<String, Value> {
     let known = json!(event.about);
     let unedited = facts::read_changes(o, &mut shown_form(event), &known, now).about;
-    let given = facts::read_changes(o, typed, &known, now).about.into_iter();
+    let given = facts::read_changes(o, input, &known, now).about.into_iter();
     let mut about = Map::new();
     for (field, value) in given.filter(|it| !unedited.contains(it)) {
         let is_known = !known[field].is_null();
         let value = match value {
             None if is_known && field.ends_with("_at") => {
-                typed.refuse(field.trim_end_matches("_at"), o.not_removed);
+                input.refuse(field.trim_end_matches("_at"), o.not_removed);
                 continue;
             }
             None if is_known => json!(""),
@@ -188,8 +154,8 @@ fn is_of_one_door(field: &str) -> bool {
 
 /// # Errors
 /// The event belongs to another organizer.
-pub async fn require_own(shop: &Shop, caller: &Caller, id: &str) -> Result<RefundsAnswer, Failure> {
-    match shop.api.send(caller, calls::event_refunds(id)).await {
+pub async fn require_own(caller: &Caller, id: &str) -> Result<RefundsAnswer, Failure> {
+    match caller.send(calls::event_refunds(id)).await {
         Ok(orders) => Ok(orders),
         Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
         Err(refusal) => Err(refusal.into()),
@@ -197,20 +163,20 @@ pub async fn require_own(shop: &Shop, caller: &Caller, id: &str) -> Result<Refun
 }
 
 impl EventPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        require_own(shop, caller, id).await?;
-        let house = of_event(shop, caller, id).await?;
+        require_own(caller, id).await?;
+        let house = of_event(caller, id).await?;
         let may_sell = may(&house, "sale");
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         let o = OrganizerTexts::of(visitor.language);
         Ok(Self {
-            dates: DateChoice::of(shop, visitor, &event).await?,
-            frame: visitor.frame(shop, o.what),
+            dates: DateChoice::of(visitor, &event).await?,
+            frame: visitor.frame(o.what),
             o,
             may_sell,
-            is_changeable: is_changeable(shop, &event),
-            typed: shown_form(&event),
+            is_changeable: is_changeable(&visitor.shop, &event),
+            input: shown_form(&event),
             message: "",
         })
     }

@@ -16,28 +16,28 @@ use crate::shop::Shop;
 use crate::texts::CorrectTexts;
 
 /// Fills the field of a draft's form.
-pub fn show(shop: &Shop, draft: &Draft, typed: &mut FormState) {
+pub fn show(shop: &Shop, draft: &Draft, input: &mut FormState) {
     let chart = text::parse_id(draft.text("chart")).map(DocumentId);
     let loaded = chart.and_then(|chart| shop.state.hall(chart));
     let known = draft.event.get("held_back").and_then(Value::as_array);
     if let (Some(loaded), Some(known)) = (loaded, known) {
         let is_held_back = |block: &str, row: &str, chair: &str| names(known, block, row, chair);
-        typed.set("held_back", write(&loaded.hall, is_held_back));
+        input.set("held_back", write(&loaded.hall, is_held_back));
     }
 }
 
 /// Changes the draft as its form says. What is wrong is noted at the field.
-pub fn change(shop: &Shop, c: &CorrectTexts, typed: &mut FormState, draft: &mut Draft) {
+pub fn change(shop: &Shop, c: &CorrectTexts, input: &mut FormState, draft: &mut Draft) {
     let chart = text::parse_id(draft.text("chart")).map(DocumentId);
     let Some(loaded) = chart.and_then(|chart| shop.state.hall(chart)) else {
         return;
     };
-    match read(&loaded.hall, typed.get("held_back")) {
+    match read(&loaded.hall, input.get("held_back")) {
         Ok(seats) => {
             let seats = Some(json!(seats)).filter(|seats| *seats != json!([]));
             put(&mut draft.event, "held_back", seats);
         }
-        Err(line) => typed.refuse("held_back", fill(c.no_seats, &[&line])),
+        Err(line) => input.refuse("held_back", fill(c.no_seats, &[&line])),
     }
 }
 
@@ -216,50 +216,4 @@ fn ranges(chairs: &[String], held: impl Fn(&&String) -> bool) -> String {
         [(_, first), .., (_, last)] => Some(format!("{first}-{last}")),
     }));
     parts.join(", ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn hall() -> Hall {
-        let plan = "block,row,seat,category\n";
-        let seats = (1..=12).map(|seat| format!("Stalls,3,{seat},A\n"));
-        let odd = [1, 3, 5, 6, 4, 2].map(|seat| format!("Stalls,4,{seat},B\n"));
-        let named = ["A", "B"].map(|seat| format!("Box Left,1,{seat},A\n"));
-        let lines: String = seats.chain(odd).chain(named).collect();
-        let text = format!("{plan}{lines}");
-        let imported = charts::formats::import(charts::formats::Format::Csv, &text, "Hall");
-        imported.expect("a plan").1
-    }
-
-    #[test]
-    fn rows_are_understood_as_people_write_them_and_written_the_same_way() {
-        let hall = hall();
-        for (typed, written) in [
-            ("Stalls 3: 1-3, 7", "Stalls 3: 1-3, 7"),
-            ("stalls row 3 : 1 – 3;7", "Stalls 3: 1-3, 7"),
-            ("Stalls 4: 1-3", "Stalls 4: 1-3"),
-            ("Stalls Reihe 4", "Stalls 4"),
-            ("Box Left 1: B", "Box Left 1: B"),
-            ("Box left", "Box Left 1"),
-            ("", ""),
-        ] {
-            let seats = read(&hall, typed).expect(typed);
-            let is_held_back =
-                |block: &str, row: &str, chair: &str| names(&seats, block, row, chair);
-            assert_eq!(write(&hall, is_held_back), written, "{typed}");
-            let ids = ids(&hall, &seats).into_iter().collect();
-            assert_eq!(of_ids(&hall, &ids), written, "{typed}");
-        }
-        for wrong in [
-            "Stalls 9",
-            "Stalls 3: 40",
-            "Stalls 3: 1, x",
-            "Circle",
-            "Stalls: 1",
-        ] {
-            assert_eq!(read(&hall, wrong), Err(wrong.to_owned()));
-        }
-    }
 }

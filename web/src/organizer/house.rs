@@ -4,9 +4,6 @@ use api_types::client::calls;
 use api_types::houses::{Face, HouseChange, HouseView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::version;
 use http::StatusCode;
 use serde::Deserialize;
@@ -14,15 +11,12 @@ use services::houses::Colour;
 
 use super::form_state::FormState;
 use super::houses::{self, may};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
+};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
-/// What a browser shows while no colour was chosen.
+/// Initial value of the colour picker.
 const FIRST_COLOUR: &str = "#f4b3c2";
 
 #[derive(Template)]
@@ -31,7 +25,7 @@ struct HousePage {
     frame: Frame,
     o: &'static OrganizerTexts,
     h: &'static HouseTexts,
-    typed: FormState,
+    input: FormState,
     revision: u64,
     /// Id of the logo; empty without one.
     logo: String,
@@ -52,20 +46,20 @@ pub struct PageQuery {
 }
 
 impl HousePage {
-    fn new(shop: &Shop, visitor: &Visitor, house: &HouseView) -> Self {
+    fn new(visitor: &Visitor, house: &HouseView) -> Self {
         let h = HouseTexts::of(visitor.language);
-        let is_ready = shop.state.backend.version() >= version::HOUSES;
+        let is_ready = visitor.shop.state.backend.version() >= version::HOUSES;
         Self {
-            frame: visitor.frame(shop, h.house),
+            frame: visitor.frame(h.house),
             o: OrganizerTexts::of(visitor.language),
             h,
-            typed: typed(&house.face),
+            input: input(&house.face),
             revision: house.revision,
             logo: house.face.logo.clone().unwrap_or_default(),
             is_ready,
             may_change: is_ready && may(house, "house"),
             is_conflict: false,
-            has_bank_details: super::reservations::are_ready(shop),
+            has_bank_details: super::reservations::are_ready(&visitor.shop),
             message: "",
         }
     }
@@ -85,8 +79,8 @@ impl HousePage {
 }
 
 /// The form, filled with the stored profile.
-fn typed(face: &Face) -> FormState {
-    let mut typed = FormState::default();
+fn input(face: &Face) -> FormState {
+    let mut input = FormState::default();
     for (field, text) in [
         ("name", &face.name),
         ("imprint", &face.imprint),
@@ -97,37 +91,29 @@ fn typed(face: &Face) -> FormState {
         ("reply_to", &face.reply_to),
         ("bank_details", &face.bank_details),
     ] {
-        typed.set(field, text.as_deref().unwrap_or_default());
+        input.set(field, text.as_deref().unwrap_or_default());
     }
     let colour = face.colour.as_deref();
-    typed.set("own_colour", if colour.is_some() { "1" } else { "" });
-    typed.set("colour", colour.unwrap_or(FIRST_COLOUR));
-    typed
+    input.set("own_colour", if colour.is_some() { "1" } else { "" });
+    input.set("colour", colour.unwrap_or(FIRST_COLOUR));
+    input
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let house = houses::own(&shop, visitor.person()?).await?;
-    let page = HousePage::new(&shop, &visitor, &house);
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let house = houses::own(visitor.person()?).await?;
+    let page = HousePage::new(visitor, &house);
     let message = if query.saved { page.h.saved } else { "" };
     Ok(private_html(&HousePage { message, ..page }))
 }
 
-pub async fn save(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
-    let mut typed = FormState::of(&form);
-    let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
-    let text = |field: &str| Some(typed.text(field).to_owned());
-    let colour = match typed.get("own_colour") {
+    let mut input = FormState::of(&form);
+    let revision: u64 = form.parse("revision")?;
+    let text = |field: &str| Some(input.text(field).to_owned());
+    let colour = match input.get("own_colour") {
         "" => "",
-        _ => typed.text("colour"),
+        _ => input.text("colour"),
     };
     let face = Face {
         name: text("name"),
@@ -146,22 +132,22 @@ pub async fn save(
         face,
         tax: None,
     });
-    let refusal = match shop.api.send(caller, call).await {
+    let refusal = match caller.send(call).await {
         Ok(_) if form.get("next") == "logo" => return Ok(redirect("/organizer/house/logo")),
         Ok(_) => return Ok(redirect("/organizer/house?saved=true")),
         Err(refusal) => refusal,
     };
-    let house = houses::own(&shop, caller).await?;
-    let page = HousePage::new(&shop, &visitor, &house);
+    let house = houses::own(caller).await?;
+    let page = HousePage::new(visitor, &house);
     let is_conflict = refusal.is(Code::HOUSE_CHANGED);
     if !is_conflict {
-        explain(page.h, &mut typed, refusal)?;
+        explain(page.h, &mut input, refusal)?;
     }
-    if Colour::parse(typed.get("colour")).is_none() {
-        typed.set("colour", FIRST_COLOUR);
+    if Colour::parse(input.get("colour")).is_none() {
+        input.set("colour", FIRST_COLOUR);
     }
     let page = HousePage {
-        typed,
+        input,
         // Saving again replaces what the conflict is about.
         revision: if is_conflict {
             house.revision
@@ -175,17 +161,17 @@ pub async fn save(
         true => StatusCode::CONFLICT,
         false => StatusCode::UNPROCESSABLE_ENTITY,
     };
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }
 
 /// Notes at a field why the API has refused it.
-fn explain(h: &HouseTexts, typed: &mut FormState, refusal: Refusal) -> Result<(), Refusal> {
+fn explain(h: &HouseTexts, input: &mut FormState, refusal: Refusal) -> Result<(), Refusal> {
     if refusal.status == 413 {
-        typed.refuse("terms", h.all_too_long);
+        input.refuse("terms", h.all_too_long);
         return Ok(());
     }
     if refusal.is(Code::HOUSES_MAX) {
-        typed.refuse("name", h.houses_max);
+        input.refuse("name", h.houses_max);
         return Ok(());
     }
     let field = refusal.text("field").unwrap_or_default().to_owned();
@@ -197,6 +183,6 @@ fn explain(h: &HouseTexts, typed: &mut FormState, refusal: Refusal) -> Result<()
         "imprint" | "privacy" | "terms" | "contact" => h.no_statement,
         _ => return Err(refusal),
     };
-    typed.refuse(&field, why);
+    input.refuse(&field, why);
     Ok(())
 }

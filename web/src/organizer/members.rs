@@ -4,23 +4,17 @@ use api_types::client::calls;
 use api_types::houses::{HouseView, InvitationRequest, MemberChange, MemberList, MemberView};
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
 use super::form_state::FormState;
 use super::houses::{self, chosen};
 use super::member_events::{self, EventChoice};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::Params;
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 const PATH: &str = "/organizer/house/people";
@@ -35,10 +29,10 @@ struct MembersPage {
     roles: [Role; 5],
     choice: EventChoice,
     has_name: bool,
-    typed: FormState,
+    input: FormState,
     done: String,
-    /// What could not be done.
-    wrong: &'static str,
+    /// Why the action failed.
+    error: &'static str,
 }
 
 /// A role with its name and what it is for.
@@ -68,25 +62,25 @@ pub struct PageQuery {
 }
 
 impl MembersPage {
-    async fn read(shop: &Shop, visitor: &Visitor) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        let house: HouseView = houses::own(shop, caller).await?;
-        let MemberList { members } = shop.api.send(caller, calls::members_list()).await?;
-        let choice = EventChoice::read(shop, visitor, &house).await?;
+        let house: HouseView = houses::own(caller).await?;
+        let MemberList { members } = caller.send(calls::members_list()).await?;
+        let choice = EventChoice::read(visitor, &house).await?;
         let h = HouseTexts::of(visitor.language);
-        let mut typed = FormState::default();
-        typed.set("role", "sale");
+        let mut input = FormState::default();
+        input.set("role", "sale");
         Ok(Self {
-            frame: visitor.frame(shop, h.people),
+            frame: visitor.frame(h.people),
             o: OrganizerTexts::of(visitor.language),
             h,
             members,
             roles: roles(h),
             choice,
             has_name: house.face.name.is_some(),
-            typed,
+            input,
             done: String::new(),
-            wrong: "",
+            error: "",
         })
     }
 
@@ -105,19 +99,15 @@ impl MembersPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let page = MembersPage::read(&shop, &visitor).await?;
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let page = MembersPage::read(visitor).await?;
     let h = page.h;
     let done = match query {
         PageQuery { changed: true, .. } => h.changed.to_owned(),
         PageQuery { removed: true, .. } => h.removed.to_owned(),
-        // Only what has happened: anybody can write an address.
+        // Only for an existing member, because the query can be forged.
         PageQuery { invited, .. } if page.has(&invited) => {
-            let text = match shop.state.config.shop.sends_mail {
+            let text = match visitor.shop.state.config.shop.sends_mail {
                 true => h.invited,
                 false => h.invited_silently,
             };
@@ -128,11 +118,7 @@ pub async fn show(
     Ok(private_html(&MembersPage { done, ..page }))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
     let caller = visitor.person()?;
     let (member, role) = (form.get("member"), form.get("role").to_owned());
     let changed = match form.get("action") {
@@ -143,74 +129,62 @@ pub async fn act(
                 events: member_events::selected(&form),
                 language: visitor.language,
             };
-            let invited = shop
-                .api
-                .send(caller, calls::member_invite(&invitation))
-                .await;
+            let invited = caller.send(calls::member_invite(&invitation)).await;
             invited.map(|member| {
                 let email = member.email.unwrap_or_default();
                 format!("invited={}", encode(&email))
             })
         }
         "change" => {
-            let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+            let revision: u64 = form.parse("revision")?;
             let change = MemberChange {
                 role,
                 events: None,
                 all_events: false,
                 revision: Some(revision),
             };
-            let changed = shop
-                .api
-                .send(caller, calls::member_change(member, &change))
-                .await;
+            let changed = caller.send(calls::member_change(member, &change)).await;
             changed.map(|_| "changed=true".to_owned())
         }
         "remove" => {
-            let removed = shop.api.send(caller, calls::member_remove(member)).await;
+            let removed = caller.send(calls::member_remove(member)).await;
             removed.map(|()| "removed=true".to_owned())
         }
-        // Somebody who has left sees their other events.
-        "leave" => match shop.api.send(caller, calls::member_remove(member)).await {
-            Ok(()) => return Ok(chosen(&shop, "")),
+        // A member who has left sees their other events.
+        "leave" => match caller.send(calls::member_remove(member)).await {
+            Ok(()) => return Ok(chosen(&visitor.shop, "")),
             Err(refusal) => Err(refusal),
         },
         _ => return Err(Failure::BadForm),
     };
     match changed {
         Ok(done) => Ok(redirect(&format!("{PATH}?{done}"))),
-        Err(refusal) => refused(&shop, &visitor, &form, refusal).await,
+        Err(refusal) => refused(visitor, &form, refusal).await,
     }
 }
 
 /// Shows what was typed, and why it was refused.
-async fn refused(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    refusal: Refusal,
-) -> Result<Response, Failure> {
-    let mut page = MembersPage::read(shop, visitor).await?;
+async fn refused(visitor: &Visitor, form: &Form, refusal: Refusal) -> PageResult {
+    let mut page = MembersPage::read(visitor).await?;
     let h = page.h;
     if form.get("action") == "invite" {
-        page.typed = FormState::of(form);
+        page.input = FormState::of(form);
         page.choice.selected = member_events::selected(form);
     }
     match refusal.code() {
         Some(Code::FIELD_INVALID) if refusal.text("field") == Some("email") => {
-            page.typed.refuse("email", h.no_email);
+            page.input.refuse("email", h.no_email);
         }
-        Some(Code::MEMBER_KNOWN) => page.typed.refuse("email", h.known),
-        Some(Code::MEMBERS_MAX) => page.typed.refuse("email", h.full),
-        Some(Code::TOO_MANY_INVITATIONS) => page.typed.refuse("email", h.invited_too_often),
-        Some(Code::HOUSE_NAMELESS) => page.wrong = h.nameless,
-        Some(Code::LAST_MEMBER) => page.wrong = h.last,
-        Some(Code::MEMBER_CHANGED | Code::MEMBER_UNKNOWN) => page.wrong = h.meanwhile,
+        Some(Code::MEMBER_KNOWN) => page.input.refuse("email", h.known),
+        Some(Code::MEMBERS_MAX) => page.input.refuse("email", h.full),
+        Some(Code::TOO_MANY_INVITATIONS) => page.input.refuse("email", h.invited_too_often),
+        Some(Code::HOUSE_NAMELESS) => page.error = h.nameless,
+        Some(Code::LAST_MEMBER) => page.error = h.last,
+        Some(Code::MEMBER_CHANGED | Code::MEMBER_UNKNOWN) => page.error = h.meanwhile,
         _ => {
             let why = member_events::fault(h, &refusal, form.get("role"));
-            page.typed.refuse("scope", why.ok_or(refusal)?);
+            page.input.refuse("scope", why.ok_or(refusal)?);
         }
     }
-    let status = StatusCode::UNPROCESSABLE_ENTITY;
-    Ok((status, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }

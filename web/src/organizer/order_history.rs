@@ -7,7 +7,7 @@ use catalogue::text;
 use locale::Message;
 use locale::format::{LocalTime, fill, price};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 use crate::texts::{HistoryTexts, OfficeTexts};
 
 pub struct Day {
@@ -20,7 +20,7 @@ pub struct HistoryLine {
     pub words: String,
     /// The person of the house who did it; empty for others.
     pub by: String,
-    /// What a clerk has written.
+    /// Text of a clerk's note.
     pub note: String,
     pub note_id: String,
     /// Id of the other order of an exchange; otherwise empty.
@@ -159,43 +159,4 @@ fn describe(entry: &HistoryEntry, t: &HistoryTexts, language: Language) -> Optio
         "ended" => t.ended.to_owned(),
         _ => return None,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_latest_day_comes_first_by_the_clock_at_the_place() {
-        let history = serde_json::json!({
-            "by_office": true,
-            "passed_on": [],
-            "mail_to": {"email": null, "instead_of": null},
-            "history": [
-                {"at": "2027-03-04T22:30:00.000Z", "type": "reserved", "method": "office", "by": "Olga"},
-                {"at": "2027-03-04T23:10:00.000Z", "type": "paid", "method": "cash",
-                    "price": {"amount": 5000, "currency": "EUR"}},
-                {"at": "2027-03-04T23:20:00.000Z", "type": "of_a_later_release"},
-                {"at": "2027-03-04T23:30:00.000Z", "type": "note", "text": "wheelchair"},
-            ],
-        });
-        let history: OrderHistory = serde_json::from_value(history).expect("a history");
-        let days = days(history.history, Language::EN, "Europe/Berlin");
-        let lines = days.iter().flat_map(|day| {
-            let lines = day.lines.iter();
-            lines.map(|line| (day.name.as_str(), line.clock.as_str(), line.words.as_str()))
-        });
-        let expected = [
-            ("Friday 5 March 2027", "00:30", "Note"),
-            ("Friday 5 March 2027", "00:10", "€50 paid in cash."),
-            (
-                "Thursday 4 March 2027",
-                "23:30",
-                "Reserved at the box office.",
-            ),
-        ];
-        assert_eq!(lines.collect::<Vec<_>>(), expected);
-        assert_eq!(days[0].lines[0].note, "wheelchair");
-        assert_eq!(days[1].lines[0].by, "Olga");
-    }
 }

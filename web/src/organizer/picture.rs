@@ -5,20 +5,13 @@ use api::bodies::BodyRule;
 use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
+use axum::extract::Request;
 
 use super::all_dates::DateChoice;
 use super::draft::text_in;
 use super::file::FileForm;
 use super::owner::{Detail, Owner};
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Failure, Frame, PageResult, Visitor, invalid_form, private_html};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -28,21 +21,21 @@ struct PicturePage {
     dates: DateChoice,
     o: &'static OrganizerTexts,
     title: &'static str,
-    /// What the picture should be like.
+    /// Requirements for the picture.
     lead: &'static str,
     name: String,
     /// Id of the present picture; empty without one.
     picture: String,
     /// The draft or the event.
     back: String,
-    /// What the link back says.
+    /// Label of the link back.
     done: &'static str,
     /// Why the file was not accepted.
-    wrong: &'static str,
+    error: &'static str,
 }
 
 impl PicturePage {
-    async fn new(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, owner: &Owner) -> Result<Self, Failure> {
         let o = OrganizerTexts::of(visitor.language);
         let picture = match owner {
             Owner::Draft(draft) => draft.about().map(|about| text_in(about, "picture")),
@@ -57,8 +50,8 @@ impl PicturePage {
             Owner::Draft(_) | Owner::Event(_) => (o.picture, o.picture_more, o.picture_done),
         };
         Ok(Self {
-            dates: owner.date_choice(shop, visitor).await?,
-            frame: visitor.frame(shop, title),
+            dates: owner.date_choice(visitor).await?,
+            frame: visitor.frame(title),
             o,
             title,
             lead,
@@ -66,87 +59,22 @@ impl PicturePage {
             picture: picture.unwrap_or_default().to_owned(),
             back: owner.path(),
             done,
-            wrong: "",
+            error: "",
         })
     }
 }
 
-pub async fn of_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    Ok(private_html(
-        &PicturePage::new(&shop, &visitor, &owner).await?,
-    ))
-}
-
-pub async fn of_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    Ok(private_html(
-        &PicturePage::new(&shop, &visitor, &owner).await?,
-    ))
-}
-
-pub async fn of_house(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
-    let owner = Owner::house(&shop, visitor.person()?).await?;
-    Ok(private_html(
-        &PicturePage::new(&shop, &visitor, &owner).await?,
-    ))
-}
-
-pub async fn change_house(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    request: Request,
-) -> Result<Response, Failure> {
-    let owner = Owner::house(&shop, visitor.person()?).await?;
-    change(&shop, &visitor, owner, request).await
-}
-
-pub async fn change_draft(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
-    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, owner, request).await
-}
-
-pub async fn change_event(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
-    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
-    change(&shop, &visitor, owner, request).await
+pub async fn show(visitor: &Visitor, owner: Owner) -> PageResult {
+    Ok(private_html(&PicturePage::new(visitor, &owner).await?))
 }
 
 /// Stores the file of the form, or removes the picture.
-async fn change(
-    shop: &Shop,
-    visitor: &Visitor,
-    owner: Owner,
-    request: Request,
-) -> Result<Response, Failure> {
+pub async fn change(visitor: &Visitor, owner: Owner, request: Request) -> PageResult {
     let caller = visitor.person()?;
-    let page = PicturePage::new(shop, visitor, &owner).await?;
+    let page = PicturePage::new(visitor, &owner).await?;
     let o = page.o;
-    let refused = |wrong| {
-        let page = PicturePage { wrong, ..page };
-        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
-    };
-    let Some(form) = FileForm::receive(shop, visitor, request, BodyRule::PICTURE, "").await? else {
+    let refused = |error| Ok(invalid_form(&PicturePage { error, ..page }));
+    let Some(form) = FileForm::receive(visitor, request, BodyRule::PICTURE, "").await? else {
         return refused(o.too_large);
     };
     let dates = form.get("dates").to_owned();
@@ -156,7 +84,7 @@ async fn change(
         let Some((_, file)) = form.file else {
             return refused(o.no_file);
         };
-        match shop.api.send(caller, calls::picture_create(file)).await {
+        match caller.send(calls::picture_create(file)).await {
             Ok(stored) => stored.picture_id,
             Err(refusal) if refusal.is(Code::PICTURE_INVALID) => return refused(o.no_picture),
             Err(refusal) if refusal.status == 413 => return refused(o.too_large),
@@ -167,6 +95,6 @@ async fn change(
     // Shows the picture as it is stored.
     let back = visitor.path.split('?').next().unwrap_or("/");
     Ok(owner
-        .save(shop, visitor, Detail::Picture(picture), &dates, back)
+        .save(visitor, Detail::Picture(picture), &dates, back)
         .await?)
 }

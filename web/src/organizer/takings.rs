@@ -4,20 +4,12 @@ use api_types::client::calls;
 use api_types::events::ListQuery;
 use api_types::office::{Taken, TakingsQuery};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::Response;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{fill, number, price};
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Caller, Frame, Language, PageResult, Refusal, Visitor, private_html};
 use crate::texts::{CounterTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -36,24 +28,18 @@ struct Line {
     more: Vec<String>,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor) -> PageResult {
     let caller = visitor.person()?;
-    let since = midnight(shop.now(), &zone(&shop, caller).await?);
+    let since = midnight(visitor.shop.now(), &zone(caller).await?);
     let query = TakingsQuery {
         since: Some(text::time(since)),
         until: None,
     };
-    let takings = shop
-        .api
-        .send(caller, calls::takings().query(&query))
-        .await?;
+    let takings = caller.send(calls::takings().query(&query)).await?;
     let k = CounterTexts::of(visitor.language);
     let line = |taken| Line::new(visitor.language, k, taken);
     Ok(private_html(&TakingsPage {
-        frame: visitor.frame(&shop, k.takings),
+        frame: visitor.frame(k.takings),
         o: OrganizerTexts::of(visitor.language),
         k,
         lines: takings.takings.into_iter().map(line).collect(),
@@ -61,23 +47,20 @@ pub async fn show(
 }
 
 /// The time zone of one of the caller's events; empty without any.
-pub async fn zone(shop: &Shop, caller: &Caller) -> Result<String, Refusal> {
+pub async fn zone(caller: &Caller) -> Result<String, Refusal> {
     let query = ListQuery {
         limit: Some(1),
         order: Some("start".to_owned()),
         ..ListQuery::default()
     };
-    let events = shop
-        .api
-        .send(caller, calls::own_events().query(&query))
-        .await?;
+    let events = caller.send(calls::own_events().query(&query)).await?;
     let mut events = events.events.into_iter();
     let zone = events.next().and_then(|event| event.time_zone);
     Ok(zone.unwrap_or_default())
 }
 
 /// When the day began by the clock of a place.
-fn midnight(now: Timestamp, zone: &str) -> Timestamp {
+pub fn midnight(now: Timestamp, zone: &str) -> Timestamp {
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     let ms = i64::try_from(now.0).unwrap_or(i64::MAX);
     let now = jiff::Timestamp::from_millisecond(ms).unwrap_or(jiff::Timestamp::MAX);
@@ -106,18 +89,5 @@ impl Line {
             more,
             clerk: taken.clerk.unwrap_or_else(|| k.program.to_owned()),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_day_begins_at_midnight_of_the_place() {
-        let now = text::parse_time("2027-03-05T23:30:00Z").expect("a time");
-        let begins = |zone| text::time(midnight(now, zone));
-        assert_eq!(begins("Europe/Berlin"), "2027-03-05T23:00:00.000Z");
-        assert_eq!(begins(""), "2027-03-05T00:00:00.000Z");
     }
 }

@@ -4,10 +4,6 @@ use std::collections::BTreeSet;
 
 use api_types::events::{Amount, ChangeRequest, EventView, SectionView, TicketTypeChange};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::StatusCode;
 use ledger::limits::TICKET_TYPES_MAX;
 use locale::format::{fill, ticket_price};
 
@@ -15,12 +11,8 @@ use super::all_dates::{Change, DateChoice, is_all, is_changeable};
 use super::form_state::FormState;
 use super::production::event_to_change;
 use super::{amounts, facts};
-use crate::shop::Shop;
 use crate::shop::categories::zones;
-use crate::shop::frame::Frame;
-use crate::shop::pages::Id;
-use crate::shop::render::private_html;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{Failure, Form, Frame, Id, PageResult, Visitor, invalid_form, private_html};
 use crate::texts::{OrganizerTexts, TicketTypeTexts};
 
 /// The API's limit.
@@ -38,7 +30,7 @@ struct TicketTypesPage {
     dates: DateChoice,
     is_changeable: bool,
     has_room: bool,
-    typed: FormState,
+    input: FormState,
 }
 
 struct TypeLine {
@@ -99,31 +91,20 @@ pub fn present(event: &EventView) -> Vec<TicketTypeChange> {
     (0..event.ticket_types.len().max(1)).map(change).collect()
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    Ok(private_html(
-        &TicketTypesPage::read(&shop, &visitor, &id).await?,
-    ))
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    Ok(private_html(&TicketTypesPage::read(visitor, &id).await?))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut page = TicketTypesPage::read(&shop, &visitor, &id).await?;
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let mut page = TicketTypesPage::read(visitor, &id).await?;
 
     let ticket_types = match (form.get("retire"), form.get("resume")) {
         ("", "") => page.read_new_type(&form),
         ("", number) => vec![set_retired(&page.event, number, false)?],
         (number, _) => vec![set_retired(&page.event, number, true)?],
     };
-    if page.typed.faults() > 0 {
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+    if page.input.faults() > 0 {
+        return Ok(invalid_form(&page));
     }
     let change = Change::Event(Box::new(ChangeRequest {
         ticket_types,
@@ -131,7 +112,7 @@ pub async fn act(
         ..ChangeRequest::default()
     }));
     let back = format!("/organizer/events/{id}/ticket-types");
-    Ok(change.apply(&shop, &visitor, &id, &back).await?)
+    Ok(change.apply(visitor, &id, &back).await?)
 }
 
 fn set_retired(
@@ -147,8 +128,8 @@ fn set_retired(
 }
 
 impl TicketTypesPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
-        let (event, _) = event_to_change(shop, visitor, id).await?;
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let (event, _) = event_to_change(visitor, id).await?;
         let language = visitor.language;
         let (o, y) = (OrganizerTexts::of(language), TicketTypeTexts::of(language));
         let priced = |(name, price): (String, Amount)| {
@@ -176,30 +157,30 @@ impl TicketTypesPage {
             }
         };
         let prices = categories(&event).into_iter().map(field).collect();
-        let mut typed = FormState::default();
-        typed.set("ordinary", o.full_price);
+        let mut input = FormState::default();
+        input.set("ordinary", o.full_price);
         Ok(Self {
-            dates: DateChoice::of(shop, visitor, &event).await?,
-            frame: visitor.frame(shop, o.ticket_types),
+            dates: DateChoice::of(visitor, &event).await?,
+            frame: visitor.frame(o.ticket_types),
             o,
             y,
             lines,
             prices,
-            is_changeable: is_changeable(shop, &event),
+            is_changeable: is_changeable(&visitor.shop, &event),
             has_room: event.ticket_types.len() < TICKET_TYPES_MAX,
-            typed,
+            input,
             event,
         })
     }
 
-    /// The changes that add the form's type. What is wrong is noted at its field.
+    /// The changes that add the form's type. Errors are noted at their fields.
     fn read_new_type(&mut self, form: &Form) -> Vec<TicketTypeChange> {
-        self.typed = FormState::of(form);
-        let (o, event, typed) = (self.o, &self.event, &mut self.typed);
+        self.input = FormState::of(form);
+        let (o, event, input) = (self.o, &self.event, &mut self.input);
         let mut name = |field: &str| {
-            facts::require(o, typed, &[field]);
-            facts::text_of(o, typed, field, NAME_CHARS_MAX);
-            typed.text(field).to_owned()
+            facts::require(o, input, &[field]);
+            facts::text_of(o, input, field, NAME_CHARS_MAX);
+            input.text(field).to_owned()
         };
         let first = event.ticket_types.first();
         let ordinary = TicketTypeChange {
@@ -216,11 +197,11 @@ impl TicketTypesPage {
             category, field, ..
         } in &self.prices
         {
-            match amounts::read(typed.text(field), &event.currency) {
+            match amounts::read(input.text(field), &event.currency) {
                 Some(amount) => {
                     new.prices.insert(category.clone(), Amount(amount));
                 }
-                None => typed.refuse(field, o.no_amount),
+                None => input.refuse(field, o.no_amount),
             }
         }
         // A second click finds the same type.
@@ -231,9 +212,9 @@ impl TicketTypesPage {
         };
         let known = present(event).into_iter().find(|it| it.name == new.name);
         if new.name == ordinary.name || known.as_ref().is_some_and(differs) {
-            typed.refuse("name", self.y.taken);
+            input.refuse("name", self.y.taken);
         } else if known.is_none() && !self.has_room {
-            typed.refuse("name", self.y.full);
+            input.refuse("name", self.y.full);
         }
         vec![ordinary, new]
     }

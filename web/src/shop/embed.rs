@@ -1,8 +1,8 @@
 //! Events on other websites: a link to the shop that says "sold out" or "from 18:00", and an organizer's events as a list.
 //!
 //! The other site contains a link, which works alone, and `/embed.js` (`web/assets/shop/embed.js`), which asks here what is behind
-//! the link. That script's address and the attribute `data-usher` never change, because they are in pages that nobody maintains.
-//! These answers are the same for everybody, set no cookies and may be read by every site.
+//! the link. That script's address and the attribute `data-usher` never change, because they are in pages that are no longer maintained.
+//! These answers are the same for all visitors, set no cookies and may be read by every site.
 
 use api_types::client::calls;
 use api_types::events::{EventSummary, ListQuery, SaleState};
@@ -51,7 +51,7 @@ struct Line {
     other_dates: Vec<Line>,
 }
 
-/// What the script has to know of an event.
+/// The data of an event that the script shows.
 struct Facts<'a> {
     id: &'a str,
     name: String,
@@ -89,9 +89,8 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 /// One event.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
     let language = language::read(shop.cookies(), request.headers(), Area::Shop);
-    let answer = shop
-        .api
-        .send(&Caller::of(&request), calls::event_show(&id))
+    let answer = Caller::new(&shop.api, &request)
+        .send(calls::event_show(&id))
         .await;
     let events = answer.map(|event| {
         vec![line(
@@ -129,7 +128,7 @@ pub async fn events(
         organizer: organizer.map(|(_, value)| value.into_owned()),
         ..ListQuery::default()
     };
-    let answer = read_page(&shop, &Caller::of(&request), filter, PRODUCTIONS_MAX).await;
+    let answer = read_page(&Caller::new(&shop.api, &request), filter, PRODUCTIONS_MAX).await;
     let events = answer.map(|list| {
         let productions = by_production(list.events, |event| event).into_iter();
         productions

@@ -2,7 +2,7 @@
 
 use locale::format::{decimals, price};
 
-use crate::shop::texts::Language;
+use crate::shop::Language;
 
 /// Buttons for cash, including the one for the exact amount.
 const TENDERS_MAX: usize = 4;
@@ -45,18 +45,4 @@ pub fn pieces(language: Language, mut change: u64, currency: &str) -> String {
         change %= piece;
     }
     parts.join(" + ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn tenders_are_the_total_and_round_amounts_above_it() {
-        assert_eq!(tenders(13_600, "EUR"), [13_600, 14_000, 15_000, 20_000]);
-        assert_eq!(tenders(1_250, "EUR"), [1_250, 1_500, 2_000, 5_000]);
-        assert_eq!(tenders(10_000, "EUR"), [10_000]);
-        assert_eq!(tenders(6_800, "JPY"), [6_800, 7_000, 8_000, 10_000]);
-        assert_eq!(tenders(0, "EUR"), [0]);
-    }
 }

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use api_types::orders::OrderView;
 use askama::Template;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use locale::format::{fill, price};
 
@@ -15,9 +15,7 @@ use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::form_state::FormState;
 use crate::shop::categories::{Category, categories};
 use crate::shop::format::{number, ticket_price};
-use crate::shop::frame::Frame;
-use crate::shop::render::private_html;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Frame, Visitor, private_html_with};
 use crate::texts::{CodeTexts, CounterTexts, OrganizerTexts};
 
 /// Numbers of tickets that have a key. Larger ones are in a menu.
@@ -33,7 +31,7 @@ struct CounterPage {
     id: String,
     path: String,
     key: String,
-    typed: FormState,
+    input: FormState,
     counts: Vec<String>,
     more_counts: Vec<String>,
     zones: Vec<Zone>,
@@ -79,15 +77,15 @@ impl Counter<'_> {
         order: Option<&OrderView>,
         outcome: Option<Outcome>,
     ) -> Response {
-        self.typed.set("count", self.count().to_string());
-        let status = self.typed.status();
+        self.input.set("count", self.count().to_string());
+        let status = self.input.status();
         let (language, event) = (self.language, &self.event);
         let types = event.ticket_types.iter().enumerate().skip(1);
         let types = types.filter(|(_, kind)| !kind.retired);
         let types = types.map(|(at, kind)| (type_field(at), kind.name.clone()));
         let answers = order.map(|order| self.answer_fields(order));
         let mut questions = event.about.questions.iter().flatten();
-        let frame = visitor.frame(self.shop, self.k.title);
+        let frame = visitor.frame(self.k.title);
         let page = CounterPage {
             frame: frame.with_script("counter.js"),
             o: OrganizerTexts::of(language),
@@ -108,9 +106,9 @@ impl Counter<'_> {
             summary: order.map(|order| Summary::new(language, event, order)),
             outcome,
             rows: self.chosen.map(|chosen| chosen.rows),
-            typed: self.typed,
+            input: self.input,
         };
-        (status, private_html(&page)).into_response()
+        private_html_with(status, &page)
     }
 
     fn zone(&self, category: &Category<'_>) -> Zone {

@@ -4,7 +4,6 @@ use api_types::client::calls;
 use api_types::office::OfficePayRequest;
 use api_types::orders::{AnswersRequest, ExpectedPrice, OrderState, OrderView, RefundRequest};
 use api_types::tickets::PrintRequest;
-use axum::response::Response;
 use catalogue::text;
 use locale::format::{fill, price};
 
@@ -13,8 +12,7 @@ use super::proposal::is_held;
 use crate::organizer::amounts;
 use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::times::end_of_day;
-use crate::shop::render::redirect;
-use crate::shop::visitor::Failure;
+use crate::shop::{Failure, PageResult, redirect};
 use crate::texts::PageTexts;
 
 const METHODS: [&str; 4] = ["cash", "card", "transfer", "free"];
@@ -41,11 +39,11 @@ impl Counter<'_> {
     /// A step with an invalid field becomes [`Step::Propose`], and the field is refused.
     pub(super) fn read_step(&mut self) -> Step {
         let pay = |method, given| Step::Pay { method, given };
-        if let Ok(given) = self.typed.get("tender").parse() {
+        if let Ok(given) = self.input.get("tender").parse() {
             return pay("cash", Some(given));
         }
-        let (day, given) = (self.typed.text("until"), self.typed.text("given"));
-        let step = match self.typed.get("pay") {
+        let (day, given) = (self.input.text("until"), self.input.text("given"));
+        let step = match self.input.get("pay") {
             "enter" if day.is_empty() => Ok(Step::Propose),
             "enter" | "later" => self.reserve_until(day).ok_or(("until", self.k.no_day)),
             "cash" if !given.is_empty() => match amounts::read(given, &self.event.currency) {
@@ -55,7 +53,7 @@ impl Counter<'_> {
             name => Ok(method_named(name).map_or(Step::Propose, |method| pay(method, None))),
         };
         step.unwrap_or_else(|(field, why)| {
-            self.typed.refuse(field, why);
+            self.input.refuse(field, why);
             Step::Propose
         })
     }
@@ -83,14 +81,14 @@ impl Counter<'_> {
         step: &Step,
     ) -> Result<Option<String>, Failure> {
         let fields = self.answer_fields(order);
-        let answers = fields.read(&mut self.typed);
+        let answers = fields.read(&mut self.input);
         if let Step::Pay { given, .. } = step
             && is_held(order)
         {
-            fields.require(&mut self.typed);
+            fields.require(&mut self.input);
             self.check_amounts(order, *given);
         }
-        if *step == Step::Propose || self.typed.faults() > 0 {
+        if *step == Step::Propose || self.input.faults() > 0 {
             return Ok(None);
         }
         self.save_answers(order, answers).await?;
@@ -105,11 +103,11 @@ impl Counter<'_> {
 
     fn check_amounts(&mut self, order: &OrderView, given: Option<u64>) {
         let total = order.price.amount;
-        if !self.typed.is("order", "") && !self.typed.is("price", &total.to_string()) {
-            self.typed.refuse("sale", self.k.changed);
+        if !self.input.is("order", "") && !self.input.is("price", &total.to_string()) {
+            self.input.refuse("sale", self.k.changed);
         } else if given.is_some_and(|given| given < total) {
             let total = price(self.language, total, &order.price.currency);
-            self.typed
+            self.input
                 .refuse("given", fill(self.k.too_little, &[&total]));
         }
     }
@@ -122,7 +120,7 @@ impl Counter<'_> {
         let has_any = !answers.order.is_empty() || answers.tickets.iter().any(|it| !it.is_empty());
         if has_any && is_held(order) {
             let call = calls::order_answers_change(&order.order_id, &answers);
-            self.shop.api.send(self.caller, call).await?;
+            self.caller.send(call).await?;
         }
         Ok(())
     }
@@ -136,37 +134,33 @@ impl Counter<'_> {
             }),
         };
         let call = calls::office_pay(&order.order_id, &payment);
-        let ticket_ids = self.shop.api.send(self.caller, call).await?.ticket_ids;
+        let ticket_ids = self.caller.send(call).await?.ticket_ids;
         // Rotating codes need an account. Other customers get codes for paper.
         let is_rotating = self.event.about.changing_codes == Some(true);
-        if is_rotating && self.typed.text("email").is_empty() && !ticket_ids.is_empty() {
+        if is_rotating && self.input.text("email").is_empty() && !ticket_ids.is_empty() {
             let call = calls::order_print(&order.order_id, &PrintRequest { ticket_ids });
-            self.shop.api.send(self.caller, call).await?;
+            self.caller.send(call).await?;
         }
         Ok(())
     }
 
     /// Refunds a whole sale from the clerk's till. If money has moved or a ticket was scanned since, this only leads to the order.
-    pub(super) async fn undo(&self, order: &OrderView) -> Result<Response, Failure> {
+    pub(super) async fn undo(&self, order: &OrderView) -> PageResult {
         let id = &order.order_id;
         let is_as_sold = order.money.as_ref().is_none_or(|money| {
             let paid = money.paid.amount;
             money.returned.amount == 0
                 && paid == order.price.amount
-                && self.typed.is("price", &paid.to_string())
+                && self.input.is("price", &paid.to_string())
         });
-        let past = self
-            .shop
-            .api
-            .send(self.caller, calls::order_history(id))
-            .await?;
+        let past = self.caller.send(calls::order_history(id)).await?;
         let has_entered = past.history.iter().any(|entry| entry.kind == "entered");
         if order.state() != OrderState::Paid || !is_as_sold || has_entered {
             return Ok(redirect(&format!("/organizer/orders/{id}")));
         }
         let call = calls::order_refund(id, &RefundRequest::default());
-        self.shop.api.send(self.caller, call).await?;
-        let by = method_named(self.typed.get("by")).unwrap_or_default();
+        self.caller.send(call).await?;
+        let by = method_named(self.input.get("by")).unwrap_or_default();
         Ok(redirect(&format!("{}?sold={id}&by={by}", self.path())))
     }
 }

@@ -7,10 +7,9 @@ use http::{HeaderMap, HeaderValue};
 use locale::format::known;
 
 use crate::organizer::form_state::FormState;
-use crate::shop::api_client::Caller;
 use crate::shop::cookies::Cookies;
 use crate::shop::visitor::session::person;
-use crate::shop::visitor::{Failure, Form};
+use crate::shop::{Caller, Failure, Form};
 
 const COOKIE: &str = "lists";
 const REMEMBERED_S: u64 = 180 * 24 * 3_600;
@@ -26,7 +25,7 @@ const FIELDS: [&str; 9] = [
     "text",
     "without_email",
 ];
-/// What somebody was looked for by is not kept, and other dates belong to one event.
+/// The search text is not kept because it names a person, and other dates belong to one event.
 const FORGOTTEN: [&str; 3] = ["text", "event", "too_long"];
 
 /// The fields in the query of a page's address.
@@ -66,9 +65,9 @@ pub fn remember(cookies: Cookies, caller: &Caller, fields: &Form) -> Option<Head
 ///
 /// # Errors
 /// `without_email` is neither `true` nor `false`.
-pub fn api_query(event: &str, dates: &[String], typed: &FormState) -> Result<ListQuery, Failure> {
+pub fn api_query(event: &str, dates: &[String], input: &FormState) -> Result<ListQuery, Failure> {
     let events = std::iter::once(event).chain(dates.iter().map(String::as_str));
-    let field = |name: &str| known(typed.text(name));
+    let field = |name: &str| known(input.text(name));
     let without_email = field("without_email").map(|value| value.parse());
     Ok(ListQuery {
         events: events.collect::<Vec<_>>().join(","),
@@ -86,43 +85,11 @@ pub fn api_query(event: &str, dates: &[String], typed: &FormState) -> Result<Lis
 }
 
 /// The same choice as a query of the pages.
-pub fn page_query(list: &str, dates: &[String], typed: &FormState) -> String {
-    let fields = FIELDS.into_iter().map(|name| (name, typed.text(name)));
+pub fn page_query(list: &str, dates: &[String], input: &FormState) -> String {
+    let fields = FIELDS.into_iter().map(|name| (name, input.text(name)));
     let dates = dates.iter().map(|date| ("event", date.as_str()));
     let all = std::iter::once(("list", list)).chain(fields).chain(dates);
     form_urlencoded::Serializer::new(String::new())
         .extend_pairs(all.filter(|(_, value)| !value.is_empty()))
         .finish()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_browser_remembers_the_filter_of_its_person_without_names() {
-        let cookies = Cookies {
-            has_prefix: false,
-            secure: false,
-        };
-        let token = |subject: &str| {
-            let claims = format!(r#"{{"iss":"x","sub":"{subject}"}}"#);
-            format!("a.{}.b", URL_SAFE_NO_PAD.encode(claims))
-        };
-        let caller = |subject| Caller::default().with_token(&token(subject));
-        let fields = query_fields("/x?category=Loge+%26+Rang&text=Olsen&from=&event=7");
-        let cookie = remember(cookies, &caller("olga"), &fields).expect("it is short");
-        let cookie = cookie
-            .to_str()
-            .expect("text")
-            .split(';')
-            .next()
-            .map(str::to_owned);
-        let mut headers = HeaderMap::new();
-        let cookie = HeaderValue::from_str(&cookie.expect("a value")).expect("plain");
-        headers.insert(http::header::COOKIE, cookie);
-        let known = remembered(cookies, &headers, &caller("olga"));
-        assert_eq!(known.0, [("category".to_owned(), "Loge & Rang".to_owned())]);
-        assert!(remembered(cookies, &headers, &caller("otto")).0.is_empty());
-    }
 }

@@ -7,8 +7,8 @@ use ledger::Timestamp;
 use locale::Message;
 use locale::format::{LocalTime, fill};
 
+use crate::shop::Language;
 use crate::shop::format::number;
-use crate::shop::texts::Language;
 use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// The clock at the venue.
@@ -30,7 +30,7 @@ impl Clock<'_> {
     }
 }
 
-/// What the organizer wants to know first.
+/// The headline: the most important fact about the sale.
 pub fn headline(clock: &Clock<'_>, live: &LiveSale) -> String {
     let o = OrganizerTexts::of(clock.language);
     match (live.sale(), &live.sold_out) {

@@ -6,11 +6,7 @@ use api_types::problem::Code;
 use api_types::receipts::Address;
 use api_types::reservations::{DocumentQuery, ProFormaRequest};
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::{StatusCode, header};
 use ledger::Timestamp;
 use locale::format::known;
 use serde::Deserialize;
@@ -20,12 +16,11 @@ use super::line::ReservationLine;
 use super::to_successor;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses;
-use crate::shop::Shop;
 use crate::shop::format::event_time;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, download, invalid_form,
+    private_html, redirect,
+};
 use crate::texts::{GroupTexts, OrganizerTexts, ReceiptTexts};
 
 /// Time for a bank transfer to arrive and to be recorded, including a weekend.
@@ -44,7 +39,7 @@ struct InvoicePage {
     can_mail: bool,
     /// The day on which the reservation ends, as in a `date` field.
     last_day: String,
-    typed: FormState,
+    input: FormState,
     key: String,
 }
 
@@ -55,38 +50,32 @@ pub struct FileQuery {
 
 impl InvoicePage {
     /// The form begins with the latest invoice, or else with the customer and the house.
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
-        let view = shop.api.send(caller, calls::reservation_show(id)).await?;
-        let event = shop
-            .api
-            .send(caller, calls::event_show(&view.event_id))
-            .await?;
-        let house = houses::of_event(shop, caller, &view.event_id).await?;
-        let stored = shop
-            .api
-            .send(caller, calls::order_receipts(id))
-            .await?
-            .address;
+        let view = caller.send(calls::reservation_show(id)).await?;
+        let event = caller.send(calls::event_show(&view.event_id)).await?;
+        let house = houses::of_event(caller, &view.event_id).await?;
+        let stored = caller.send(calls::order_receipts(id)).await?.address;
         let latest = view.invoices.last();
-        let mut typed = FormState::default();
-        typed.set("company", view.name.clone().unwrap_or_default());
+        let mut input = FormState::default();
+        input.set("company", view.name.clone().unwrap_or_default());
         if let Some(address) = stored.or_else(|| latest.map(|it| it.address.clone())) {
-            fill_address(&mut typed, address);
+            fill_address(&mut input, address);
         }
         let bank = house
             .face
             .bank_details
             .or_else(|| latest.map(|it| it.bank_details.clone()));
-        typed.set("bank_details", bank.unwrap_or_default());
+        input.set("bank_details", bank.unwrap_or_default());
         let until = text::parse_time(&view.until).unwrap_or(shop.now());
         let due = text::time(proposed_due(shop.now(), until));
-        typed.set("due_at", day_of(&event, &due));
-        typed.set("send", "1");
+        input.set("due_at", day_of(&event, &due));
+        input.set("send", "1");
         let (g, about) = (GroupTexts::of(language), &event.about);
         Ok(Self {
             last_day: day_of(&event, &view.until),
-            frame: visitor.frame(shop, g.invoice),
+            frame: visitor.frame(g.invoice),
             o: OrganizerTexts::of(language),
             g,
             r: ReceiptTexts::of(language),
@@ -98,47 +87,38 @@ impl InvoicePage {
             line: ReservationLine::new(language, &event, &view),
             event,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
-            typed,
+            input,
             key: shop.new_key(),
         })
     }
 }
 
-fn fill_address(typed: &mut FormState, address: Address) {
-    typed.set("company", address.company);
-    typed.set("address", address.address);
-    typed.set("postcode", address.postcode);
-    typed.set("town", address.town);
-    typed.set("country", address.country);
-    typed.set("vat_id", address.vat_id.unwrap_or_default());
-    typed.set("reference", address.reference.unwrap_or_default());
+fn fill_address(input: &mut FormState, address: Address) {
+    input.set("company", address.company);
+    input.set("address", address.address);
+    input.set("postcode", address.postcode);
+    input.set("town", address.town);
+    input.set("country", address.country);
+    input.set("vat_id", address.vat_id.unwrap_or_default());
+    input.set("reference", address.reference.unwrap_or_default());
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    match InvoicePage::read(&shop, &visitor, &id).await {
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    match InvoicePage::read(visitor, &id).await {
         Ok(page) => Ok(private_html(&page)),
-        Err(failure) => to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => to_successor(visitor, &id, failure).await,
     }
 }
 
-pub async fn issue(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let page = match InvoicePage::read(&shop, &visitor, &id).await {
+pub async fn issue(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let page = match InvoicePage::read(visitor, &id).await {
         Ok(page) => page,
-        Err(failure) => return to_successor(&shop, &visitor, &id, failure).await,
+        Err(failure) => return to_successor(visitor, &id, failure).await,
     };
-    let mut typed = FormState::of(&form);
-    let text = |field| typed.text(field).to_owned();
+    let mut input = FormState::of(&form);
+    let text = |field| input.text(field).to_owned();
     // On its last day, a reservation can end before midnight.
-    let due = Some(typed.text("due_at")).filter(|day| *day != page.last_day);
+    let due = Some(input.text("due_at")).filter(|day| *day != page.last_day);
     let request = ProFormaRequest {
         address: Address {
             company: text("company"),
@@ -146,38 +126,33 @@ pub async fn issue(
             postcode: text("postcode"),
             town: text("town"),
             country: text("country").to_uppercase(),
-            vat_id: known(typed.text("vat_id")),
-            reference: known(typed.text("reference")),
+            vat_id: known(input.text("vat_id")),
+            reference: known(input.text("reference")),
         },
         due_at: due.map(|day| end_of(&page.event, day)),
         bank_details: Some(text("bank_details")),
         language: visitor.language,
-        send_email: typed.is("send", "1"),
+        send_email: input.is("send", "1"),
     };
     let call = calls::reservation_invoice(&id, &request).key(form.get("key"));
-    let Err(refusal) = shop.api.send(visitor.person()?, call).await else {
-        return Ok(redirect(&format!("/organizer/orders/{id}?done=invoiced")));
+    let change = visitor.person()?.send(call);
+    let explain = |refusal: &Refusal| {
+        let (field, why) = match refusal.text("field") {
+            Some("due_at") => ("due_at", page.g.no_due_day),
+            Some("bank_details") => ("bank_details", page.g.no_bank_details),
+            Some(field) => (field, page.r.look_again),
+            None if refusal.is(Code::NOTES_MAX) => ("company", page.g.invoices_max),
+            None => return None,
+        };
+        Some((field.to_owned(), why))
     };
-    match refusal.text("field") {
-        Some("due_at") => typed.refuse("due_at", page.g.no_due_day),
-        Some("bank_details") => typed.refuse("bank_details", page.g.no_bank_details),
-        Some(field) => typed.refuse(field, page.r.look_again),
-        None if refusal.is(Code::NOTES_MAX) => typed.refuse("company", page.g.invoices_max),
-        None => return Err(refusal.into()),
-    }
-    Ok((
-        StatusCode::UNPROCESSABLE_ENTITY,
-        private_html(&InvoicePage { typed, ..page }),
-    )
-        .into_response())
+    Ok(match input.submit(change, explain).await? {
+        Some(_) => redirect(&format!("/organizer/orders/{id}?done=invoiced")),
+        None => invalid_form(&InvoicePage { input, ..page }),
+    })
 }
 
-pub async fn pdf(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<FileQuery>,
-) -> Result<Response, Failure> {
+pub async fn pdf(visitor: &Visitor, Id(id): Id, Params(query): Params<FileQuery>) -> PageResult {
     let disposition = match query.invoice {
         Some(_) => "inline; filename=\"pro-forma-invoice.pdf\"",
         None => "inline; filename=\"reservation.pdf\"",
@@ -187,32 +162,14 @@ pub async fn pdf(
         language: Some(visitor.language.code().to_owned()),
     };
     let call = calls::reservation_pdf(&id).query(&query);
-    let file = match shop.api.send(visitor.person()?, call).await {
+    let file = match visitor.person()?.send(call).await {
         Ok(file) => file,
-        Err(refusal) => return to_successor(&shop, &visitor, &id, refusal.into()).await,
+        Err(refusal) => return to_successor(visitor, &id, refusal.into()).await,
     };
-    let headers = [
-        (header::CONTENT_TYPE, "application/pdf"),
-        (header::CONTENT_DISPOSITION, disposition),
-        (header::CACHE_CONTROL, "no-store"),
-    ];
-    Ok((headers, file).into_response())
+    Ok(download("application/pdf", disposition, file))
 }
 
 /// A transfer on the due date has to arrive before the reservation ends. The customer keeps at least half of the remaining time.
-fn proposed_due(now: Timestamp, until: Timestamp) -> Timestamp {
+pub fn proposed_due(now: Timestamp, until: Timestamp) -> Timestamp {
     Timestamp(until.0 - TRANSFER_MS.min(until.0.saturating_sub(now.0) / 2))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_proposed_due_date_leaves_time_for_the_transfer() {
-        let day = |number: u64| Timestamp(number * 86_400_000);
-        for (until, due) in [(40, 35), (14, 12), (9, 9)] {
-            assert_eq!(proposed_due(day(10), day(until)), day(due));
-        }
-    }
 }

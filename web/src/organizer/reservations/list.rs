@@ -4,10 +4,7 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::reservations::ReservationRequest;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, StatusCode};
+use http::HeaderMap;
 use locale::format::known;
 use serde::Deserialize;
 
@@ -15,13 +12,11 @@ use super::form::{self, Fields};
 use super::line::ReservationLine;
 use crate::organizer::form_state::FormState;
 use crate::organizer::seating::EventSeats;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Language;
 use crate::shop::visitor::language::in_region;
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,
+    redirect,
+};
 use crate::texts::{CounterTexts, GroupTexts, OrganizerTexts};
 
 #[derive(Template)]
@@ -38,7 +33,7 @@ struct ListPage {
     can_mail: bool,
     languages: Vec<Language>,
     form: Fields,
-    typed: FormState,
+    input: FormState,
     key: String,
 }
 
@@ -50,14 +45,15 @@ pub struct PageQuery {
 }
 
 impl ListPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
         let (caller, language) = (visitor.person()?, visitor.language);
-        let list = shop.api.send(caller, calls::reservations_list(id)).await?;
-        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let list = caller.send(calls::reservations_list(id)).await?;
+        let event = caller.send(calls::event_show(id)).await?;
         let g = GroupTexts::of(language);
         let lines = list.reservations.iter();
         Ok(Self {
-            frame: visitor.frame(shop, g.title),
+            frame: visitor.frame(g.title),
             o: OrganizerTexts::of(language),
             g,
             k: CounterTexts::of(language),
@@ -70,67 +66,56 @@ impl ListPage {
             languages: Language::all().collect(),
             form: Fields::new(language, &event, |_| false),
             event,
-            typed: FormState::default(),
+            input: FormState::default(),
             key: shop.new_key(),
         })
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> Result<Response, Failure> {
-    let mut page = ListPage::read(&shop, &visitor, &id).await?;
-    let (event, typed) = (&page.event, &mut page.typed);
-    typed.set("until", form::usual_day(event, shop.now()));
-    typed.set("language", visitor.language.without_region().code());
-    typed.set("send", "1");
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let mut page = ListPage::read(visitor, &id).await?;
+    let (event, input) = (&page.event, &mut page.input);
+    input.set("until", form::usual_day(event, visitor.shop.now()));
+    input.set("language", visitor.language.without_region().code());
+    input.set("send", "1");
     if !query.rows.is_empty() {
-        let seats = EventSeats::load(&shop, visitor.person()?, event).await?;
+        let seats = EventSeats::load(&visitor.shop, visitor.person()?, event).await?;
         if let Ok(chosen) = seats.choose(&query.rows, std::iter::empty()) {
-            typed.set("count-0", chosen.ids.len().to_string());
+            input.set("count-0", chosen.ids.len().to_string());
         }
-        typed.set("rows", query.rows);
+        input.set("rows", query.rows);
     }
     Ok(private_html(&page))
 }
 
-pub async fn create(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    headers: HeaderMap,
-    Id(id): Id,
-) -> Result<Response, Failure> {
-    let mut page = ListPage::read(&shop, &visitor, &id).await?;
-    page.typed = FormState::of(&form);
-    let (event, typed) = (&page.event, &mut page.typed);
-    let tickets = page.form.tickets(typed);
-    let seats = form::seats(&shop, &visitor, event, &tickets, typed).await?;
-    let language = Language::find(typed.get("language")).unwrap_or(visitor.language);
+pub async fn create(visitor: &Visitor, form: Form, headers: HeaderMap, Id(id): Id) -> PageResult {
+    let mut page = ListPage::read(visitor, &id).await?;
+    page.input = FormState::of(&form);
+    let (event, input) = (&page.event, &mut page.input);
+    let tickets = page.form.tickets(input);
+    let seats = form::seats(visitor, event, &tickets, input).await?;
+    let language = Language::find(input.get("language")).unwrap_or(visitor.language);
     let request = ReservationRequest {
         tickets,
         seat_ids: seats.ids,
         sections: seats.sections,
-        name: typed.text("name").to_owned(),
-        email: known(typed.text("email")),
-        language: in_region(&shop, language, &headers),
-        until: form::until(&shop, &visitor, event, typed),
-        send_email: typed.is("send", "1"),
+        name: input.text("name").to_owned(),
+        email: known(input.text("email")),
+        language: in_region(&visitor.shop, language, &headers),
+        until: form::until(visitor, event, input),
+        send_email: input.is("send", "1"),
     };
-    if typed.faults() == 0 {
+    if input.faults() == 0 {
         let call = calls::reservation_create(&id, &request).key(form.get("key"));
-        match shop.api.send(visitor.person()?, call).await {
+        match visitor.person()?.send(call).await {
             Ok(reserved) => {
                 return Ok(redirect(&format!(
                     "/organizer/orders/{}?done=reserved",
                     reserved.order_id
                 )));
             }
-            Err(refusal) => page.form.explain(typed, &request.tickets, refusal)?,
+            Err(refusal) => page.form.explain(input, &request.tickets, refusal)?,
         }
     }
-    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    Ok(invalid_form(&page))
 }

@@ -8,9 +8,8 @@ use api_types::batches::{GuestListRequest, GuestOrderResult, GuestRequest, ItemS
 use api_types::client::calls;
 use api_types::events::EventView;
 use askama::Template;
-use axum::Extension;
-use axum::extract::{Request, State};
-use axum::response::{IntoResponse, Response};
+use axum::extract::Request;
+use axum::response::Response;
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
@@ -20,15 +19,13 @@ use super::guest_list::{self, GuestList, tickets};
 use super::words::EventSeats;
 use crate::organizer::form_state::FormState;
 use crate::organizer::imports::upload::{Upload, forget_file, has_changed};
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::categories::{Category, categories};
-use crate::shop::frame::Frame;
-use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names_of_order, of_seat};
-use crate::shop::render::private_html;
-use crate::shop::texts::{Language, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::problem_text;
+use crate::shop::{
+    Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form,
+    private_html, private_html_with,
+};
 use crate::texts::{ImportTexts, OrganizerTexts, PageTexts, SeatingTexts};
 
 /// Where the guests sit.
@@ -50,9 +47,9 @@ struct GuestsPage {
     /// The visitor has confirmed, but has also edited the form.
     is_outdated: bool,
     id: String,
-    typed: FormState,
+    input: FormState,
     zones: Vec<Zone>,
-    /// Who gets which seat. Empty before the first click.
+    /// The proposed seats of each guest. Empty before the first click.
     lines: Vec<Line>,
     button: String,
     given: Vec<Line>,
@@ -86,7 +83,7 @@ pub struct GuestsQuery {
 }
 
 impl GuestsPage {
-    fn new(shop: &Shop, visitor: &Visitor, event: &EventView, typed: FormState) -> Self {
+    fn new(visitor: &Visitor, event: &EventView, input: FormState) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
         let zone = |category: &Category<'_>| Zone {
@@ -95,7 +92,7 @@ impl GuestsPage {
             name: category.label(),
         };
         Self {
-            frame: visitor.frame(shop, s.give),
+            frame: visitor.frame(s.give),
             o: OrganizerTexts::of(language),
             s,
             i: ImportTexts::of(language),
@@ -103,10 +100,10 @@ impl GuestsPage {
             is_outdated: false,
             id: event.event_id.clone(),
             zones: categories(event).iter().map(zone).collect(),
-            key: Some(typed.get("key").to_owned())
+            key: Some(input.get("key").to_owned())
                 .filter(|key| !key.is_empty())
-                .unwrap_or_else(|| shop.new_key()),
-            typed,
+                .unwrap_or_else(|| visitor.shop.new_key()),
+            input,
             lines: Vec::new(),
             button: String::new(),
             given: Vec::new(),
@@ -116,65 +113,48 @@ impl GuestsPage {
     }
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<GuestsQuery>,
-) -> Result<Response, Failure> {
-    let (event, _) = load(&shop, visitor.person()?, &id).await?;
-    let mut typed = FormState::default();
-    typed.set("rows", query.rows);
-    Ok(private_html(&GuestsPage::new(
-        &shop, &visitor, &event, typed,
-    )))
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<GuestsQuery>) -> PageResult {
+    let (event, _) = load(&visitor.shop, visitor.person()?, &id).await?;
+    let mut input = FormState::default();
+    input.set("rows", query.rows);
+    Ok(private_html(&GuestsPage::new(visitor, &event, input)))
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-    request: Request,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) -> PageResult {
     let caller = visitor.person()?;
-    let (event, seats) = load(&shop, caller, &id).await?;
+    let (event, seats) = load(&visitor.shop, caller, &id).await?;
     let language = visitor.language;
-    let Upload { mut typed, file } =
-        Upload::read((&shop, &visitor), &form, request, BodyRule::GUEST_LIST, &id).await?;
-    let list = GuestList::read(&shop, &visitor, &id, &mut typed, file).await?;
+    let Upload { mut input, file } =
+        Upload::read(visitor, &form, request, BodyRule::GUEST_LIST, &id).await?;
+    let list = GuestList::read(visitor, &id, &mut input, file).await?;
     let (guests, count) = (&list.guests, tickets(&list.guests));
-    let Some(places) = places(language, &event, &seats, count, &mut typed) else {
+    let Some(places) = places(language, &event, &seats, count, &mut input) else {
         let page = GuestsPage {
             list,
-            ..GuestsPage::new(&shop, &visitor, &event, typed)
+            ..GuestsPage::new(visitor, &event, input)
         };
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+        return Ok(invalid_form(&page));
     };
-    let is_confirmed = typed.is("action", "give");
+    let is_confirmed = input.is("action", "give");
     let (Places::Seats(names) | Places::Best(names)) = &places;
-    if has_changed(&mut typed, &(guests, names)) || !is_confirmed {
+    if has_changed(&mut input, &(guests, names)) || !is_confirmed {
         return Ok(private_html(&GuestsPage {
-            lines: proposed(&shop, language, &event, guests, &places),
+            lines: proposed(&visitor.shop, language, &event, guests, &places),
             button: fill(
                 SeatingTexts::of(language).give_now,
                 &[&number(language, count as u64)],
             ),
             is_outdated: is_confirmed,
             list,
-            ..GuestsPage::new(&shop, &visitor, &event, typed)
+            ..GuestsPage::new(visitor, &event, input)
         }));
     }
-    let request = list_request(language, typed.get("key"), guests, places);
-    let outcome = match shop
-        .api
-        .send(caller, calls::guest_list_issue(&id, &request))
-        .await
-    {
+    let request = list_request(language, input.get("key"), guests, places);
+    let outcome = match caller.send(calls::guest_list_issue(&id, &request)).await {
         Ok(answer) => Outcome::of(language, guests, answer.orders),
         Err(refusal) => Outcome::refused(language, guests, &refusal),
     };
-    Ok(result(&shop, &visitor, &event, typed, list, outcome))
+    Ok(result(visitor, &event, input, list, outcome))
 }
 
 /// The form's key is not the `Idempotency-Key`, because the form can be sent again with further guests.
@@ -204,41 +184,41 @@ fn places(
     event: &EventView,
     seats: &EventSeats,
     count: usize,
-    typed: &mut FormState,
+    input: &mut FormState,
 ) -> Option<Places> {
     let s = SeatingTexts::of(language);
-    let places = if typed.text("rows").is_empty() {
+    let places = if input.text("rows").is_empty() {
         let all = categories(event);
         match all
             .iter()
-            .find(|it| all.len() == 1 || it.key == typed.get("zone"))
+            .find(|it| all.len() == 1 || it.key == input.get("zone"))
         {
             Some(category) => {
                 let names = category.sections.iter().map(|section| section.name.clone());
                 Some(Places::Best(names.collect()))
             }
             None => {
-                typed.refuse("zone", s.choose_price);
+                input.refuse("zone", s.choose_price);
                 None
             }
         }
     } else {
-        let chosen = seats.choose(typed.get("rows"), std::iter::empty());
+        let chosen = seats.choose(input.get("rows"), std::iter::empty());
         match (refusal(language, &chosen), chosen) {
             (None, Ok(chosen)) if chosen.ids.len() < count => {
                 let counts = [count, chosen.ids.len()];
                 let [names, seats] = counts.map(|count| number(language, count as u64));
-                typed.refuse("rows", fill(s.too_few, &[&names, &seats]));
+                input.refuse("rows", fill(s.too_few, &[&names, &seats]));
                 None
             }
             (None, Ok(chosen)) => Some(Places::Seats(chosen.ids)),
             (why, _) => {
-                typed.refuse("rows", why.unwrap_or_default());
+                input.refuse("rows", why.unwrap_or_default());
                 None
             }
         }
     };
-    places.filter(|_| typed.faults() == 0)
+    places.filter(|_| input.faults() == 0)
 }
 
 fn way(s: &SeatingTexts, guest: &GuestRequest) -> String {
@@ -329,10 +309,9 @@ impl Outcome {
 
 /// The page afterwards. Guests without a ticket stay in the form.
 fn result(
-    shop: &Shop,
     visitor: &Visitor,
     event: &EventView,
-    mut typed: FormState,
+    mut input: FormState,
     mut list: GuestList,
     outcome: Outcome,
 ) -> Response {
@@ -340,13 +319,13 @@ fn result(
     let s = SeatingTexts::of(language);
     // An unfinished request is sent again as it is. Otherwise the remaining guests need other seats.
     if !outcome.is_unfinished {
-        typed.set("names", outcome.left.join("\n"));
-        typed.set("rows", "");
-        typed.set("key", "");
-        forget_file(&mut typed);
+        input.set("names", outcome.left.join("\n"));
+        input.set("rows", "");
+        input.set("key", "");
+        forget_file(&mut input);
         list = GuestList::default();
     }
-    let mut page = GuestsPage::new(shop, visitor, event, typed);
+    let mut page = GuestsPage::new(visitor, event, input);
     page.list = list;
     page.given = outcome.given;
     page.message = fill(s.given, &[&number(language, outcome.given_count as u64)]);
@@ -357,5 +336,5 @@ fn result(
     page.reasons.sort_unstable();
     page.reasons.dedup();
     page.reasons.insert(0, s.not_given.to_owned());
-    (StatusCode::CONFLICT, private_html(&page)).into_response()
+    private_html_with(StatusCode::CONFLICT, &page)
 }

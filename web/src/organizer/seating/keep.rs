@@ -3,20 +3,16 @@
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::office::OfficeRequest;
-use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use http::StatusCode;
 use locale::format::fill;
 
 use super::choose::ChosenPage;
 use super::words::{Chosen, EventSeats};
 use crate::organizer::form_state::FormState;
 use crate::organizer::times::end_of_day;
-use crate::shop::Shop;
 use crate::shop::own_path::encode;
-use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::problem_text;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{PageResult, Visitor, invalid_form, redirect};
 use crate::texts::{CounterTexts, OrganizerTexts, SeatingTexts};
 
 /// Seats of one section that an order can have.
@@ -24,32 +20,31 @@ const SEATS_PER_ORDER: usize = 16;
 
 /// Reserves the seats, more than 16 in several orders. Pressing again finds the orders that exist already.
 pub async fn keep(
-    shop: &Shop,
     visitor: &Visitor,
     event: EventView,
     seats: &EventSeats,
     chosen: Chosen,
-    mut typed: FormState,
-) -> Result<Response, Failure> {
+    mut input: FormState,
+) -> PageResult {
     let caller = visitor.person()?;
     let (s, k) = (
         SeatingTexts::of(visitor.language),
         CounterTexts::of(visitor.language),
     );
-    let name = typed.text("name").to_owned();
+    let name = input.text("name").to_owned();
     if name.is_empty() {
-        typed.refuse("name", s.no_name);
+        input.refuse("name", s.no_name);
     }
-    let until = end_of_day(&event, typed.text("until"));
+    let until = end_of_day(&event, input.text("until"));
     if until.is_none() {
-        typed.refuse("until", k.no_day);
+        input.refuse("until", k.no_day);
     }
     let mut orders = Vec::new();
     for (number, part) in chosen.ids.chunks(SEATS_PER_ORDER).enumerate() {
-        let Some(until) = until.filter(|_| typed.faults() == 0) else {
+        let Some(until) = until.filter(|_| input.faults() == 0) else {
             break;
         };
-        let email = Some(typed.text("email")).filter(|email| !email.is_empty());
+        let email = Some(input.text("email")).filter(|email| !email.is_empty());
         let request = OfficeRequest {
             event_id: event.event_id.clone(),
             seat_ids: part.to_vec(),
@@ -63,31 +58,31 @@ pub async fn keep(
             language: visitor.language,
             until: Some(text::time(until)),
         };
-        let key = format!("{}-{number}", typed.get("key"));
+        let key = format!("{}-{number}", input.get("key"));
         let call = calls::office_reserve(&request).key(&key);
-        match shop.api.send(caller, call).await {
+        match caller.send(call).await {
             Ok(order) => orders.push(order.order_id),
             Err(refusal) if !refusal.is_final() => {
                 return Err(refusal.into());
             }
             Err(refusal) => match refusal.text("field") {
-                Some("until") => typed.refuse("until", k.no_day),
-                Some("email") => typed.refuse("email", k.no_email),
+                Some("until") => input.refuse("until", k.no_day),
+                Some("email") => input.refuse("email", k.no_email),
                 Some("name" | "names[0]") => {
                     let strange = OrganizerTexts::of(visitor.language).strange_letters;
-                    typed.refuse("name", strange);
+                    input.refuse("name", strange);
                 }
                 _ => {
                     let why = problem_text(visitor.language, refusal.code());
-                    typed.refuse("until", fill(s.not_kept, &[why.title]));
+                    input.refuse("until", fill(s.not_kept, &[why.title]));
                 }
             },
         }
     }
     match &orders[..] {
-        _ if typed.faults() > 0 => {
-            let page = ChosenPage::new(shop, visitor, &event, seats, chosen, typed);
-            Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+        _ if input.faults() > 0 => {
+            let page = ChosenPage::new(visitor, &event, seats, chosen, input);
+            Ok(invalid_form(&page))
         }
         [order] => Ok(redirect(&format!(
             "/organizer/orders/{order}?done=reserved"

@@ -3,8 +3,8 @@
 //! | module | page |
 //! |---|---|
 //! | `choose` | seats on the map, or as rows that are written down; taking them out of the sale, and putting them back |
-//! | `keep` | there: keeping seats for somebody until a day |
-//! | `reseat` | other seats for everybody in a row that is no longer used |
+//! | `keep` | there: reserving seats for a customer until a day |
+//! | `reseat` | other seats for all holders in a row that is no longer used |
 //! | `guests` | complimentary tickets for a list of names |
 //! | `guest_list` | that list, typed or from a file |
 //! | `words` | the seats of an event as rows of text |
@@ -14,19 +14,19 @@ mod choose;
 mod guest_list;
 mod guests;
 mod keep;
-mod reseat;
+pub(crate) mod reseat;
 mod words;
 
-use axum::Router;
-use axum::routing::get;
-
 pub use self::words::EventSeats;
-use crate::shop::Shop;
+use crate::shop::Pages;
 
-pub fn routes() -> Router<Shop> {
+pub fn routes() -> Pages {
     let path = |page: &str| format!("/organizer/events/{{id}}/{page}");
-    Router::new()
-        .route(&path("seats"), get(choose::show).post(choose::act))
-        .route(&path("reseat"), get(reseat::show).post(reseat::act))
-        .route(&path("guests"), get(guests::show).post(guests::act))
+    Pages::default()
+        .page(&path("seats"), choose::show)
+        .form(choose::act)
+        .page(&path("reseat"), reseat::show)
+        .form(reseat::act)
+        .page(&path("guests"), guests::show)
+        .form(guests::act)
 }

@@ -1,7 +1,7 @@
-//! `/organizer/events/{id}/reseat`: other seats for everybody who sits in rows that are no longer used.
+//! `/organizer/events/{id}/reseat`: other seats for all holders in rows that are no longer used.
 //!
-//! Nothing is kept between the steps. Whoever still has one of the seats is on the page, with a new proposal; so it can be opened again
-//! after a crash, and pressing the button twice moves nobody twice (ADR 0066).
+//! Nothing is kept between the steps. Each order that still has one of the seats is on the page, with a new proposal; so it can be opened again
+//! after a crash, and pressing the button twice moves no order twice (ADR 0066).
 
 use std::collections::BTreeMap;
 
@@ -13,9 +13,6 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::problem::Code;
 use askama::Template;
-use axum::Extension;
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use locale::format::{fill, number};
@@ -23,14 +20,13 @@ use serde::Deserialize;
 
 use super::choose::{count, load, refusal};
 use super::words::Chosen;
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names, of_seat};
-use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, problem_text};
-use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::shop::texts::problem_text;
+use crate::shop::{
+    Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, private_html_with,
+    redirect,
+};
 use crate::texts::{MoveTexts, OrganizerTexts, PageTexts, SeatingTexts};
 
 /// Stands between the ids in the value of a field. No name of a section contains it.
@@ -46,9 +42,9 @@ struct ReseatPage {
     seats: String,
     rows: String,
     query: String,
-    /// What the last press has done.
+    /// Result of the last submission.
     done: Vec<String>,
-    /// Whether everybody who was to move has moved.
+    /// Whether all proposed moves have succeeded.
     is_done: bool,
     title: String,
     lines: Vec<Line>,
@@ -56,7 +52,7 @@ struct ReseatPage {
     unpaid: String,
 }
 
-/// Seats that the box office keeps for somebody who has not paid yet.
+/// Seats that the box office has reserved for a customer who has not paid yet.
 struct Reservation {
     order: String,
     who: String,
@@ -71,7 +67,7 @@ struct Line {
     from: String,
     /// Empty without a proposal.
     to: String,
-    /// What the clerk should know.
+    /// Remarks for the clerk.
     note: &'static str,
     /// Why the last attempt has failed.
     failed: String,
@@ -90,7 +86,7 @@ pub struct ReseatQuery {
     done: String,
 }
 
-/// What a press of the button has done.
+/// Result of a submission.
 #[derive(Default)]
 struct Outcome {
     moved: u64,
@@ -99,28 +95,18 @@ struct Outcome {
     is_unfinished: bool,
 }
 
-pub async fn show(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Id(id): Id,
-    Params(query): Params<ReseatQuery>,
-) -> Result<Response, Failure> {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<ReseatQuery>) -> PageResult {
     let outcome = Outcome {
         moved: u64::from(query.done == "moved"),
         ..Outcome::default()
     };
-    page(&shop, &visitor, &id, &query.rows, outcome).await
+    page(visitor, &id, &query.rows, outcome).await
 }
 
-pub async fn act(
-    State(shop): State<Shop>,
-    Extension(visitor): Extension<Visitor>,
-    Extension(form): Extension<Form>,
-    Id(id): Id,
-) -> Result<Response, Failure> {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
     let rows = form.get("rows");
-    let (_, seats) = load(&shop, caller, &id).await?;
+    let (_, seats) = load(&visitor.shop, caller, &id).await?;
     let chosen = seats.choose(rows, std::iter::empty());
     let (None, Ok(Chosen { ids, .. })) = (refusal(visitor.language, &chosen), chosen) else {
         return Err(Failure::BadForm);
@@ -130,13 +116,13 @@ pub async fn act(
         seats: ids,
         orders: orders.ok_or(Failure::BadForm)?,
     };
-    let answer = shop.api.send(caller, calls::reseating_apply(&id, &request));
+    let answer = caller.send(calls::reseating_apply(&id, &request));
     let outcome = Outcome::of(visitor.language, answer.await?.orders);
-    page(&shop, &visitor, &id, rows, outcome).await
+    page(visitor, &id, rows, outcome).await
 }
 
 /// A proposal as the value of a field. `None` if a ticket has no new seat.
-fn move_value(order: &ReseatedOrder) -> Option<String> {
+pub fn move_value(order: &ReseatedOrder) -> Option<String> {
     let mut value = order.order_id.clone();
     for ticket in &order.tickets {
         for part in [&ticket.ticket_id, ticket.to.as_ref()?] {
@@ -147,7 +133,7 @@ fn move_value(order: &ReseatedOrder) -> Option<String> {
     Some(value)
 }
 
-fn read_move(value: &str) -> Option<OrderMove> {
+pub fn read_move(value: &str) -> Option<OrderMove> {
     let mut parts = value.split(SEPARATOR).map(str::to_owned);
     let order_id = parts.next()?;
     let mut tickets = Vec::new();
@@ -158,13 +144,8 @@ fn read_move(value: &str) -> Option<OrderMove> {
     Some(OrderMove { order_id, tickets })
 }
 
-async fn page(
-    shop: &Shop,
-    visitor: &Visitor,
-    id: &str,
-    rows: &str,
-    outcome: Outcome,
-) -> Result<Response, Failure> {
+async fn page(visitor: &Visitor, id: &str, rows: &str, outcome: Outcome) -> PageResult {
+    let shop = &visitor.shop;
     let (caller, language) = (visitor.person()?, visitor.language);
     let s = SeatingTexts::of(language);
     let (event, seats) = load(shop, caller, id).await?;
@@ -179,7 +160,7 @@ async fn page(
     let request = ReseatingRequest {
         seats: chosen.ids.clone(),
     };
-    let proposal = shop.api.send(caller, calls::reseating(id, &request));
+    let proposal = caller.send(calls::reseating(id, &request));
     let proposal = proposal.await?;
     let status = match outcome.failed.is_empty() {
         true => StatusCode::OK,
@@ -194,7 +175,7 @@ async fn page(
         order: kept.order_id,
     };
     let page = ReseatPage {
-        frame: visitor.frame(shop, s.reseat),
+        frame: visitor.frame(s.reseat),
         o: OrganizerTexts::of(language),
         s,
         id: id.to_owned(),
@@ -214,7 +195,7 @@ async fn page(
         },
         rows: chosen.rows.clone(),
     };
-    Ok((status, private_html(&page)).into_response())
+    Ok(private_html_with(status, &page))
 }
 
 /// Seats in a sentence: `Stalls F 12 and F 13`.
@@ -313,43 +294,5 @@ impl Line {
             number: order.number.clone(),
             who,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use api_types::after_sale::ReseatedTicket;
-
-    use super::*;
-
-    #[test]
-    fn a_form_sends_back_what_the_page_has_proposed() {
-        let ticket = |id: &str, to: Option<&str>| ReseatedTicket {
-            ticket_id: id.to_owned(),
-            from: "Box Left, 2-1-1".to_owned(),
-            to: to.map(str::to_owned),
-        };
-        let mut order = ReseatedOrder {
-            order_id: "7".to_owned(),
-            number: "000007".to_owned(),
-            name: None,
-            tickets: vec![
-                ticket("1", Some("Box Left, 2-1-2")),
-                ticket("2", Some("A-1-1")),
-            ],
-            together: true,
-            error: None,
-        };
-        let value = move_value(&order).expect("all have a seat");
-        let moved = read_move(&value).expect("its own value");
-        let seats = [("1", "Box Left, 2-1-2"), ("2", "A-1-1")];
-        let seats = seats.map(|(ticket, seat)| TicketMove {
-            ticket_id: ticket.to_owned(),
-            seat_id: seat.to_owned(),
-        });
-        assert_eq!((&*moved.order_id, &*moved.tickets), ("7", &seats[..]));
-        order.tickets.push(ticket("3", None));
-        assert_eq!(move_value(&order), None);
-        assert_eq!(read_move("7\t1"), None);
     }
 }

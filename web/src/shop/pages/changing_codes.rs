@@ -7,9 +7,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use services::tickets::one_time::{CodeSecret, PERIOD_S};
 
-use crate::shop::Shop;
-use crate::shop::frame::Frame;
-use crate::shop::texts::Language;
+use crate::shop::{Frame, Language, Shop};
 use crate::texts::ChangingTexts;
 
 /// The digits behind a ticket's code at a time.
@@ -22,7 +20,7 @@ fn has_changing_codes(event: &EventView) -> bool {
     event.about.changing_codes == Some(true)
 }
 
-/// What people have to know about the codes; empty if they do not change.
+/// Explanation of changing codes; empty if they do not change.
 pub fn explanation(language: Language, event: &EventView) -> &'static str {
     match has_changing_codes(event) {
         true => ChangingTexts::of(language).changes,

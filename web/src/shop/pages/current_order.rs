@@ -13,10 +13,8 @@ use http::{HeaderMap, header};
 use serde::{Deserialize, Serialize};
 
 use super::seats::Wish;
-use crate::shop::Shop;
-use crate::shop::api_client::Refusal;
 use crate::shop::cookies::VALUE_BYTES_MAX;
-use crate::shop::visitor::Visitor;
+use crate::shop::{Refusal, Shop, Visitor};
 
 /// Longer than nearly all holds. The page of an expired order offers its seats again.
 const LIFETIME_S: u64 = 3 * 3_600;
@@ -26,7 +24,7 @@ pub struct CurrentOrder {
     pub id: String,
     /// Ids of the numbered seats.
     pub seats: Vec<String>,
-    /// What the shop has found the seats for; `None` if the visitor has chosen them.
+    /// The search that found the seats; `None` if the visitor has chosen them.
     pub wish: Option<Wish>,
     /// Ids of seats that the shop has found before and the visitor did not keep, the latest ones last.
     pub seen: Vec<String>,
@@ -81,28 +79,24 @@ fn cookie_name(event: &str) -> String {
 
 /// The visitor's order for this event if its seats are still held.
 pub async fn held(
-    shop: &Shop,
     visitor: &Visitor,
     headers: &HeaderMap,
     event: &str,
 ) -> Result<Option<OrderView>, Refusal> {
-    let known = CurrentOrder::read(shop, headers, event).filter(|_| visitor.is_signed_in());
+    let known =
+        CurrentOrder::read(&visitor.shop, headers, event).filter(|_| visitor.is_signed_in());
     let Some(known) = known else {
         return Ok(None);
     };
-    let order = match shop
-        .api
-        .send(visitor.caller(), calls::order_show(&known.id))
-        .await
-    {
+    let order = match visitor.caller().send(calls::order_show(&known.id)).await {
         Ok(order) => order,
-        // The order is forgotten, or somebody else has signed in.
+        // The order is forgotten, or another person has signed in.
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => return Ok(None),
         Err(refusal) => return Err(refusal),
     };
     let until = order.held_until.as_deref().and_then(text::parse_time);
     let is_held = order.state() == OrderState::Pending
         && order.event_id == event
-        && until.is_some_and(|until| until > shop.now());
+        && until.is_some_and(|until| until > visitor.shop.now());
     Ok(Some(order).filter(|_| is_held))
 }

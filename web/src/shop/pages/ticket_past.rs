@@ -7,10 +7,7 @@ use catalogue::text;
 use ledger::TicketId;
 use locale::format::{LocalTime, fill};
 
-use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::Language;
-use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Caller, Failure, Language, Refusal, Visitor};
 use crate::texts::PastTexts;
 
 pub struct TicketPast {
@@ -25,20 +22,15 @@ pub struct PastLine {
     pub words: String,
 }
 
-/// What happened to a ticket last, as the API names it; `None` while that is not known.
-pub async fn last_kind(
-    shop: &Shop,
-    caller: &Caller,
-    ticket: &str,
-) -> Result<Option<String>, Refusal> {
-    let history = shop.api.send(caller, calls::ticket_history(ticket)).await?;
+/// The type of a ticket's latest history entry, as the API names it; `None` while that is not known.
+pub async fn last_kind(caller: &Caller, ticket: &str) -> Result<Option<String>, Refusal> {
+    let history = caller.send(calls::ticket_history(ticket)).await?;
     Ok(history.history.last().map(|entry| entry.kind.to_string()))
 }
 
 impl TicketPast {
     /// `None` if no ticket is chosen, or not one of these.
     pub async fn of_chosen(
-        shop: &Shop,
         visitor: &Visitor,
         event: &EventView,
         tickets: &[TicketView],
@@ -52,25 +44,23 @@ impl TicketPast {
             return Ok(None);
         };
         let place = (visitor.language, event.about.time_zone.as_deref());
-        let past = Self::read(shop, visitor.person()?, ticket, place).await?;
+        let past = Self::read(visitor.person()?, ticket, place).await?;
         Ok(Some(past))
     }
 
     /// Times are those of the clock at the place of the event.
     pub async fn read(
-        shop: &Shop,
         caller: &Caller,
         ticket: TicketId,
         (language, zone): (Language, Option<&str>),
     ) -> Result<Self, Refusal> {
-        let history = shop
-            .api
-            .send(caller, calls::ticket_history(&text::id(ticket.0)))
+        let history = caller
+            .send(calls::ticket_history(&text::id(ticket.0)))
             .await?;
         Ok(Self::of(&history, language, zone.unwrap_or_default()))
     }
 
-    fn of(history: &TicketHistory, language: Language, zone: &str) -> Self {
+    pub fn of(history: &TicketHistory, language: Language, zone: &str) -> Self {
         let t = PastTexts::of(language);
         let lines = history.history.iter().filter_map(|entry| {
             let at = text::parse_time(&entry.at)?;
@@ -119,30 +109,4 @@ fn words(t: &PastTexts, entry: &TicketHistoryEntry) -> Option<String> {
         "resold" => t.resold.to_owned(),
         _ => return None,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn names_stand_where_the_reader_may_know_them() {
-        let history = serde_json::json!({"complete": false, "history": [
-            {"at": "2027-03-04T22:30:00.000Z", "type": "bought"},
-            {"at": "2027-03-04T23:30:00.000Z", "type": "passed_on", "from": "Ann", "to": "Ben"},
-            {"at": "2027-03-04T23:40:00.000Z", "type": "of_a_later_release"},
-            {"at": "2027-03-05T18:30:00.000Z", "type": "moved", "earlier_place": "F 12", "place": "H 15"},
-        ]});
-        let history = serde_json::from_value(history).expect("a history");
-        let past = TicketPast::of(&history, Language::EN, "Europe/Berlin");
-        let words = past.lines.iter().map(|line| line.words.as_str());
-        let expected = [
-            "Purchased.",
-            "Transferred by Ann to Ben.",
-            "Seat changed: F 12 → H 15.",
-        ];
-        assert_eq!(words.collect::<Vec<_>>(), expected);
-        assert!(past.lines[1].when.contains("00:30"), "the clock there");
-        assert!(!past.missing.is_empty());
-    }
 }

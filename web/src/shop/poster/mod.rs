@@ -4,7 +4,7 @@
 //! know that format, the pixels (PNG).
 
 mod pixels;
-mod svg;
+pub(crate) mod svg;
 
 use api_types::client::calls;
 use axum::extract::{Path, Request, State};
@@ -18,7 +18,7 @@ use super::Shop;
 use super::api_client::{Caller, Refusal};
 
 /// Height of a poster, and width of a square one.
-const SIZE: f64 = 400.0;
+pub const SIZE: f64 = 400.0;
 const STAGE_RADIUS: f64 = 34.0;
 
 /// Ground, rows, lit seats, stage.
@@ -45,7 +45,7 @@ pub async fn poster(
     };
     let (kind, picture) = match format {
         "svg" => ("image/svg+xml", svg::draw(&Poster::new(id, SIZE)).into()),
-        "png" => match pixels_of(&shop, &Caller::of(&request), id).await {
+        "png" => match pixels_of(&shop, &Caller::new(&shop.api, &request), id).await {
             Ok(pixels) => ("image/png", pixels),
             Err(refusal) => return refused(&refusal),
         },
@@ -62,7 +62,7 @@ pub async fn poster(
 /// The pixels take some milliseconds, so they are drawn for events only, and within the API's limits for reading one.
 async fn pixels_of(shop: &Shop, caller: &Caller, id: u128) -> Result<bytes::Bytes, Refusal> {
     let call = calls::event_show(&text::id(id));
-    shop.api.send(caller, call.unparsed()).await?;
+    caller.send(call.unparsed()).await?;
     shop.posters
         .get(id, async || {
             let drawn = blocking::run(move || pixels::draw(id)).await;
@@ -110,8 +110,8 @@ impl Variety {
     }
 }
 
-/// What is drawn, whatever the format.
-struct Poster {
+/// The shapes and colours of a poster, for every format.
+pub struct Poster {
     /// Ground, rows, lit seats, stage.
     colours: [&'static str; 4],
     dark_seats: Vec<[f64; 2]>,
@@ -123,7 +123,7 @@ struct Poster {
 
 impl Poster {
     /// A poster that is `width` wide and [`SIZE`] high.
-    fn new(id: u128, width: f64) -> Self {
+    pub fn new(id: u128, width: f64) -> Self {
         let mut variety = Variety::of(id);
         let colours = PALETTES[variety.below(PALETTES.len() as u64) as usize];
         // Rows are arcs around a point above the stage or on it.

@@ -5,7 +5,7 @@
 //! request without it and with the second one is the signal to renew.
 //!
 //! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them as for
-//! everybody.
+//! every buyer.
 
 use api_types::accounts::{RenewalRequest, StartedSession};
 use api_types::client::calls;
@@ -19,7 +19,7 @@ use people::StaffRole;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use crate::shop::api_client::{ApiClient, Caller, Refusal};
+use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::cookies::Cookies;
 
 /// Shows the organizer's pages in the menu. It grants nothing.
@@ -76,7 +76,7 @@ impl Area {
     }
 }
 
-/// What a request's cookies say about the visitor.
+/// The visitor's session according to a request's cookies.
 pub enum Session {
     SignedOut,
     SignedIn {
@@ -89,7 +89,6 @@ pub enum Session {
 /// Reads the session of a request, and renews it if its access token is about to expire. Also returns the cookies that
 /// the response has to set.
 pub async fn read(
-    api: &ApiClient,
     cookies: Cookies,
     caller: &Caller,
     headers: &HeaderMap,
@@ -108,7 +107,7 @@ pub async fn read(
         renewal_token: renewal.to_owned(),
     };
     // Repeating a renewal returns another token and changes nothing, so it needs no key.
-    match api.send(caller, calls::session_renew(&request)).await {
+    match caller.send(calls::session_renew(&request)).await {
         Ok(StartedSession {
             token, expires_at, ..
         }) => {
@@ -167,7 +166,6 @@ pub fn has_menu(cookies: Cookies, headers: &HeaderMap) -> bool {
 
 /// The cookie that adds the organizer's pages to the menu, if the person has that role.
 pub async fn menu(
-    api: &ApiClient,
     cookies: Cookies,
     caller: &Caller,
     session: &StartedSession,
@@ -175,14 +173,14 @@ pub async fn menu(
 ) -> Option<HeaderValue> {
     let caller = caller.with_token(&session.token);
     // Without an answer, the account's page still leads there.
-    let person = api.send(&caller, calls::me_show()).await.ok()?;
+    let person = caller.send(calls::me_show()).await.ok()?;
     let lifetime = seconds_until(&session.session_until, now);
     let is_organizer = person.is_organizer();
     is_organizer.then(|| cookies.write(MENU, "organizer", lifetime))?
 }
 
-/// A name for the person whose token this is: the same in each of their sessions, and of no use to anybody else. Empty if the
-/// token names nobody.
+/// A name for the person whose token this is: the same in each of their sessions, and of no use to others. Empty if the
+/// token has no subject.
 pub fn person(token: &str) -> String {
     let payload = token.split('.').nth(1).unwrap_or_default();
     let claims = URL_SAFE_NO_PAD.decode(payload).unwrap_or_default();
@@ -208,31 +206,4 @@ fn access_cookie(
 fn seconds_until(time: &str, now: Timestamp) -> u64 {
     let at = text::parse_time(time).map_or(0, |time| time.0);
     at.saturating_sub(now.0) / 1_000
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_page_belongs_to_one_area_also_while_its_form_waits() {
-        for path in [
-            "/organizer",
-            "/organizer/new",
-            "/organizer?after=1",
-            "/resume?to=%2Forganizer%2Fnew",
-        ] {
-            assert_eq!(Area::of(path), Area::Organizer, "{path}");
-        }
-        for path in [
-            "/",
-            "/organizers",
-            "/e/organizer",
-            "/resume",
-            "/resume?to=%2Fe%2F1",
-            "/resume?to=%2Fresume%3Fto%3D%252Forganizer",
-        ] {
-            assert_eq!(Area::of(path), Area::Shop, "{path}");
-        }
-    }
 }

@@ -11,12 +11,11 @@ use api_types::halls::PlaceView;
 use charts::{Feature, Hall, Places, Section};
 
 use super::choice::Choice;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{letter, letter_of};
 use crate::shop::format::{number, ticket_price};
 use crate::shop::own_path::encode;
-use crate::shop::texts::{Language, fill};
-use crate::shop::{Shop, places};
+use crate::shop::texts::fill;
+use crate::shop::{Caller, Language, Refusal, Shop, places};
 use crate::texts::PageTexts;
 
 /// Events with at most this many free seats are listed completely.
@@ -51,7 +50,7 @@ pub struct Row {
     pub seats: Vec<FreeSeat>,
     /// Number of seats behind the last free one.
     pub gone_after: usize,
-    /// What is special about some of the seats, in words: `1, 24: wheelchair place`.
+    /// Features of some of the seats, in words: `1, 24: wheelchair place`.
     pub notes: Vec<String>,
 }
 
@@ -61,7 +60,7 @@ pub struct FreeSeat {
     pub label: String,
     /// `Stalls F 12`.
     pub name: String,
-    /// What is special about the seat, in words; empty for most seats.
+    /// Features of the seat, in words; empty for most seats.
     pub features: String,
     /// Classes in the stylesheet, by which seats are filtered.
     pub kind: &'static str,
@@ -84,7 +83,6 @@ fn lists_everything(event: &EventView) -> bool {
 
 /// The seat map of the sections whose seats the page lists; empty if it lists none.
 pub async fn seat_map(
-    shop: &Shop,
     caller: &Caller,
     event: &EventView,
     opened: Option<&str>,
@@ -98,10 +96,10 @@ pub async fn seat_map(
         query.section = Some(opened.name.clone());
     }
     let call = calls::seats(&event.event_id).query(&query);
-    shop.api.send(caller, call.answered_with()).await
+    caller.send(call.answered_with()).await
 }
 
-/// What the list shows.
+/// Content of the list.
 #[derive(Clone, Copy)]
 pub struct SeatList<'a> {
     pub language: Language,

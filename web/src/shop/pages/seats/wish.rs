@@ -5,7 +5,7 @@ use api_types::orders::OrderView;
 use api_types::reserve::{BestAvailable, ReserveRequest};
 use serde::{Deserialize, Serialize};
 
-use crate::shop::visitor::Form;
+use crate::shop::Form;
 
 /// `Find seats for me` searches for at most this many at once.
 pub const COUNT_MAX: u16 = 16;
@@ -20,7 +20,7 @@ pub struct Wish {
 }
 
 impl Default for Wish {
-    /// What most people want.
+    /// The most common request.
     fn default() -> Self {
         Self {
             count: 2,
