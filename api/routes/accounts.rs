@@ -9,67 +9,67 @@ routes! {
     /// Starts a session with a sign-in code.
     session_start(): POST "/api/v1/signin/sessions", json accounts::SignInRequest -> 201 accounts::StartedSession {
         access: Public, load: Join, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::sessions::start(sent_key, json),
+        answer: services::sale::accounts::sessions::start(sent_key, json),
     }
     /// Begins signing in with a passkey.
     passkey_sign_in_options(): POST "/api/v1/signin/passkeys/options" -> 200 accounts::SignInOptions {
         access: Public, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::passkeys::sign_in_options(),
+        answer: services::sale::accounts::passkeys::sign_in_options(),
     }
     /// Starts a session with a passkey.
     passkey_sign_in(): POST "/api/v1/signin/passkeys", json accounts::PasskeySignIn -> 201 accounts::StartedSession {
         access: Public, load: Join, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::passkeys::sign_in(json),
+        answer: services::sale::accounts::passkeys::sign_in(json),
     }
     /// Begins adding a passkey.
     passkey_add_options(): POST "/api/v1/me/passkeys/options" -> 200 accounts::NewPasskeyOptions {
         access: SIGNED_IN "none", load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::passkeys::add_options(caller),
+        answer: services::sale::accounts::passkeys::add_options(caller),
     }
     /// Adds a passkey. Staff and members of houses who have one already must have signed in with a passkey.
     passkey_add(): POST "/api/v1/me/passkeys", json accounts::NewPasskey -> 201 accounts::PasskeyView {
         access: SIGNED_IN "none", load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::passkeys::add(caller, json),
+        answer: services::sale::accounts::passkeys::add(caller, json),
     }
     /// Removes a passkey. Staff and members of houses must have signed in with a passkey.
     passkey_remove(id): DELETE "/api/v1/me/passkeys/{id}" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::passkeys::remove(caller, id),
+        answer: services::sale::accounts::passkeys::remove(caller, id),
     }
     /// Issues a new token for a session.
     session_renew(): POST "/api/v1/sessions/renewals", json accounts::RenewalRequest -> 200 accounts::StartedSession {
         access: Public, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::sessions::renew(json),
+        answer: services::sale::accounts::sessions::renew(json),
     }
     /// The caller's profile.
     me_show(): GET "/api/v1/me" -> 200 accounts::MeView {
         access: SIGNED_IN "none", load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::me::show(caller),
+        answer: services::sale::accounts::me::show(caller),
     }
     /// Changes the caller's profile.
     me_change(): PATCH "/api/v1/me", json accounts::ProfileChange -> 200 accounts::MeView {
         access: SIGNED_IN "none", load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::me::change(caller, json),
+        answer: services::sale::accounts::me::change(caller, json),
     }
     /// All stored data about the caller, except the notes of box offices about their orders.
     me_data(): GET "/api/v1/me/data" -> 200 accounts::PersonData {
         access: SIGNED_IN "none", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::me::data(caller),
+        answer: services::after_sale::account::personal_data::data(caller),
     }
     /// Erases the caller's personal data and ends all of their sessions. Orders and tickets remain valid, and invoice addresses are kept
     /// for the legal retention period. Staff and members of houses who have a passkey must have signed in with it.
     me_erase(): DELETE "/api/v1/me" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::me::erase(caller),
+        answer: services::after_sale::account::personal_data::erase(caller),
     }
     /// Ends the session to which the caller's token belongs. The token of a buyer stays valid until it expires.
     sign_out(): DELETE "/api/v1/me/session" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::me::sign_out(caller),
+        answer: services::sale::accounts::me::sign_out(caller),
     }
     /// Ends all sessions of the caller. Tokens of buyers stay valid until they expire.
     sign_out_everywhere(): DELETE "/api/v1/me/sessions" -> 204 () {
         access: SIGNED_IN "none", load: NeverShed, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::me::sign_out_everywhere(caller),
+        answer: services::sale::accounts::me::sign_out_everywhere(caller),
     }
 }

@@ -4,11 +4,11 @@ routes! {
     /// Issues a token for any person. Development only.
     dev_token(): POST "/dev/token", json auth::TokenRequest -> 200 auth::TokenAnswer {
         access: DevelopmentOnly, load: Join, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::auth::issue::dev_token(json),
+        answer: services::base::auth::issue::dev_token(json),
     }
     /// The emails in the outbox. Development only.
     dev_mails(): GET "/dev/mails" -> 200 accounts::MailList {
         access: DevelopmentOnly, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::accounts::dev_mails::list(),
+        answer: services::sale::mails::dev_mails::list(),
     }
 }

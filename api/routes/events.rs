@@ -26,27 +26,27 @@ routes! {
     /// Creates an event.
     event_create(): POST "/api/v1/events" query events::CreateQuery, json events::CreateRequest -> 201 events::CreatedAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, key: Bound,
-        body: json(services::input::EVENT_BYTES_MAX, House(Task::Sale)),
+        body: json(base::input::EVENT_BYTES_MAX, House(Task::Sale)),
         response: handlers::events::event_create(caller, house, audit, sent_key, query, json),
         openapi: [also_with::<events::EventView>(200, "The event is valid")],
     }
     /// Changes the details of an event, or corrects its prices, limits and seats.
     event_change(id): PATCH "/api/v1/events/{id}" query events::ChangeQuery, json events::ChangeRequest -> 200 events::ChangeAnswer {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Unbound,
-        body: json(services::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
-        answer: services::productions::events::change(caller, audit, id, query, json),
+        body: json(base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
+        answer: services::back_office::productions::events::change(caller, audit, id, query, json),
     }
     /// Deletes an event. Its sale must be closed, and it must have no orders, including paid and refunded ones. Orders that ended unpaid do
     /// not count.
     event_delete(id): DELETE "/api/v1/events/{id}" -> 204 () {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Unbound, body: SMALL,
-        answer: services::events::delete::delete(caller, audit, id),
+        answer: services::back_office::events::delete::delete(caller, audit, id),
     }
     /// Whether an event is archived.
     event_archive_show(id): GET "/api/v1/events/{id}/archive" -> 200 events::ArchiveView {
         // The summary of an archived event is enough.
         access: EVENT_READERS "`figures`", load: Browse, scope: Live, key: Unbound, body: SMALL,
-        answer: services::events::archive::show(caller, id),
+        answer: services::back_office::events::archive::show(caller, id),
     }
     /// Archives a finished event. It stays readable through the same routes, and no longer counts towards any limit. `EVENT_IN_USE` states
     /// why it cannot be archived yet.
@@ -67,23 +67,23 @@ routes! {
     /// /api/v1/organizer/events` lists the live ones.
     archived_events(): GET "/api/v1/organizer/archived-events" query events::ArchivedQuery -> 200 events::ArchivedList {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::events::archive::list(caller, house, client, query),
+        answer: services::back_office::events::archive::list(caller, house, client, query),
     }
     /// Blocks or unblocks seats. Other seats are not changed.
     seats_change(id): PATCH "/api/v1/events/{id}/seats", json office::BlockingRequest -> 200 office::BlockingAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, key: Unbound,
-        body: json(services::office::SEATS_BYTES_MAX, Event(&[Task::Orders])),
-        answer: services::office::blocking::change(caller, audit, id, json),
+        body: json(back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::back_office::events::blocking::change(caller, audit, id, json),
     }
     /// Opens, pauses, resumes or closes the sale, or changes the admission rate.
     sale_change(id): PATCH "/api/v1/events/{id}/sale", json events::SaleRequest -> 200 events::SaleAnswer {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Unbound, body: SMALL,
-        answer: services::events::sale::change(caller, audit, id, json),
+        answer: services::back_office::events::sale::change(caller, audit, id, json),
     }
     /// Counts the event's orders by the state of their refund.
     event_refunds(id): GET "/api/v1/events/{id}/refunds" -> 200 events::RefundsAnswer {
         access: EVENT_READERS "`figures`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::events::refunds::refunds(caller, id),
+        answer: services::back_office::events::refunds::refunds(caller, id),
     }
     /// Live figures of a sale: sold, held and available seats, revenue, the waiting room and alerts. At most half a second old on a healthy
     /// node; `at` is the time of reading. To follow a sale, poll twice a second: all callers share the answer.
@@ -94,12 +94,12 @@ routes! {
     /// The seller of an event's tickets and the tax in their prices, as new invoices state them.
     event_tax(id): GET "/api/v1/events/{id}/tax" -> 200 receipts::Tax {
         access: EVENT_READERS "`figures`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::receipts::tax::show(caller, id),
+        answer: services::back_office::tax::show(caller, id),
     }
     /// The changes of an event in one shard, for the event's staff.
     feed(id): GET "/api/v1/events/{id}/feed" query history::FeedQuery -> 200 history::FeedView {
         access: EVENT_READERS "`orders`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::history::feed::feed(caller, id, query),
+        answer: services::after_sale::history::feed::feed(caller, id, query),
     }
     /// The feed of a house or of one event: orders, payments, tickets, scans and changes of events.
     ///
@@ -113,6 +113,6 @@ routes! {
     /// get all. The parameters are those of `GET /api/v1/events`.
     own_events(): GET "/api/v1/organizer/events" query events::ListQuery -> 200 events::EventList {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::events::own::list(caller, house, client, query),
+        answer: services::back_office::events::own::list(caller, house, client, query),
     }
 }

@@ -4,33 +4,33 @@ routes! {
     /// Creates a setup code for a scanner at a door.
     gate_setup_create(id): POST "/api/v1/events/{id}/gate/setups", json gate::SetupRequest -> 201 gate::SetupAnswer {
         access: ORGANIZERS "`doors`", load: NeverShed, scope: Event, key: Bound, body: SMALL,
-        answer: services::gate::setups::create(caller, audit, id, json),
+        answer: services::after_sale::gate::setups::create(caller, audit, id, json),
     }
     /// The scanners of an event: phones, relays, and keys with the role `gate`.
     gate_scanners_list(id): GET "/api/v1/events/{id}/gate/scanners" -> 200 gate::ScannerList {
         access: ORGANIZERS "`doors`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::gate::scanners::list(caller, id),
+        answer: services::after_sale::gate::scanners::list(caller, id),
     }
     /// Revokes a scanner permanently, including its setup code. Repeating this changes nothing.
     gate_scanner_revoke(id, scanner): DELETE "/api/v1/events/{id}/gate/scanners/{scanner}" -> 204 () {
         access: ORGANIZERS "`doors`", load: NeverShed, scope: Event, key: Unbound, body: SMALL,
-        answer: services::gate::scanners::revoke(caller, audit, id, scanner),
+        answer: services::after_sale::gate::scanners::revoke(caller, audit, id, scanner),
     }
     /// Makes the doors of all events of the house refuse typed codes that were issued below cluster version 5. Printed QR codes stay valid,
     /// and holders find a new typed code on their ticket's page. This cannot be undone; repeating it changes nothing.
     gate_old_codes_refuse(): DELETE "/api/v1/house/old-typed-codes" -> 204 () {
         access: ORGANIZERS "`house`", load: NeverShed, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::gate::old_codes::refuse(caller, house, audit),
+        answer: services::after_sale::gate::old_codes::refuse(caller, house, audit),
     }
     /// Exchanges a setup code for a scanner's key.
     gate_device_create(): POST "/api/v1/gate/devices", json gate::DeviceRequest -> 201 gate::DeviceAnswer {
         access: Public, load: Join, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::gate::devices::create(json),
+        answer: services::after_sale::gate::devices::create(json),
     }
     /// The event at which the caller scans, with the settings of its doors.
     gate_event(): GET "/api/v1/gate/event" query gate::DoorQuery -> 200 gate::GateEvent {
         access: DOORS "`doors`", load: Poll, scope: Query, key: Unbound, body: SMALL,
-        answer: services::gate::event::show(caller, query),
+        answer: services::after_sale::gate::event::show(caller, query),
     }
     /// The tickets of the door's event, each encrypted with its own code. The manual describes the format.
     gate_tickets(): GET "/api/v1/gate/tickets" query gate::DoorQuery -> 200 gate::TicketsDocument {
@@ -40,13 +40,13 @@ routes! {
     /// Records scans of tickets at a door.
     gate_scans(): POST "/api/v1/gate/scans", json gate::ScansRequest -> 200 gate::ScansAnswer {
         access: DOORS "`doors`", load: NeverShed, scope: Body, key: Ledger,
-        body: json(services::gate::scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
+        body: json(after_sale::gate::scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
         answer: handlers::gate::gate_scans(caller, json),
     }
     /// Changes of the event's tickets. After `410 FEED_GONE`, load the ticket list again.
     gate_changes(): GET "/api/v1/gate/changes" query gate::ChangesQuery -> 200 gate::ChangesAnswer {
         access: DOORS "`doors`", load: Poll, scope: Query, key: Unbound, body: SMALL,
-        answer: services::gate::changes::list(caller, query),
+        answer: services::after_sale::gate::changes::list(caller, query),
     }
     /// Finds valid tickets by the holder's or buyer's name, email address, order number or seat.
     gate_search(): GET "/api/v1/gate/search" query gate::SearchQuery -> 200 gate::FoundTickets {
@@ -56,7 +56,7 @@ routes! {
     /// Check-in figures of an event, by door and time.
     attendance(id): GET "/api/v1/events/{id}/attendance" -> 200 gate::Attendance {
         access: EVENT_READERS "`doors`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::gate::attendance::show(caller, id),
+        answer: services::after_sale::gate::attendance::show(caller, id),
     }
     /// The valid tickets of an event with their holders. As a spreadsheet, it can be printed for the doors.
     attendees(id): GET "/api/v1/events/{id}/attendees" query gate::AttendeesQuery -> 200 gate::Attendees {
@@ -73,6 +73,6 @@ routes! {
     /// Invalidates all imported tickets of an event, and deletes the names of their holders.
     imported_tickets_delete(id): DELETE "/api/v1/events/{id}/imported-tickets" -> 204 () {
         access: ORGANIZERS "`sale` and `doors`", load: NeverShed, scope: Event, key: Unbound, body: SMALL,
-        answer: services::gate::imported::delete(caller, audit, id),
+        answer: services::back_office::imported_tickets::delete(caller, audit, id),
     }
 }

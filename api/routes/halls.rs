@@ -11,7 +11,7 @@ routes! {
     /// The hall plans of the caller's houses, and those of published events. Operators see all.
     charts_list(): GET "/api/v1/charts" query halls::ListQuery -> 200 halls::ChartList {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::halls::charts::list(caller, client, query),
+        answer: services::back_office::halls::charts::list(caller, client, query),
     }
     /// A hall plan. `Usher-Lost` lists what the format cannot express.
     chart_show(id): GET "/api/v1/charts/{id}" query halls::PlanQuery -> 200 Bytes {
@@ -35,7 +35,7 @@ routes! {
     /// used the same document keep it. Operators can delete any that no event uses.
     chart_delete(id): DELETE "/api/v1/charts/{id}" -> 204 () {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::halls::charts::delete(caller, audit, id),
+        answer: services::back_office::halls::charts::delete(caller, audit, id),
     }
     /// Stores a picture for an event: JPEG, PNG or WebP, at most 16 MiB. Pictures above 1 MiB or 4000 pixels on a side are scaled down.
     picture_create(): POST "/api/v1/pictures", file content -> 201 halls::PictureAnswer {

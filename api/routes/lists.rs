@@ -19,13 +19,13 @@ routes! {
     /// them.
     letter_create(): POST "/api/v1/organizer/letters" query letters::NewLetterQuery, json letters::NewLetter -> 202 letters::LetterView {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Live, key: Bound,
-        body: json(services::letters::manage::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+        body: json(back_office::letters::manage::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
         response: handlers::letters::letter_create(caller, audit, sent_key, query, json),
         openapi: [also(200, "The result of a dry run")],
     }
     /// The announcements of an event, with their delivery progress.
     letters_list(): GET "/api/v1/organizer/letters" query letters::LettersQuery -> 200 letters::LetterList {
         access: ORGANIZERS "`people`", load: Poll, scope: Live, key: Unbound, body: SMALL,
-        answer: services::letters::manage::list(caller, query),
+        answer: services::back_office::letters::manage::list(caller, query),
     }
 }

@@ -7,7 +7,7 @@
 //! /// The summary in the OpenAPI document. Further paragraphs are its description.
 //! name(id): POST "/api/v1/orders/{id}/example" query area::Query, json area::Request -> 201 area::Answer {
 //!     access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-//!     answer: services::area::function(caller, audit, id, query, json),
+//!     answer: services::back_office::area::function(caller, audit, id, query, json),
 //!     openapi: [also(200, "The result of a dry run")],
 //! }
 //! ```
@@ -24,10 +24,11 @@
 //! | `body` | a `BodyRule`: `SMALL` for up to 64 KiB, or `json(bytes_max, right)`, or the constant of an upload |
 //! | `answer` | a service or handler that returns the row's answer, which is sent with the row's status |
 //! | or `response` | a handler that returns a whole response, for headers, files or several statuses |
+//! | or `node` | as `response`, for a route about the node itself, which a front does not forward |
 //! | or `sale` | an axum handler in `api/src/sale/`. Front nodes answer only these routes themselves |
 //! | `openapi` | methods of `Operation` in `api/types/tests/openapi/operation.rs`, for what the row's first line cannot express |
 //!
-//! `answer` and `response` get the request's state, followed by the listed arguments. These are extracted in their order, so the first
+//! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first
 //! invalid one determines the refusal. The macro `argument!` in `api/src/table.rs` lists them.
 
 // One file for each tag of the OpenAPI document.

@@ -22,7 +22,7 @@ routes! {
     /// Reserves seats as the box office. Limits per buyer, the waiting room and the state of the sale do not apply.
     office_reserve(): POST "/api/v1/organizer/orders", json office::OfficeRequest -> 201 orders::OrderView {
         access: ORGANIZERS "`orders`", load: Reserve, scope: Live, key: Bound, body: SMALL,
-        answer: services::office::counter::reserve(caller, audit, key, json),
+        answer: services::back_office::office::counter::reserve(caller, audit, key, json),
     }
     /// Records the payment of a reserved order, and issues its tickets. If another payment has paid the order or is paying it, the answer
     /// is `ORDER_IN_PAYMENT`.
@@ -35,38 +35,38 @@ routes! {
     /// nothing.
     office_release(id): DELETE "/api/v1/organizer/orders/{id}" -> 200 orders::OrderStatusAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
-        answer: services::office::release::release(caller, audit, id),
+        answer: services::back_office::office::release::release(caller, audit, id),
     }
     /// Changes the seats or types of tickets, or exchanges them for another date. Their codes change, and the buyer gets an email with the
     /// old and the new seats.
     order_move(id): POST "/api/v1/organizer/orders/{id}/move" query after_sale::MoveQuery, json after_sale::MoveRequest -> 200 after_sale::MoveAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::after_sale::moves::create(caller, audit, id, query, json),
+        answer: services::back_office::reseating::moves::create(caller, audit, id, query, json),
     }
     /// The unpaid reservations of an event's box office.
     reservations_list(id): GET "/api/v1/events/{id}/reservations" -> 200 reservations::ReservationList {
         access: ORGANIZERS "`orders`; for customers also `people`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::office::reservations::view::list(caller, id),
+        answer: services::back_office::office::reservations::view::list(caller, id),
     }
     /// Reserves up to 64 tickets as one order. Limits per buyer, the waiting room and the state of the sale do not apply.
     reservation_create(id): POST "/api/v1/events/{id}/reservations", json reservations::ReservationRequest -> 201 reservations::ReservationView {
         access: ORGANIZERS "`orders`; for customers also `people`", load: Reserve, scope: Event, key: Bound, body: SMALL,
-        answer: services::office::reservations::create::create(caller, audit, key, id, json),
+        answer: services::back_office::office::reservations::create::create(caller, audit, key, id, json),
     }
     /// A reservation with its pro forma invoices, also after its payment or expiry.
     reservation_show(id): GET "/api/v1/organizer/orders/{id}/reservation" -> 200 reservations::ReservationView {
         access: ORGANIZERS "`orders`; for customers also `people`", load: Browse, scope: Order, key: Unbound, body: SMALL,
-        answer: services::office::reservations::view::show(caller, id),
+        answer: services::back_office::office::reservations::view::show(caller, id),
     }
     /// Extends, moves or changes an unpaid reservation, or renews an expired one. A refusal leaves it unchanged.
     reservation_change(id): POST "/api/v1/organizer/orders/{id}/reservation", json reservations::ReservationChange -> 200 reservations::ReservationView {
         access: ORGANIZERS "`orders`, and `people` or own sale", load: Reserve, scope: Order, key: Bound, body: SMALL,
-        answer: services::office::reservations::change::change(caller, audit, key, id, json),
+        answer: services::back_office::office::reservations::change::change(caller, audit, key, id, json),
     }
     /// Issues a pro forma invoice for an unpaid reservation. It replaces earlier ones, which stay readable, and posts nothing.
     reservation_invoice(id): POST "/api/v1/organizer/orders/{id}/pro-forma-invoices", json reservations::ProFormaRequest -> 201 reservations::ReservationView {
         access: ORGANIZERS "`orders`, and `people` or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
-        answer: services::office::reservations::documents::issue(caller, audit, key, id, json),
+        answer: services::back_office::office::reservations::documents::issue(caller, audit, key, id, json),
     }
     /// The confirmation of an unpaid reservation as a PDF, or one of its pro forma invoices.
     reservation_pdf(id): GET "/api/v1/organizer/orders/{id}/reservation.pdf" query reservations::DocumentQuery -> 200 Bytes {
@@ -79,33 +79,33 @@ routes! {
     order_split(id): POST "/api/v1/organizer/orders/{id}/split", json office::SplitRequest -> 200 orders::OrderView {
         access: ORGANIZERS "`orders`; for paid tickets and for seats with names or answers also `people`, or own sale", load: NeverShed, scope: Order, key: Bound,
         body: SMALL,
-        answer: services::office::split::create(caller, audit, key, id, json),
+        answer: services::back_office::office::split::create(caller, audit, key, id, json),
     }
     /// Changes the names on the tickets of a reserved or paid order. The tickets keep their holders and their codes.
     order_names(id): PATCH "/api/v1/organizer/orders/{id}/names", json orders::NamesRequest -> 204 () {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound,
-        body: json(services::orders::answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
-        answer: services::orders::answers::names::change(caller, audit, id, json),
+        body: json(sale::orders::answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+        answer: services::sale::orders::answers::names::change(caller, audit, id, json),
     }
     /// Prepares tickets with changing codes for holders without a phone: from now on, `tickets.pdf` has static codes for them, and only
     /// these are valid. Issuing a new code (`POST /api/v1/tickets/{id}/renew`) reverts this.
     order_print(id): POST "/api/v1/organizer/orders/{id}/print", json tickets::PrintRequest -> 204 () {
         access: ORGANIZERS "`people`, or own sale", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::tickets::print::create(caller, audit, id, json),
+        answer: services::back_office::office::print::create(caller, audit, id, json),
     }
     /// Proposes replacement seats for the holders of these seats: adjacent, of the same or a higher price, and wheelchair spaces for
     /// wheelchair spaces. Changes nothing.
     reseating(id): POST "/api/v1/events/{id}/reseating", json after_sale::ReseatingRequest -> 200 after_sale::ReseatingView {
         access: ORGANIZERS "`orders`", load: Browse, scope: Event, key: Unbound,
-        body: json(services::office::SEATS_BYTES_MAX, Event(&[Task::Orders])),
-        answer: services::after_sale::reseating::propose(caller, id, json),
+        body: json(back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::back_office::reseating::propose(caller, id, json),
     }
     /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has proposed. An order whose
     /// move is refused does not stop the others. A repeated request moves no ticket twice.
     reseating_apply(id): POST "/api/v1/events/{id}/reseating/apply", json batches::ReseatingApplyRequest -> 200 batches::ReseatingApplyAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, key: Bound,
-        body: json(services::after_sale::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
-        answer: services::after_sale::reseating::apply::apply(caller, audit, id, json),
+        body: json(back_office::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::back_office::reseating::apply::apply(caller, audit, id, json),
     }
     /// Reads the guests from a CSV file, a workbook or plain text, and changes nothing. Errors in the list are part of the answer.
     guest_list_preview(id): POST "/api/v1/events/{id}/guest-list/preview" query imports::ImportQuery, file content -> 200 imports::GuestListPreview {
@@ -117,34 +117,34 @@ routes! {
     /// `Idempotency-Key` finishes the list, and issues no second ticket.
     guest_list_issue(id): POST "/api/v1/events/{id}/guest-list", json batches::GuestListRequest -> 200 batches::GuestListAnswer {
         access: ORGANIZERS "`orders`", load: Reserve, scope: Event, key: Bound,
-        body: json(services::office::guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
-        answer: services::office::guest_list::issue(caller, audit, id, sent_key, json),
+        body: json(back_office::office::guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+        answer: services::back_office::office::guest_list::issue(caller, audit, id, sent_key, json),
     }
     /// The history of an order. Notes, addresses and holders require the right `people`.
     order_history(id): GET "/api/v1/organizer/orders/{id}/history" -> 200 office::OrderHistory {
         access: ORGANIZERS "`orders`", load: Browse, scope: Order, key: Unbound, body: SMALL,
-        answer: services::office::history::show(caller, id),
+        answer: services::back_office::office::history::show(caller, id),
     }
     /// Adds a note to an order. It is visible to members with the right `people`, and not to the buyer.
     order_note(id): POST "/api/v1/organizer/orders/{id}/notes", json office::NoteRequest -> 201 office::NoteView {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::office::order_file::add_note(caller, audit, id, key, json),
+        answer: services::back_office::office::order_file::add_note(caller, audit, id, key, json),
     }
     /// Deletes a note.
     order_note_delete(id, note): DELETE "/api/v1/organizer/orders/{id}/notes/{note}" -> 204 () {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
-        answer: services::office::order_file::remove_note(caller, audit, id, note),
+        answer: services::back_office::office::order_file::remove_note(caller, audit, id, note),
     }
     /// Sends the emails about an order to another address than that of the buyer's account, for example after a typo. The order stays with
     /// the account.
     order_mail_address(id): PATCH "/api/v1/organizer/orders/{id}/mail-address", json office::MailToRequest -> 200 office::MailToView {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
-        answer: services::office::order_file::set_mail_to(caller, audit, id, json),
+        answer: services::back_office::office::order_file::set_mail_to(caller, audit, id, json),
     }
     /// Records that the caller has paid out the whole debt of an order. It counts in the caller's till.
     order_payout(id): POST "/api/v1/organizer/orders/{id}/payout", json debts::PayoutRequest -> 200 orders::RefundAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::office::payout::record(caller, audit, key, id, json),
+        answer: services::back_office::office::payout::record(caller, audit, key, id, json),
     }
     /// Orders for which the box office has to pay out a refund: those of the house in `Usher-House`, or of all the caller's houses.
     list_debts(): GET "/api/v1/organizer/debts" -> 200 debts::DebtList {
@@ -154,7 +154,7 @@ routes! {
     /// Box office takings for the caller's events.
     takings(): GET "/api/v1/organizer/takings" query office::TakingsQuery -> 200 office::Takings {
         access: ORGANIZERS "`orders`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::office::takings::list(caller, house, query),
+        answer: services::back_office::office::takings::list(caller, house, query),
     }
     /// Closings of the house's tills, and the caller's takings since their last closing.
     closings_list(): GET "/api/v1/organizer/closings" query office::ClosingsQuery -> 200 office::ClosingList {
@@ -165,47 +165,47 @@ routes! {
     /// Closes the caller's till. A closing cannot be changed. Later entries count in the next one.
     till_close(): POST "/api/v1/organizer/closings", json office::ClosingRequest -> 201 office::ClosingView {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: NoEvent, key: Bound, body: SMALL,
-        answer: services::office::closings::close(caller, house, audit, key, json),
+        answer: services::back_office::office::closings::close(caller, house, audit, key, json),
     }
     /// The caller's orders.
     orders_list(): GET "/api/v1/orders" query history::ListQuery -> 200 history::OrderList {
         access: BUYERS, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::history::lists::orders(caller, query),
+        answer: services::after_sale::history::lists::orders(caller, query),
     }
     /// An order, for its buyer and the event's staff.
     order_show(id): GET "/api/v1/orders/{id}" query orders::ShowQuery -> 200 orders::OrderView {
         access: ORDER_READERS "`orders`", load: Poll, scope: Order, key: Unbound, body: SMALL,
-        answer: services::orders::show::show(caller, id, query),
+        answer: services::sale::orders::show::show(caller, id, query),
     }
     /// Sets the ticket type of each seat, and thereby the price. Possible until the payment begins. Staff can do this for orders of the box
     /// office.
     order_ticket_types(id): POST "/api/v1/orders/{id}/ticket-types", json orders::TicketTypesRequest -> 200 orders::OrderView {
         access: ORDER_FILES "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::orders::ticket_types::set(caller, id, json),
+        answer: services::sale::orders::ticket_types::set(caller, id, json),
     }
     /// Applies a promo code to an order, replacing any other. If it covers fewer tickets than the order has, the others keep their price. A
     /// voucher that is `required` for the seats cannot be replaced (`VOUCHER_NEEDED`). Staff can do this for orders of the box office.
     order_voucher(id): POST "/api/v1/orders/{id}/voucher", json vouchers::VoucherCodeRequest -> 200 orders::OrderView {
         access: ORDER_FILES "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::vouchers::use_code::set(caller, id, json),
+        answer: services::sale::checkout::use_code::set(caller, id, json),
     }
     /// Moves a held order to another account, with its seats, ticket types, promo code, answers and invoice address. The answer is the
     /// order of the new buyer, which has another id. Credit stays with the present buyer, whose turn in a waiting room ends.
     order_buyer(id): POST "/api/v1/orders/{id}/buyer", json reserve::BuyerChangeRequest -> 200 orders::OrderView {
         access: BUYERS, load: Reserve, scope: Order, key: Bound, body: SMALL,
-        answer: services::reserve::change_buyer::change(caller, id, json),
+        answer: services::sale::reserve::change_buyer::change(caller, id, json),
     }
     /// The questions for an order's tickets, with their answers. The recipient of a transfer gets only their own tickets.
     order_answers(id): GET "/api/v1/orders/{id}/answers" -> 200 orders::AnswersView {
         access: ORDER_READERS "`people`", load: Poll, scope: Order, key: Unbound, body: SMALL,
-        answer: services::orders::answers::by_holder::show(caller, id),
+        answer: services::after_sale::holders::answers::show(caller, id),
     }
     /// Sets the answers for the tickets of an order, until the event begins. All required answers are needed before the payment.
     ///
     /// Staff can change the answers of all holders at any time, and can leave required ones empty.
     order_answers_change(id): PATCH "/api/v1/orders/{id}/answers", json orders::AnswersRequest -> 200 orders::AnswersView {
         access: ORDER_FILES "`people`, or own sale", load: NeverShed, scope: Order, key: Unbound,
-        body: json(services::orders::answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
+        body: json(sale::orders::answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
         answer: handlers::orders::order_answers_change(caller, audit, id, json),
     }
     /// Pays an order, or issues the tickets of a free one. A repeated request returns the outcome.
@@ -237,7 +237,7 @@ routes! {
     /// The receipt of a paid order, and its corrections.
     order_receipts(id): GET "/api/v1/orders/{id}/receipts" -> 200 receipts::ReceiptsView {
         access: ORDER_READERS "`orders`", load: Poll, scope: Order, key: Unbound, body: SMALL,
-        answer: services::receipts::documents::list(caller, id),
+        answer: services::sale::receipts::documents::list(caller, id),
     }
     /// The receipt or the invoice of a paid order as a PDF, or one of its corrections.
     order_receipt_pdf(id): GET "/api/v1/orders/{id}/receipt.pdf" query receipts::FileQuery -> 200 Bytes {
@@ -257,17 +257,17 @@ routes! {
     /// After the payment, a new address cancels the receipt or the invoice and issues a replacement.
     order_invoice_address(id): PATCH "/api/v1/orders/{id}/invoice-address", json receipts::Address -> 200 receipts::Address {
         access: ORDER_FILES "`people`", load: NeverShed, scope: Order, key: Unbound, body: SMALL,
-        answer: services::receipts::address::change(caller, audit, id, json),
+        answer: services::sale::receipts::address::change(caller, audit, id, json),
     }
     /// The caller's credit balances.
     credit_list(): GET "/api/v1/credit" -> 200 after_sale::CreditList {
         access: BUYERS, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::after_sale::credit::list(caller),
+        answer: services::sale::checkout::credit::list(caller),
     }
     /// Pays as much as possible of a held order with its buyer's credit. `price` is the remainder. The credit is restored if the order ends
     /// unpaid, and with each refunded ticket. Staff can do this for orders of the box office.
     order_credit(id): POST "/api/v1/orders/{id}/credit", json after_sale::CreditRequest -> 200 orders::OrderView {
         access: ORDER_FILES "`orders`", load: NeverShed, scope: Order, key: Bound, body: SMALL,
-        answer: services::after_sale::credit::spend(caller, audit, id, json),
+        answer: services::sale::checkout::credit::spend(caller, audit, id, json),
     }
 }

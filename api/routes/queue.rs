@@ -32,7 +32,7 @@ routes! {
     /// Submits the beacon's value that decides the draw. Repeating it has no effect.
     queue_draw_submit(id): POST "/api/v1/events/{id}/queue/draw", json queue::BeaconValue -> 200 queue::DrawView {
         access: Public, load: Join, scope: Event, key: Unbound, body: SMALL,
-        answer: services::queue::submit_value::submit(client, id, json),
+        answer: services::sale::queue::submit_value::submit(client, id, json),
     }
     /// Proves the caller's position in the draw. The bearer token is the queue token. `usher verify-draw` checks the answer.
     queue_proof(): GET "/api/v1/queue/proof" -> 200 queue::ProofDocument {

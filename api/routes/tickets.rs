@@ -23,12 +23,12 @@ routes! {
     /// The caller's tickets, including those that were transferred to them.
     tickets_list(): GET "/api/v1/tickets" query history::ListQuery -> 200 history::TicketList {
         access: BUYERS, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::history::lists::tickets(caller, query),
+        answer: services::after_sale::history::lists::tickets(caller, query),
     }
     /// A ticket, for its buyer, the event's staff and scanners. Staff and scanners can also use the id in its QR code.
     ticket_show(id): GET "/api/v1/tickets/{id}" -> 200 tickets::TicketView {
         access: TICKET_READERS "`tickets`, or own sale", load: Poll, scope: Ticket, key: Unbound, body: SMALL,
-        answer: services::tickets::show::show(caller, id),
+        answer: services::sale::tickets::show::show(caller, id),
     }
     /// A ticket's QR code.
     ticket_qr(id): GET "/api/v1/tickets/{id}/qr.svg" -> 200 Bytes {
@@ -39,12 +39,12 @@ routes! {
     /// The history of a ticket. Holders see no names, and a buyer who has transferred it sees no later entries.
     ticket_history(id): GET "/api/v1/tickets/{id}/history" -> 200 tickets::TicketHistory {
         access: ORDER_FILES "`orders`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
-        answer: services::tickets::history::show(caller, id),
+        answer: services::back_office::office::ticket_history::show(caller, id),
     }
     /// Pending transfers to the caller.
     ticket_offers_list(): GET "/api/v1/ticket-offers" -> 200 after_sale::OfferList {
         access: BUYERS, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::after_sale::offers::list(caller),
+        answer: services::after_sale::holders::offers::list(caller),
     }
     /// The pending transfer to which the link in an email refers. With the recipient's token, the answer includes the tickets and the
     /// message.
@@ -55,32 +55,32 @@ routes! {
     /// Starts a transfer of tickets. The recipient gets an email, and the tickets stay with their holder until the transfer is accepted.
     ticket_offer_create(): POST "/api/v1/ticket-offers", json after_sale::OfferRequest -> 204 () {
         access: BUYERS, load: Mail, scope: Body, key: Bound, body: SMALL,
-        answer: services::after_sale::offers::create(caller, json),
+        answer: services::after_sale::holders::offers::create(caller, json),
     }
     /// Cancels or declines pending transfers, as the holder or as the recipient.
     ticket_offer_withdraw(): POST "/api/v1/ticket-offers/withdraw", json after_sale::OfferedTickets -> 204 () {
         access: BUYERS, load: NeverShed, scope: Body, key: Bound, body: SMALL,
-        answer: services::after_sale::offers::withdraw(caller, json),
+        answer: services::after_sale::holders::offers::withdraw(caller, json),
     }
     /// Accepts transferred tickets, all or none. The caller becomes their holder and gets them by email, with new codes.
     ticket_offer_accept(): POST "/api/v1/ticket-offers/accept", json after_sale::AcceptRequest -> 204 () {
         access: BUYERS, load: NeverShed, scope: Body, key: Bound, body: SMALL,
-        answer: services::after_sale::offers::accept(caller, json),
+        answer: services::after_sale::holders::offers::accept(caller, json),
     }
     /// Returns tickets, and starts the refund to the original payment method. A repeated request refunds nothing twice.
     ticket_return(): POST "/api/v1/returns", json after_sale::ReturnRequest -> 202 orders::OrderStatusAnswer {
         access: BUYERS, load: NeverShed, scope: Body, key: Bound, body: SMALL,
-        answer: services::after_sale::returns::create(caller, json),
+        answer: services::after_sale::holders::returns::create(caller, json),
     }
     /// Lists tickets for resale. They stay valid until they are sold.
     ticket_resale_create(): POST "/api/v1/resales", json after_sale::ResaleRequest -> 204 () {
         access: BUYERS, load: NeverShed, scope: Body, key: Bound, body: SMALL,
-        answer: services::after_sale::resales::create(caller, json),
+        answer: services::after_sale::holders::resales::create(caller, json),
     }
     /// Removes resale listings. Refused while a buyer holds the seat; `until` in the refusal is the end of that hold.
     ticket_resale_withdraw(): POST "/api/v1/resales/withdraw", json after_sale::ResoldTickets -> 204 () {
         access: BUYERS, load: NeverShed, scope: Body, key: Bound, body: SMALL,
-        answer: services::after_sale::resales::withdraw(caller, json),
+        answer: services::after_sale::holders::resales::withdraw(caller, json),
     }
     /// A valid ticket as a pass for Apple Wallet.
     ticket_apple_wallet(id): GET "/api/v1/tickets/{id}/apple-wallet" -> 200 Bytes {
@@ -102,7 +102,7 @@ routes! {
     /// Issues a new code for a ticket, for its holder (up to revision 20) or the box office (up to 200). Earlier codes become invalid.
     ticket_renew(id): POST "/api/v1/tickets/{id}/renew", json tickets::RenewRequest -> 200 tickets::TicketView {
         access: ORDER_FILES "`people`", load: NeverShed, scope: Ticket, key: Bound, body: SMALL,
-        answer: services::tickets::renew::renew(caller, id, json),
+        answer: services::after_sale::holders::renew::renew(caller, id, json),
     }
     /// The public keys that verify tickets.
     ticket_keys(): GET "/.well-known/usher-ticket-keys.json" -> 200 tickets::TicketKeySet {

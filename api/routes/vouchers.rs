@@ -4,24 +4,24 @@ routes! {
     /// The vouchers of an event, with the number of tickets that were bought with each.
     vouchers_list(id): GET "/api/v1/events/{id}/vouchers" -> 200 vouchers::VoucherList {
         access: ORGANIZERS "`sale`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::vouchers::manage::list(caller, id),
+        answer: services::back_office::vouchers::manage::list(caller, id),
     }
     /// Creates a voucher: one shared promo code, or many individual ones.
     voucher_create(id): POST "/api/v1/events/{id}/vouchers", json vouchers::VoucherRequest -> 201 vouchers::VoucherView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: Event, key: Bound,
-        body: json(services::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
-        answer: services::productions::vouchers::create(caller, audit, id, key, json),
+        body: json(base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
+        answer: services::back_office::productions::vouchers::create(caller, audit, id, key, json),
     }
     /// Changes the usage limits and the expiry of a voucher.
     voucher_change(id, number): PATCH "/api/v1/events/{id}/vouchers/{number}", json vouchers::VoucherChange -> 200 vouchers::VoucherView {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Unbound, body: SMALL,
-        answer: services::productions::vouchers::change(caller, audit, id, number, json),
+        answer: services::back_office::productions::vouchers::change(caller, audit, id, number, json),
         openapi: [parameter("number", json!({"type": "integer", "format": "int32", "minimum": 1, "maximum": 65535}))],
     }
     /// The individual promo codes of a voucher.
     voucher_codes(id, number): GET "/api/v1/events/{id}/vouchers/{number}/codes" -> 200 vouchers::CodeList {
         access: ORGANIZERS "`sale`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::vouchers::codes::list(caller, id, number),
+        answer: services::back_office::vouchers::codes::list(caller, id, number),
         openapi: [parameter("number", json!({"type": "integer", "format": "int32", "minimum": 1, "maximum": 65535}))],
     }
     /// The terms of a promo code.

@@ -6,10 +6,10 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use bytes::Bytes;
 use http::request::Parts;
 use serde::de::DeserializeOwned;
-use services::auth::{AuditContext, RequestId};
-use services::clients::Client;
-use services::idempotency::RequestKey;
-use services::input::parse;
+use base::auth::{AuditContext, RequestId};
+use base::clients::Client;
+use base::idempotency::RequestKey;
+use base::input::parse;
 
 use crate::{AppState, State, auth, extract};
 

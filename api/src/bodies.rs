@@ -10,11 +10,12 @@ use axum::extract::Request;
 use bytes::Bytes;
 use futures::{StreamExt, stream};
 use http::request::Parts;
-use services::auth::{Caller, ChosenHouse, Task};
-use services::body_rights::BodyRight;
-use services::halls::pictures;
-use services::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
-use services::shares::{BODY_CLAIM_BYTES_MAX, Permit, Tenant};
+use back_office::body_rights::BodyRight;
+use back_office::halls::pictures;
+use base::auth::{ChosenHouse, Task};
+use base::identity::{Caller, Role};
+use base::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
+use base::pools::{BODY_CLAIM_BYTES_MAX, Permit, Tenant};
 use tokio::time::timeout;
 
 use crate::{AppState, extract};
@@ -107,7 +108,7 @@ impl AppState {
             return Ok(None);
         }
         if let Some((right, sender)) = rule.right.zip(sender) {
-            right.require(self, sender, event_id).await?;
+            right.require(self.core()?, sender, event_id).await?;
         }
         let bytes = match length(request) {
             Some(length) if length > rule.bytes_max as u64 => return Ok(None),
@@ -119,7 +120,8 @@ impl AppState {
             .clients
             .apparent(request.extensions(), request.headers());
         let tenant = match sender {
-            Some((caller, chosen)) => self.tenant_of(&caller, chosen),
+            Some((buyer, _)) if buyer.role == Role::Buyer => Tenant::of_buyer(buyer.person),
+            Some((caller, chosen)) => self.core()?.tenant_of(&caller, chosen),
             None => Tenant::default().or_client(client),
         };
         let (pool, claim) = (&self.pools.bodies, bytes * rule.weight);

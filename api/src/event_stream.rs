@@ -11,13 +11,13 @@ use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use catalogue::backend::Backend;
+use catalogue::backend::SaleBackend;
 use futures::stream::{Stream, StreamExt, once};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, header};
 use people::HouseId;
-use services::metrics::Metrics;
-use services::shares::{Member, Permit, Tenant};
+use base::metrics::Metrics;
+use base::pools::{Member, Permit, Tenant};
 
 use crate::AppState;
 use crate::clients::limit::Slot;
@@ -28,11 +28,10 @@ pub(crate) const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(15);
 /// A response that sends `first` at once and then `frames`. It ends with them, or when the node begins to
 /// stop, which would wait for open responses otherwise; clients reconnect to another node.
 pub fn event_stream(
-    backend: &Arc<dyn Backend>,
+    backend: Arc<dyn SaleBackend>,
     first: Bytes,
     frames: impl Stream<Item = Bytes> + Send + 'static,
 ) -> Response {
-    let backend = backend.clone();
     let frames = frames.take_until(async move { backend.stopping().await });
     let body = once(std::future::ready(first)).chain(frames);
     let headers = [

@@ -12,8 +12,8 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, header};
 use http_body_util::BodyExt;
 use serde::de::DeserializeOwned;
-use services::input::{field_in_message, parse};
-use services::queue::{ChallengeResponse, challenge, human_check};
+use base::input::{field_in_message, parse};
+use sale::queue::{ChallengeResponse, human_check, self};
 
 use crate::bodies::BodyRule;
 
@@ -211,7 +211,7 @@ pub fn idempotency_key(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
 pub(crate) fn challenge_response(headers: &HeaderMap) -> ChallengeResponse<'_> {
     let text = |name: &str| Some(headers.get(name)?.to_str().unwrap_or_default());
     ChallengeResponse {
-        solution: text(challenge::HEADER),
+        solution: text(queue::CHALLENGE_HEADER),
         captcha: text(human_check::HEADER),
     }
 }

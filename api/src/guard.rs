@@ -16,12 +16,13 @@ use axum::middleware::Next;
 use axum::response::Response;
 use futures::FutureExt;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
-use services::auth::{Caller, ChosenHouse, RequestId, Role};
-use services::clients::request_rates::sender_of;
-use services::clients::{Budget, Sender};
-use services::load_class::LoadClass;
-use services::metrics::{Answer, Kind, RouteSeries};
-use services::shares::Permit;
+use base::auth::{ChosenHouse, RequestId};
+use base::clients::{Budget, Sender};
+use base::clients::request_rates::sender_of;
+use base::identity::{Caller, Role};
+use base::load_class::LoadClass;
+use base::metrics::{Answer, Kind, RouteSeries};
+use base::pools::Permit;
 use tokio::time::Instant;
 use trace::{Span, SpanOutcome, TraceContext};
 
@@ -203,13 +204,13 @@ impl Guard {
         let Some((caller, chosen)) = sender else {
             return Ok(None);
         };
-        let live = &self.state;
+        let live = self.state.core()?;
         let tenant = live.tenant_of(&caller, chosen);
         let _counted = match self.class {
             LoadClass::Pay => None,
             _ => Some(live.pools.staff_requests.try_enter(tenant, 1)?),
         };
-        let state = live.with_context(live.for_tenant(tenant));
+        let state = self.state.with_context(live.for_tenant(tenant));
         request.extensions_mut().insert(state.clone());
         Ok(Some(Box::new(StaffRequest { state, _counted })))
     }

@@ -12,9 +12,9 @@ use bytes::Bytes;
 use catalogue::{KeyBinding, text, version};
 use http::request::Parts;
 use serde_json::Value;
-use services::auth::Caller;
-use services::idempotency::{RequestKey, bind, hash, release};
-use services::input::BODY_BYTES_MAX;
+use base::idempotency::{RequestKey, bind, hash, release};
+use base::identity::Caller;
+use base::input::BODY_BYTES_MAX;
 
 use crate::{AppState, extract};
 
@@ -35,7 +35,7 @@ pub async fn run(
     let (mut parts, body) = request.into_parts();
     let body = extract::body(&parts, body).await?;
     let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
-    let is_first = bind(&state, binding).await?;
+    let is_first = bind(state.core()?, binding).await?;
     let ids = [binding.caller, binding.key, binding.request].map(text::id);
     parts.extensions.insert(RequestKey {
         key: Some(ids.concat()),
@@ -44,7 +44,7 @@ pub async fn run(
 
     let response = next.run(Request::from_parts(parts, Body::from(body))).await;
     if is_first && response.status().is_client_error() {
-        release(&state, binding).await;
+        release(state.core()?, binding).await;
     }
     Ok(response)
 }

@@ -1,6 +1,6 @@
 //! The public HTTP API: routes, authentication, load shedding, OpenAPI.
 //!
-//! Handlers extract, authorize and render. Workflows and rules are in the crate `services`, and requests and answers in
+//! Handlers extract, authorize and render. Workflows and rules are in the crates of `app/services/`, and requests and answers in
 //! `api-types`.
 //!
 //! | module | contents |
@@ -52,6 +52,8 @@ pub use routers::{admin_router, refusing_router, router, routes};
 pub use sale::{DirectRoutes, QueuePoll};
 pub use scope::{EventScope, State};
 pub use state::{AppState, Inner};
+
+use state::CoreState;
 
 /// Private parts that `api/tests/parts/` tests on their own. Inline tests would make cargo compile this crate twice.
 #[doc(hidden)]

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use catalogue::backend::Backend;
+use catalogue::backend::SaleBackend;
 use http::{HeaderMap, HeaderName, HeaderValue};
 
 /// Header of requests and responses.
@@ -14,7 +14,7 @@ pub struct RequestIds {
 }
 
 impl RequestIds {
-    pub fn new(backend: &dyn Backend) -> Self {
+    pub fn new(backend: &dyn SaleBackend) -> Self {
         let mut bytes = [0; 8];
         backend.entropy(&mut bytes);
         Self {

@@ -9,8 +9,8 @@ use axum::routing::{MethodFilter, MethodRouter, on};
 use futures::future::BoxFuture;
 use http::{Method, StatusCode};
 use serde::Serialize;
-use services::body_rights::BodyRight;
-use services::load_class::LoadClass;
+use back_office::body_rights::BodyRight;
+use base::load_class::LoadClass;
 
 use crate::AppState;
 use crate::arguments::Arguments;

@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use axum::Router;
 use axum::middleware::from_fn_with_state;
 use axum::routing::MethodRouter;
-use services::load_class::LoadClass;
+use base::load_class::LoadClass;
 
 use crate::auth::access::Access;
 use crate::guard::Guard;

@@ -14,8 +14,9 @@ use http::StatusCode;
 use http::request::Parts;
 use ledger::{EventId, OrderId, TicketId};
 use serde::Deserialize;
-use services::Context;
-use services::auth::{Caller, ChosenHouse, Role};
+use base::{Context, SaleContext};
+use base::pools::Tenant;
+use base::identity::{Caller, Role};
 
 use crate::auth::bearer;
 use crate::endpoint::Endpoint;
@@ -111,10 +112,11 @@ impl Scope {
     /// `NOT_READY` if the event has left the live state while the request read it, because the answer may lack its orders.
     pub(crate) async fn run(
         self,
-        live: &AppState,
+        state: &AppState,
         mut request: Request,
         endpoint: impl Endpoint,
     ) -> Result<Response, Problem> {
+        let live = state.core()?;
         let mut subject = self.in_path(request.uri().path());
         let is_read = request.method().is_safe();
         if live.has_archive() {
@@ -124,11 +126,11 @@ impl Scope {
             // A buyer does not wait for files behind visitors. The state of staff has its tenant already.
             let buyer = request.extensions().get::<Caller>();
             let asking = match buyer.filter(|caller| caller.role == Role::Buyer) {
-                Some(buyer) => live.for_tenant(live.tenant_of(buyer, ChosenHouse(None))),
-                None => live.context.clone(),
+                Some(buyer) => live.for_tenant(Tenant::of_buyer(buyer.person)),
+                None => live.clone(),
             };
             if let Some(context) = locate(&asking, subject).await? {
-                request.extensions_mut().insert(live.with_context(context));
+                request.extensions_mut().insert(state.with_context(context));
                 return endpoint.call(request).await;
             }
         }
@@ -146,7 +148,7 @@ impl Scope {
         answered
     }
 
-    pub(crate) fn names_live_event(self, live: &Context, path: &str) -> bool {
+    pub(crate) fn names_live_event(self, live: &SaleContext, path: &str) -> bool {
         matches!(self.in_path(path), Some(Subject::Event(event)) if live.backend.event(event).is_some())
     }
 

@@ -4,32 +4,41 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
-use catalogue::backend::Missing;
-use services::Context;
-use services::auth::key::WrongKeys;
-use services::feed::Followers;
-use services::gate::TicketLists;
-use services::halls::ExportedPlans;
-use services::live::LiveSales;
-use services::office::PeopleIndex;
-use services::queue::Challenges;
-use services::review::ReviewCache;
-use services::short_cache::ShortCache;
-use services::wallet::{PassVersions, WalletPictures};
+use catalogue::backend::{Missing, NoReplica, SYSTEM};
+use after_sale::feed::Followers;
+use after_sale::gate::TicketLists;
+use after_sale::wallet::{PassVersions, WalletPictures};
+use back_office::live::LiveSales;
+use back_office::office::PeopleIndex;
+use back_office::review::ReviewCache;
+use base::{Context, SaleContext};
+use base::caches::halls::ExportedPlans;
+use base::identity::key::WrongKeys;
+use base::short_cache::ShortCache;
+use sale::queue::Challenges;
 
 use crate::clients::Clients;
 use crate::front::{CoreNodes, Front};
 use crate::request_id::RequestIds;
 use crate::sale::state::SaleState;
 
-/// Dereferences to the services' [`Context`]. Clones share one allocation.
+/// Dereferences to the services' [`SaleContext`]. Clones share one allocation.
 #[derive(Clone)]
 pub struct AppState(Arc<Inner>);
 
-/// The fields of [`AppState`]. All but `context` are shared with the states of archived events.
+/// The state of a route that only core nodes answer. Dereferences to the services' [`Context`].
+#[derive(Clone)]
+pub(crate) struct CoreState {
+    pub(crate) app: AppState,
+    context: Context,
+}
+
+/// The fields of [`AppState`]. All but the contexts are shared with the states of archived events.
 #[derive(Clone)]
 pub struct Inner {
-    pub context: Context,
+    context: SaleContext,
+    /// `None` on a front.
+    core: Option<Context>,
     /// Open connections and streams by client address.
     pub clients: Arc<Clients>,
     pub(crate) wrong_keys: Arc<WrongKeys>,
@@ -64,6 +73,14 @@ impl Deref for AppState {
 }
 
 impl Deref for Inner {
+    type Target = SaleContext;
+
+    fn deref(&self) -> &SaleContext {
+        &self.context
+    }
+}
+
+impl Deref for CoreState {
     type Target = Context;
 
     fn deref(&self) -> &Context {
@@ -73,11 +90,11 @@ impl Deref for Inner {
 
 impl AppState {
     pub fn new(context: Context) -> Self {
-        Self::with_front(context, None)
+        Self::with_front(SaleContext::clone(&context), None)
     }
 
     /// The state of a front node.
-    pub fn of_front(context: Context, cores: Arc<dyn CoreNodes>) -> Self {
+    pub fn of_front(context: SaleContext, cores: Arc<dyn CoreNodes>) -> Self {
         Self::with_front(context, Some(Arc::new(Front::new(cores))))
     }
 
@@ -85,7 +102,7 @@ impl AppState {
         self.front.is_some()
     }
 
-    fn with_front(context: Context, front: Option<Arc<Front>>) -> Self {
+    fn with_front(context: SaleContext, front: Option<Arc<Front>>) -> Self {
         let config = &context.config;
         let limits = &config.client_limits;
         Self(Arc::new(Inner {
@@ -114,6 +131,7 @@ impl AppState {
             request_ids: Arc::new(RequestIds::new(&*context.backend)),
             requests: Arc::default(),
             webhooks: Arc::default(),
+            core: context.core().ok(),
             context,
         }))
     }
@@ -121,7 +139,26 @@ impl AppState {
     /// This state with another context of the same node.
     pub(crate) fn with_context(&self, context: Context) -> Self {
         let mut inner = Inner::clone(&self.0);
-        inner.context = context;
+        inner.context = SaleContext::clone(&context);
+        inner.core = Some(context);
         Self(Arc::new(inner))
+    }
+
+    /// This state, but never that of an archived event.
+    pub(crate) fn live(&self) -> Self {
+        match &self.core {
+            Some(core) => self.with_context(core.live()),
+            None => self.clone(),
+        }
+    }
+
+    /// As [`SaleContext::core`], without a copy.
+    pub fn core(&self) -> Result<&Context, NoReplica> {
+        self.core.as_ref().ok_or(NoReplica { shard: SYSTEM })
+    }
+
+    pub(crate) fn of_core(&self) -> Result<CoreState, NoReplica> {
+        let (app, context) = (self.clone(), self.core()?.clone());
+        Ok(CoreState { app, context })
     }
 }

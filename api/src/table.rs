@@ -6,9 +6,9 @@ use crate::route::Route;
 /// The names that rows and their expansions use.
 mod prelude {
     pub(super) use api_types::*;
-    pub(super) use services::auth::Task;
-    pub(super) use services::body_rights::BodyRight::*;
-    pub(super) use services::load_class::LoadClass;
+pub(super) use back_office::body_rights::BodyRight::*;
+pub(super) use base::auth::Task;
+pub(super) use base::load_class::LoadClass;
 
     pub(super) use crate::arguments::{PathParameter, Upload};
     pub(super) use crate::auth::access::Access::*;
@@ -17,6 +17,11 @@ mod prelude {
     pub(super) use crate::route::{Handler, KeyRule, Route};
     pub(super) use crate::scope::EventScope;
     pub(super) use crate::{handlers, sale};
+
+    /// Modules of `api-types` and of this crate have the same names.
+    pub(super) mod services {
+        pub(crate) use {::after_sale, ::back_office, ::base, ::sale};
+    }
 }
 
 /// An argument of a row's function.
@@ -46,6 +51,16 @@ macro_rules! argument {
     ($parameter:ident, $request:ident, $body:ident) => { $request.path($parameter)? };
 }
 
+/// The first argument of a row's function.
+macro_rules! state {
+    (node, $request:ident) => {
+        &$request.state
+    };
+    ($kind:ident, $request:ident) => {
+        &$request.state.of_core()?
+    };
+}
+
 /// The response with the value that a row's function has returned.
 macro_rules! respond {
     (answer, $value:ident, $status:literal, ()) => {
@@ -54,7 +69,7 @@ macro_rules! respond {
     (answer, $value:ident, $status:literal, $($answer:tt)+) => {
         crate::route::json_response::<$($answer)+>($status, $value)
     };
-    (response, $value:ident, $($documented:tt)+) => {
+    ($kind:ident, $value:ident, $($documented:tt)+) => {
         axum::response::IntoResponse::into_response($value)
     };
 }
@@ -70,7 +85,7 @@ macro_rules! handler {
             $(type RowJson = $json;)?
             $(let $parameter = PathParameter(stringify!($parameter));)*
             Box::pin(async move {
-                let value = $function(&_request.state, $(argument!($argument, _request, _body)),*).await?;
+                let value = $function(state!($kind, _request), $(argument!($argument, _request, _body)),*).await?;
                 Ok(respond!($kind, value, $($answer)+))
             })
         })

@@ -10,8 +10,7 @@ use catalogue::backend::{Backend, Shards};
 use catalogue::{Actor, AuditEntry, CatalogueCommand, KeyRecord, KeyRole};
 use ledger::{EventId, Timestamp};
 use serde_json::{Value, json};
-use services::auth::key::ApiKey;
-use services::auth::key::WRONG_PER_S_MAX;
+use base::identity::key::{ApiKey, WRONG_PER_S_MAX};
 use support::TestServer;
 use support::server::{Answer, example, request, with_json};
 
@@ -429,7 +428,7 @@ async fn each_change_by_an_organizer_has_one_audit_log_entry_with_actor_and_requ
     );
     assert!(entries[0].about.starts_with(&event) && entries[0].about.contains("Gala"));
     assert_eq!(entries[4].about, order);
-    let olga = services::auth::person_id(services::config::OWN_ISSUER, "olga");
+    let olga = base::identity::person_id(base::config::OWN_ISSUER, "olga");
     let role = "organizer".to_owned();
     assert!(entries.iter().all(|entry| entry.actor
         == Actor::Person {

@@ -5,7 +5,7 @@ use crate::support;
 use locale::Language;
 use people::limits::{CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_WINDOW_MS, SESSION_MS};
 use serde_json::{Value, json};
-use services::accounts::Profile;
+use base::people::profile::Profile;
 use support::TestServer;
 use support::server::with_json;
 
@@ -221,7 +221,7 @@ async fn a_session_gives_short_tokens_until_it_is_ended_or_expires() {
             json!({"renewal_token": session["renewal_token"]}),
         )
     };
-    server.backend.advance(services::accounts::TOKEN_MS);
+    server.backend.advance(sale::accounts::TOKEN_MS);
     server
         .get(ME, token(&session))
         .await

@@ -11,9 +11,9 @@ use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use cluster::route::registrar;
 use futures::future::join_all;
 use ledger::ShardId;
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::limits::BUYERS_PER_INSTRUMENT_MAX;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use serde_json::{Value, json};
 
 use crate::after_sale::{buy, ticket};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use catalogue::text;
 use mail::MailSource;
 use serde_json::{Value, json};
-use services::mails::OrderMails;
+use sale::mails::OrderMails;
 
 use crate::support::{Placement, TestServer, in_both_placements};
 

@@ -3,7 +3,7 @@
 use api::clients::Peer;
 use axum::body::Body;
 use serde_json::{Value, json};
-use services::load_class::LoadClass;
+use base::load_class::LoadClass;
 
 use crate::support::TestServer;
 use crate::support::server::{Answer, request};

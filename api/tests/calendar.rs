@@ -10,7 +10,7 @@ use crate::support;
 use catalogue::text;
 use mail::MailSource;
 use serde_json::{Value, json};
-use services::mails::OrderMails;
+use sale::mails::OrderMails;
 use support::TestServer;
 use support::server::with_json;
 

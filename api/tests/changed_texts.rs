@@ -7,7 +7,7 @@ use api_types::tickets::TicketKeySet;
 use axum::body::Body;
 use http::{HeaderValue, Request};
 use serde_json::{Value, json};
-use services::tickets::verify;
+use base::keys::tickets::verify;
 use support::TestServer;
 use support::server::request;
 use test_changes::try_changed;

@@ -3,7 +3,7 @@
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-use services::tickets::one_time::CodeSecret;
+use base::keys::one_time::CodeSecret;
 
 use crate::support::TestServer;
 

@@ -245,7 +245,7 @@ async fn a_corrected_address_that_an_erasure_has_left_is_erased_by_the_next_pass
     let after = sell(&server, &olga, &event, customer).await;
     redirect(&server, &olga, &after, RITA).await;
 
-    services::retention::erase_expired(&server.state, Default::default()).await;
+    back_office::retention::erase_expired(&server.state, Default::default()).await;
     assert_eq!(mail_address(&server, &olga, &before).await, Value::Null);
     assert_eq!(mail_address(&server, &olga, &after).await, RITA);
 }

@@ -5,7 +5,7 @@ use crate::support;
 
 use catalogue::text;
 use serde_json::{Value, json};
-use services::tickets::code::ShortCode;
+use base::keys::code::ShortCode;
 use support::TestServer;
 use support::server::with_json;
 

@@ -10,7 +10,7 @@ use axum::body::Body;
 use catalogue::DocumentId;
 use charts::halls::Example;
 use serde_json::{Value, json};
-use services::tickets::verify;
+use base::keys::tickets::verify;
 use support::TestServer;
 use support::server::{request, with_json};
 

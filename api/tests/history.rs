@@ -10,7 +10,7 @@ use ledger::command::CloseReason;
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
 use serde_json::json;
-use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use support::TestServer;
 
 use crate::support;

@@ -11,9 +11,7 @@ use catalogue::{AUDIT_RECORDS_MAX, Actor, AuditEntry, AuditRecord, CatalogueComm
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::json;
-use services::history::{
-    History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest, subject_of,
-};
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest, subject_of};
 
 use crate::support::TestServer;
 

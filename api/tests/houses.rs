@@ -49,7 +49,7 @@ pub async fn invite(server: &TestServer, by: &str, email: &str, role: &str) -> V
 pub async fn make_organizer(server: &TestServer, email: &str) {
     use catalogue::backend::Backend;
     let address = Address::parse(email).expect("an address");
-    let profile = services::accounts::Profile::new(email.to_owned(), locale::Language::EN);
+    let profile = base::people::profile::Profile::new(email.to_owned(), locale::Language::EN);
     let command = PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
         roles: Roles::default().with(StaffRole::Organizer),

@@ -5,7 +5,7 @@ use crate::support;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
-use services::letters::LetterMails;
+use back_office::letters::LetterMails;
 use support::TestServer;
 
 use crate::lists::{buy, person};

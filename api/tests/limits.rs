@@ -14,7 +14,7 @@ use futures::stream::pending;
 use ledger::ShardId;
 use ledger::limits::{PASS_DURATION_MS, UNPAID_ORDERS_MAX};
 use serde_json::{Value, json};
-use services::queue::challenge::ChallengeMode;
+use base::config::ChallengeMode;
 use support::TestServer;
 use support::human_check::ScriptedHumanCheck;
 use support::server::{SHARDS, request};

@@ -9,9 +9,9 @@ use catalogue::backend::Backend;
 use locale::Language;
 use people::{PeopleCommand, Roles};
 use serde_json::{Value, json};
-use services::accounts::Profile;
-use services::auth::person_id;
-use services::config::OWN_ISSUER;
+use base::config::OWN_ISSUER;
+use base::identity::person_id;
+use base::people::profile::Profile;
 use support::TestServer;
 
 const RESERVE: &str = "/api/v1/seats/reserve";

@@ -13,7 +13,7 @@ use ledger::Command;
 use ledger::mail::{MailReason, MailResult};
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
-use services::mails::OrderMails;
+use sale::mails::OrderMails;
 use support::TestServer;
 
 struct Sale {

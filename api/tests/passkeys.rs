@@ -10,7 +10,7 @@ use people::{PeopleCommand, Roles, StaffRole};
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};
 use serde_json::{Value, json};
-use services::accounts::Profile;
+use base::people::profile::Profile;
 use sha2::{Digest, Sha256};
 use support::TestServer;
 use support::server::Answer;

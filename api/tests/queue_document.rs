@@ -9,8 +9,8 @@ use api::clients::Peer;
 use axum::body::Body;
 use catalogue::text;
 use serde_json::{Value, json};
-use services::queue::challenge::ChallengeMode;
-use services::queue::document;
+use base::config::ChallengeMode;
+use sale::queue::document;
 
 use crate::support::TestServer;
 use crate::support::server::{Answer, example, request};

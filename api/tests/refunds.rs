@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 
 use axum::body::Body;
 use ledger::OrderId;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::payments::DisputeStatus;
 use payments::{
     AttemptName, FailedDashboardRefund, GatewayAnswer, Notice, PaymentOrigin, payment_key,

@@ -2,7 +2,7 @@
 
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
-use services::office::ReminderMails;
+use back_office::office::ReminderMails;
 
 use crate::box_office::{ORDERS, event};
 use crate::support::{Placement, TestServer, in_both_placements};

@@ -4,7 +4,7 @@ use catalogue::backend::Backend;
 use mail::{MailSource, NoMessage};
 use people::People;
 use serde_json::{Value, json};
-use services::office::ReminderMails;
+use back_office::office::ReminderMails;
 
 use crate::after_sale;
 use crate::box_office::{ORDERS, event_of};

@@ -8,8 +8,8 @@ use catalogue::backend::{Backend, read_people};
 use catalogue::{Actor, text};
 use people::address::Address;
 use serde_json::json;
-use services::archive::run_archive;
-use services::retention::{Erased, RetentionPeriods, erase_expired};
+use back_office::archive::worker::run_archive;
+use back_office::retention::{Erased, RetentionPeriods, erase_expired};
 
 use crate::after_sale::{becomes, buy, event};
 use crate::customers::sell;

@@ -6,7 +6,7 @@ use ledger::Timestamp;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
-use services::office::ReminderMails;
+use back_office::office::ReminderMails;
 
 use crate::gate::Evening;
 use crate::lists::person;

@@ -4,7 +4,7 @@
 use catalogue::backend::{Backend, Shards};
 use catalogue::{CatalogueCommand, KeyRecord, KeyRole, text};
 use serde_json::{Value, json};
-use services::auth::key::ApiKey;
+use base::identity::key::ApiKey;
 
 use crate::after_sale::{buy, event};
 use crate::history_index::{Index, fill_audit_log};

@@ -17,10 +17,10 @@ use locale::Language;
 use mail::MailSource;
 use people::HouseId;
 use serde_json::{Value, json};
-use services::gate::imported::ImportedBytes;
-use services::letters::LetterMails;
-use services::mails::OrderMails;
-use services::shares::{Permit, Pool, Tenant};
+use back_office::imported_tickets::ImportedBytes;
+use back_office::letters::LetterMails;
+use base::pools::{Permit, Pool, Tenant};
+use sale::mails::OrderMails;
 
 use crate::after_sale::buy;
 use crate::support::TestServer;

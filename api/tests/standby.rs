@@ -8,7 +8,7 @@ use catalogue::backend::Backend;
 use catalogue::text;
 use ledger::{EventId, ShardId};
 use serde_json::{Value, json};
-use services::standby::process_waitlist;
+use after_sale::standby::process_standby_list;
 
 use crate::support::server::SHARDS;
 use crate::support::{Placement, TestServer, in_both_placements};
@@ -77,7 +77,7 @@ async fn figures(server: &TestServer, event: &str) -> Value {
 /// Lets the leader look at the list until somebody's entry has this status.
 async fn becomes(server: &TestServer, who: &str, event: &str, status: &str) -> Value {
     for _ in 0..TRIES {
-        process_waitlist(&server.state, id(event))
+        process_standby_list(&server.state, id(event))
             .await
             .expect("the cluster works");
         let entry = entry(server, who).await;
@@ -200,7 +200,7 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
     assert_eq!(shown["held_until"], offer["until"]);
     assert_eq!(shown["seats"].as_array().map(Vec::len), Some(2));
     pay(&server, "cem", &order).await;
-    process_waitlist(&server.state, id(&event))
+    process_standby_list(&server.state, id(&event))
         .await
         .expect("the cluster works");
     assert_eq!(entry(&server, "cem").await, Value::Null);
@@ -238,7 +238,7 @@ async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_the
     server.backend.advance(13 * 3_600_000);
     let eva = server.token("eva", "buyer").await;
     for _ in 0..TRIES {
-        process_waitlist(&server.state, id(&event))
+        process_standby_list(&server.state, id(&event))
             .await
             .expect("the cluster works");
         let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"]});
@@ -267,7 +267,7 @@ async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one(placement:
         .backend
         .loses_next_proposal
         .store(true, Ordering::SeqCst);
-    let stopped = process_waitlist(&server.state, id(&event)).await;
+    let stopped = process_standby_list(&server.state, id(&event)).await;
     assert!(stopped.is_err(), "the order was not opened");
     assert_eq!(entry(&server, "cem").await["status"], "waiting");
     becomes(&server, "cem", &event, "offered").await;
@@ -291,7 +291,7 @@ async fn two_leaders_at_once_offer_the_seats_to_one_person(placement: Placement)
     }
     refund(&server, &event, &order).await;
     for _ in 0..20 {
-        let look = || process_waitlist(&server.state, id(&event));
+        let look = || process_standby_list(&server.state, id(&event));
         // Whichever comes second may find the list changed, and looks again.
         let (first, second) = tokio::join!(look(), look());
         let refused = [first, second].into_iter().filter_map(Result::err);
@@ -336,7 +336,7 @@ async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_
     let cancel = json!({"action": "cancel"});
     let sale = format!("/api/v1/events/{event}/sale");
     server.patch(&sale, &olga, cancel).await.expect(200);
-    process_waitlist(&server.state, id(&event))
+    process_standby_list(&server.state, id(&event))
         .await
         .expect("the cluster works");
     assert_eq!(entry(&server, "eva").await, Value::Null);
@@ -362,7 +362,7 @@ async fn whoever_has_waited_in_vain_gets_one_mail(placement: Placement) {
     let cancel = json!({"action": "cancel"});
     server.patch(&sale, &olga, cancel).await.expect(200);
     for _ in 0..2 {
-        let looked = process_waitlist(&server.state, id(&event)).await;
+        let looked = process_standby_list(&server.state, id(&event)).await;
         looked.expect("the cluster works");
     }
     let mails = server.get("/dev/mails", "").await.expect(200);
@@ -385,7 +385,7 @@ async fn the_mail_about_an_offer_names_seats_place_and_price(placement: Placemen
     joined.expect(201);
     refund(&server, &event, &order).await;
     for _ in 0..TRIES {
-        let looked = process_waitlist(&server.state, id(&event)).await;
+        let looked = process_standby_list(&server.state, id(&event)).await;
         looked.expect("the cluster works");
         let mails = server.get("/dev/mails", "").await.expect(200);
         let mut mails = mails["mails"].as_array().expect("a list").iter();
@@ -454,7 +454,7 @@ async fn refunded_seats_of_a_cancelled_event_are_not_shown_as_reserved_for_the_l
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
     join(&server, "cem", &event, 2).await;
-    let processed = process_waitlist(&server.state, id(&event)).await;
+    let processed = process_standby_list(&server.state, id(&event)).await;
     processed.expect("the cluster works");
     refund(&server, &event, &order).await;
     let olga = server.token("olga", "organizer").await;

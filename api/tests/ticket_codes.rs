@@ -8,9 +8,8 @@ use catalogue::text;
 use catalogue::version;
 use ledger::TicketId;
 use serde_json::{Value, json};
-use services::tickets::code::ShortCode;
-use services::tickets::reader::Code;
-use services::tickets::reader::CodeReader;
+use base::keys::code::ShortCode;
+use base::keys::code_reader::{Code, CodeReader};
 
 use crate::after_sale::{buy, event, ticket};
 use crate::support::TestServer;

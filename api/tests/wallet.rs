@@ -11,10 +11,9 @@ use axum::body::Body;
 use futures::future::BoxFuture;
 use http::Request;
 use serde_json::{Value, json};
-use services::wallet::PushAnswer;
-use services::wallet::WalletKeys;
-use services::wallet::serve_notices;
-use services::wallet::{GoogleApi, GoogleRequest, GoogleTransport, PassPushes};
+use after_sale::wallet::{PassPushes, PushAnswer, serve_notices};
+use base::config::google_api::{GoogleApi, GoogleRequest, GoogleTransport};
+use base::config::wallet_keys::WalletKeys;
 use support::TestServer;
 use support::server::{Answer, with_json};
 use tokio::sync::mpsc;
@@ -68,7 +67,7 @@ async fn server(chain: &Chain) -> TestServer {
         google: Some(google.expect("a key file")),
         google_api: Some(GoogleApi::new(Arc::new(Google::default()))),
     };
-    let change = |config: &mut services::config::ApiConfig| {
+    let change = |config: &mut base::config::ApiConfig| {
         config.shop.public_url = Some("https://tickets.example".to_owned());
         config.wallets = Arc::new(keys);
     };

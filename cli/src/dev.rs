@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use charts::halls::Example;
-use services::auth::person_id;
-use services::config::OWN_ISSUER;
-use services::events::event_of_key;
+use back_office::events::create::event_of_key;
+use base::config::OWN_ISSUER;
+use base::identity::person_id;
 use workload::client::open_event;
 use workload::demo::Error;
 use workload::local_cluster::{self, Cluster, Node, Plan, RequestLimits};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use ops::admin_client::Identity;
 use raft_node::platform::tls::{Tls, TlsFiles};
 use rustls::ClientConfig;
-use services::auth::key::ApiKey;
+use base::identity::key::ApiKey;
 
 use super::CliError;
 

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use catalogue::KeyId;
 use serde_json::json;
-use services::auth::key::ApiKey;
+use base::identity::key::ApiKey;
 
 use super::{CliError, print_line};
 use ops::admin_client::AdminClient;

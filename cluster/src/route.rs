@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use ledger::event::EventPlan;
-use ledger::quota::Claimant;
+use ledger::events::EventPlan;
+use ledger::quotas::Claimant;
 use ledger::{BuyerId, EventId, OrderId, ShardId};
 use sha2::{Digest, Sha256};
 
@@ -97,7 +97,7 @@ fn hash_number(label: &[u8], parts: &[[u8; 16]]) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use ledger::event::Layout;
+    use ledger::events::Layout;
     use ledger::examples;
 
     use super::*;

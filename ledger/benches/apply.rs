@@ -6,9 +6,9 @@ use std::time::{Duration, Instant};
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use ledger::command::{HoldLeg, LegWant, OpenOrder, Want};
-use ledger::event::{DrawRules, EventPlan, Grid, Layout, QueueRules};
+use ledger::events::{DrawRules, EventPlan, Grid, Layout, QueueRules};
 use ledger::examples::seated;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::{Permutation, seed};
 use ledger::queue::{WaitingRoom, merkle};
@@ -53,7 +53,7 @@ fn installed(plan: EventPlan) -> Ledger {
     ledger
 }
 
-fn apply(ledger: &mut Ledger, at: u64, command: &Command) -> Receipt {
+fn apply(ledger: &mut Ledger, at: u64, command: &Command) -> Acceptance {
     let stamp = Stamp {
         at: Timestamp(at),
         entropy: [0; 32],

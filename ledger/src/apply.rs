@@ -3,7 +3,7 @@
 use crate::command::{Command, Stamp};
 use crate::ids::Timestamp;
 use crate::journal::Cause;
-use crate::outcome::{Outcome, Receipt};
+use crate::outcome::{Outcome, Acceptance};
 use crate::payments::AttemptKey;
 use crate::state::Ledger;
 
@@ -58,11 +58,11 @@ impl Ledger {
         self.report_counts();
     }
 
-    pub(crate) fn set_version(&mut self, version: u16) -> Receipt {
+    pub(crate) fn set_version(&mut self, version: u16) -> Acceptance {
         self.record_old_codes(version);
         self.store_unfinished_postings(version);
         self.version = self.version.max(version);
-        Receipt::VersionSet {
+        Acceptance::VersionSet {
             version: self.version,
         }
     }

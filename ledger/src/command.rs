@@ -13,7 +13,7 @@ pub use crate::payments::RecordDispute;
 use crate::payments::{PaymentResult, PaymentStep};
 use crate::quotas::Claimant;
 pub use crate::repair_step::RepairStep;
-pub use crate::reservation::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
+pub use crate::order_types::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
 pub use crate::vouchers::VoucherCode;

@@ -87,7 +87,7 @@ pub mod quotas;
 pub mod repair;
 mod repair_step;
 pub mod reports;
-mod reservation;
+mod order_types;
 pub mod scan;
 pub mod seat_list;
 pub mod seats;
@@ -109,9 +109,5 @@ pub mod vouchers;
 pub use change::Change;
 pub use command::{Command, Stamp};
 pub use ids::*;
-pub use outcome::{Outcome, Receipt, Rejection};
+pub use outcome::{Outcome, Acceptance, Rejection};
 pub use state::Ledger;
-
-// Former names, until the other crates use the present ones.
-pub use {events as event, messages as message, payments as payment};
-pub use {quotas as quota, transactions as transaction};

@@ -4,11 +4,11 @@
 //! number, and means that the command changed nothing but the clock.
 
 use crate::ids::*;
-use crate::reservation::CloseReason;
-pub use crate::reservation::{HeldLeg, LegSeats};
+use crate::order_types::CloseReason;
+pub use crate::order_types::{HeldLeg, LegSeats};
 pub use crate::scan::ScanResult;
 
-pub type Outcome = Result<Receipt, Rejection>;
+pub type Outcome = Result<Acceptance, Rejection>;
 
 /// Summary of an order's state. [`OrderState`](crate::orders::OrderState) has the details.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -35,7 +35,7 @@ pub enum OrderPhase {
 
 /// What an accepted command did.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Receipt {
+pub enum Acceptance {
     /// The event is installed, in this version or a newer one.
     EventInstalled,
     QueueJoined {

@@ -3,7 +3,7 @@
 use crate::ids::{EventId, Generation, LegKey, OrderId, ShardId, TicketId};
 use crate::messages::Message;
 use crate::quotas::Claimant;
-use crate::reservation::HoldLeg;
+use crate::order_types::HoldLeg;
 
 /// A correction of the repaired shard, or of a shard that has worked with it. *Closed* marks those that only a shard under repair accepts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -6,7 +6,7 @@ use crate::exchanges::ExchangeTickets;
 use crate::ids::{BuyerId, EventId, Generation, LegKey, OrderId, SeatNo, ShardId, TicketId};
 use crate::outcome::Rejection;
 use crate::quotas::{Claimant, Counter};
-use crate::reservation::{HeldLeg, HoldLeg};
+use crate::order_types::{HeldLeg, HoldLeg};
 use crate::seats::SeatMask;
 
 /// A shard that has prepared a step cannot refuse it any more.

@@ -6,7 +6,7 @@
 //! the largest allocation of a command bounds what it can copy.
 
 use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::*;
 use peak_alloc::PeakAlloc;
 use test_ledger::names::{EVENT, spread};

@@ -4,10 +4,10 @@
 
 use ledger::archive::{MarkState, Obstacle, RestoreEvent};
 use ledger::command::{LegWant, Want};
-use ledger::event::{EventPlan, Layout, Sale};
-use ledger::message::Message;
+use ledger::events::{EventPlan, Layout, Sale};
+use ledger::messages::Message;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::snapshot::Part;
 use ledger::*;
 use test_ledger::commands::new_order;
@@ -123,9 +123,9 @@ fn an_event_is_sealed_only_without_unfinished_work() {
     apply(&mut ledger, open(OTHER, 4)).unwrap();
     assert_eq!(
         ledger.seal_obstacle(OTHER, true),
-        Some(Obstacle::Reservation)
+        Some(Obstacle::Hold)
     );
-    assert_eq!(apply(&mut ledger, seal(SEAL)), Ok(Receipt::EventSealed));
+    assert_eq!(apply(&mut ledger, seal(SEAL)), Ok(Acceptance::EventSealed));
     assert!(ledger.sealed_events().eq([(OLD, SEAL)]));
 }
 
@@ -174,7 +174,7 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
     let parts = ledger.event_parts(OLD).unwrap();
     assert_eq!(
         apply(&mut ledger, drop_event(SEAL)),
-        Ok(Receipt::EventDropped)
+        Ok(Acceptance::EventDropped)
     );
     assert_eq!(
         (
@@ -204,7 +204,7 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
     let phase = OrderPhase::Paid;
     assert_eq!(
         slice.rehearse(NOW, &capture),
-        Some(Ok(Receipt::Payment { phase }))
+        Some(Ok(Acceptance::Payment { phase }))
     );
     assert_eq!(slice.rehearse(NOW, &report(1, PaymentStep::Refund)), None);
     assert_eq!(
@@ -213,7 +213,7 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
     );
 
     // A slice without its legs is refused, and so is one with another event. The restore can begin again.
-    let restoring = |received| Ok(Receipt::EventRestoring { received });
+    let restoring = |received| Ok(Acceptance::EventRestoring { received });
     assert!(matches!(parts[2], Part::Legs(_)));
     for bad in [parts[3..].to_vec(), [&parts[2..], &other[1..]].concat()] {
         assert_eq!(apply(&mut ledger, piece(0, &parts[..2])), restoring(1));

@@ -3,7 +3,7 @@
 
 use ledger::change::Change;
 use ledger::command::{CloseReason, LegWant, Want};
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::*;
 use test_ledger::commands::{new_order, start_payment};

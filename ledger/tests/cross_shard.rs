@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use ledger::command::*;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::snapshot::Part;
 use ledger::*;
@@ -87,7 +87,7 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
             ShardId(1 + u16::from(leg)),
             &Command::HoldLeg(Box::new(hold)),
         ) {
-            Ok(Receipt::LegHeld(held)) => legs.push(held),
+            Ok(Acceptance::LegHeld(held)) => legs.push(held),
             other => panic!("{other:?}"),
         }
     }

@@ -4,9 +4,9 @@
 //! whole requests.
 
 use ledger::command::{CloseReason, LegWant, Want};
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::orders::SavedWant;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::snapshot::Part;
 use ledger::*;
 use test_ledger::commands::new_order;
@@ -71,7 +71,7 @@ fn a_request_for_the_best_seats_is_recognised_for_as_long_as_its_order_is_rememb
         open(vec![best(HERE, &[0, 1], 3), best(HERE, &[1], 1)]),
     ];
     let held = apply(&mut ledger, request());
-    assert!(matches!(held, Ok(Receipt::OrderHeld { .. })), "{held:?}");
+    assert!(matches!(held, Ok(Acceptance::OrderHeld { .. })), "{held:?}");
     assert_eq!(ledger.order(id()).unwrap().legs[0].want(), None);
 
     // A snapshot of an older release contains the whole request.

@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::command::*;
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::seats::LegState;
 use ledger::*;
@@ -124,7 +124,7 @@ impl Run {
         }
         let open = Command::OpenOrder(Box::new(new_order(id, EVENT, buyer, legs)));
         let answer = self.world.apply(home, &open);
-        if !matches!(answer, Ok(Receipt::OrderRefused(_)) | Err(_)) {
+        if !matches!(answer, Ok(Acceptance::OrderRefused(_)) | Err(_)) {
             self.orders.push((id, buyer));
             assert_eq!(
                 self.world.apply(home, &open),
@@ -164,7 +164,7 @@ impl Run {
                 want,
                 until: order.until,
             };
-            if let Ok(Receipt::LegHeld(held)) = self
+            if let Ok(Acceptance::LegHeld(held)) = self
                 .world
                 .apply(leg.shard, &Command::HoldLeg(Box::new(hold)))
             {
@@ -257,7 +257,7 @@ impl Run {
                         messages,
                     },
                 ) {
-                    Ok(Receipt::Delivered { through }) => {
+                    Ok(Acceptance::Delivered { through }) => {
                         self.network
                             .push(Packet::Acknowledgement { from, to, through });
                     }

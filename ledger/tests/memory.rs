@@ -5,8 +5,8 @@
 //! through ordinary commands to 17,500 buyers, who take four seats each.
 
 use ledger::command::{LegWant, OpenOrder, Pass, RecordScans, Scan, Want};
-use ledger::event::{DrawRules, EventPlan, Grid, Layout, QueueRules};
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::events::{DrawRules, EventPlan, Grid, Layout, QueueRules};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::scan::{ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::*;
@@ -74,7 +74,7 @@ fn plan(hall: Hall) -> EventPlan {
     plan
 }
 
-fn apply(ledger: &mut Ledger, at: u64, command: Command) -> Receipt {
+fn apply(ledger: &mut Ledger, at: u64, command: Command) -> Acceptance {
     let stamp = Stamp {
         at: Timestamp(at),
         entropy: [0; 32],

@@ -4,7 +4,7 @@
 
 use ledger::command::*;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;
 use ledger::*;
@@ -408,7 +408,7 @@ fn command(op: &Op) -> Command {
 
 fn simple(outcome: &Outcome) -> Answer {
     match outcome {
-        Ok(Receipt::Payment { phase }) => Ok(Some(*phase)),
+        Ok(Acceptance::Payment { phase }) => Ok(Some(*phase)),
         Ok(_) => Ok(None),
         Err(why) => Err(*why),
     }

@@ -7,9 +7,9 @@
 //! Afterwards the provider answers correctly until no call is pending, and the accounts are compared.
 
 use ledger::command::*;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::*;
 use test_ledger::World;
@@ -253,7 +253,7 @@ impl History {
             result,
         };
         match self.world.apply(ShardId(1), &record) {
-            Ok(Receipt::Payment { .. }) => true,
+            Ok(Acceptance::Payment { .. }) => true,
             Err(Rejection::PaymentStale | Rejection::OrderUnknown) => false,
             other => panic!("{other:?}"),
         }

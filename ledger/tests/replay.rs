@@ -3,7 +3,7 @@
 //! replayed from the beginning, and from snapshots on the way.
 
 use ledger::command::*;
-use ledger::event::{DrawRules, EventPlan, QueueRules, Sale};
+use ledger::events::{DrawRules, EventPlan, QueueRules, Sale};
 use ledger::seat_list::SeatList;
 use ledger::*;
 use test_ledger::{plan, restored};

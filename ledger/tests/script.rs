@@ -17,10 +17,10 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use ledger::command::*;
-use ledger::event::*;
+use ledger::events::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
 use ledger::outcome::{HeldLeg, LegSeats, OrderPhase};
-use ledger::payment::{ActionUrl, PaymentResult, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentResult, PaymentStep};
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::seat_list::SeatList;
 use ledger::seats::TicketState;
@@ -165,23 +165,23 @@ fn seats(leg: &HeldLeg) -> String {
 
 fn answer(outcome: Outcome) -> String {
     match outcome {
-        Ok(Receipt::EventInstalled) => "installed".into(),
-        Ok(Receipt::QueueJoined { indexes }) => {
+        Ok(Acceptance::EventInstalled) => "installed".into(),
+        Ok(Acceptance::QueueJoined { indexes }) => {
             let indexes: Vec<String> = indexes.iter().map(u64::to_string).collect();
             format!("index {}", indexes.join(" "))
         }
-        Ok(Receipt::OrderOpened { until }) => format!("opened until {}", time(until)),
-        Ok(Receipt::OrderHeld { until, legs }) => {
+        Ok(Acceptance::OrderOpened { until }) => format!("opened until {}", time(until)),
+        Ok(Acceptance::OrderHeld { until, legs }) => {
             let legs: Vec<String> = legs.iter().map(seats).collect();
             format!("held until {} {}", time(until), legs.join(" "))
         }
-        Ok(Receipt::LegHeld(leg)) => format!("leg holds {}", seats(&leg)),
-        Ok(Receipt::LegRefused(why) | Receipt::OrderRefused(why)) => answer(Err(why)),
-        Ok(Receipt::EventRemoved) => "removed".into(),
-        Ok(Receipt::QueueDrawn) => "drawn".into(),
-        Ok(Receipt::OrderClosed) => "closed".into(),
-        Ok(Receipt::Payment { phase }) => format!("{phase:?}"),
-        Ok(Receipt::HoldsExtended { holds, by_ms }) => {
+        Ok(Acceptance::LegHeld(leg)) => format!("leg holds {}", seats(&leg)),
+        Ok(Acceptance::LegRefused(why) | Acceptance::OrderRefused(why)) => answer(Err(why)),
+        Ok(Acceptance::EventRemoved) => "removed".into(),
+        Ok(Acceptance::QueueDrawn) => "drawn".into(),
+        Ok(Acceptance::OrderClosed) => "closed".into(),
+        Ok(Acceptance::Payment { phase }) => format!("{phase:?}"),
+        Ok(Acceptance::HoldsExtended { holds, by_ms }) => {
             format!("{holds} holds extended by {}", time(Timestamp(by_ms)))
         }
         Ok(other) => format!("{other:?}"),

@@ -2,11 +2,11 @@
 //! range of their types.
 
 use ledger::command::*;
-use ledger::event::*;
+use ledger::events::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::outcome::*;
-use ledger::payment::*;
+use ledger::payments::*;
 use ledger::queue::beacon::Beacon;
 use ledger::seat_list::SeatList;
 use ledger::seats::{FirstOrders, SeatMask};
@@ -565,7 +565,7 @@ fn rejection() -> impl Strategy<Value = Rejection> {
     ]
 }
 
-fn receipt() -> impl Strategy<Value = Receipt> {
+fn acceptance() -> impl Strategy<Value = Acceptance> {
     let phase = prop_oneof![
         prop::sample::select(vec![
             OrderPhase::Opening,
@@ -581,30 +581,30 @@ fn receipt() -> impl Strategy<Value = Receipt> {
         why().prop_map(OrderPhase::Closed),
     ];
     prop_oneof![
-        Just(Receipt::EventInstalled),
+        Just(Acceptance::EventInstalled),
         prop::collection::vec(any::<u64>(), 0..9)
-            .prop_map(|indexes| Receipt::QueueJoined { indexes }),
-        any::<u64>().prop_map(|until| Receipt::OrderOpened {
+            .prop_map(|indexes| Acceptance::QueueJoined { indexes }),
+        any::<u64>().prop_map(|until| Acceptance::OrderOpened {
             until: Timestamp(until)
         }),
         (any::<u64>(), prop::collection::vec(held(), 0..4)).prop_map(|(until, legs)| {
-            Receipt::OrderHeld {
+            Acceptance::OrderHeld {
                 until: Timestamp(until),
                 legs,
             }
         }),
-        held().prop_map(Receipt::LegHeld),
-        rejection().prop_map(Receipt::LegRefused),
-        rejection().prop_map(Receipt::OrderRefused),
-        any::<u16>().prop_map(|version| Receipt::VersionSet { version }),
-        Just(Receipt::EventRemoved),
-        Just(Receipt::QueueDrawn),
-        Just(Receipt::OrderClosed),
-        phase.prop_map(|phase| Receipt::Payment { phase }),
-        any::<u64>().prop_map(|through| Receipt::Delivered { through }),
-        Just(Receipt::Acknowledged),
-        any::<u32>().prop_map(|swept| Receipt::Ticked { swept }),
-        any::<(u32, u64)>().prop_map(|(holds, by_ms)| Receipt::HoldsExtended { holds, by_ms }),
+        held().prop_map(Acceptance::LegHeld),
+        rejection().prop_map(Acceptance::LegRefused),
+        rejection().prop_map(Acceptance::OrderRefused),
+        any::<u16>().prop_map(|version| Acceptance::VersionSet { version }),
+        Just(Acceptance::EventRemoved),
+        Just(Acceptance::QueueDrawn),
+        Just(Acceptance::OrderClosed),
+        phase.prop_map(|phase| Acceptance::Payment { phase }),
+        any::<u64>().prop_map(|through| Acceptance::Delivered { through }),
+        Just(Acceptance::Acknowledged),
+        any::<u32>().prop_map(|swept| Acceptance::Ticked { swept }),
+        any::<(u32, u64)>().prop_map(|(holds, by_ms)| Acceptance::HoldsExtended { holds, by_ms }),
     ]
 }
 
@@ -616,7 +616,7 @@ proptest! {
     }
 
     #[test]
-    fn every_outcome_survives_encoding(outcome in prop_oneof![receipt().prop_map(Ok), rejection().prop_map(Err)]) {
+    fn every_outcome_survives_encoding(outcome in prop_oneof![acceptance().prop_map(Ok), rejection().prop_map(Err)]) {
         let bytes = proto::encode_outcome(&outcome);
         prop_assert_eq!(proto::decode_outcome(&bytes), Ok(outcome));
     }

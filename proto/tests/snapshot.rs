@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use ledger::event::{DrawRules, Grid, Layout, QueueRules, Sale};
+use ledger::events::{DrawRules, Grid, Layout, QueueRules, Sale};
 use ledger::snapshot::{Part, RestoreError};
 use ledger::{BuyerId, Command, Ledger, SeatNo, ShardId, Timestamp, version};
 use proto::snapshot::{SnapshotError, parts, restore, restore_from, save};

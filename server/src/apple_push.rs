@@ -10,8 +10,7 @@ use futures::future::BoxFuture;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use service_client::{Client, Limits, Request, system_trust};
-use services::wallet::PassPushes;
-use services::wallet::PushAnswer;
+use after_sale::wallet::{PassPushes, PushAnswer};
 
 const LIMITS: Limits = Limits {
     deadline: Duration::from_secs(10),

@@ -182,7 +182,7 @@ impl Shards for NodeBackend {
             }
             let once = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
             let propose = |left| crate::repeated_proposal::propose(shard, &command, left, once);
-            services::decision::wait_for(self, shard, deadline, propose).await
+            base::decision::wait_for(self, shard, deadline, propose).await
         })
     }
 

@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use cluster::members::NodeRole;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use services::clients::InvalidBlock;
-use services::config::ClientLimits;
-pub use services::queue::challenge::ChallengeMode;
-use services::retention::RetentionPeriods;
-use services::subscriptions::Destinations;
+use back_office::retention::RetentionPeriods;
+use base::address_block::InvalidBlock;
+use base::config::ClientLimits;
+use base::config::destinations::Destinations;
+pub use base::config::ChallengeMode;
 use uuid::Uuid;
 
 use super::backup_settings::BackupSettings;
@@ -320,7 +320,7 @@ impl Default for ListenerLimits {
     fn default() -> Self {
         Self {
             connections_max: 50_000,
-            streams_max: services::config::Limits::default().streams_max,
+            streams_max: base::config::Limits::default().streams_max,
         }
     }
 }

@@ -3,7 +3,7 @@
 use axum::http::Uri;
 use futures::future::BoxFuture;
 use service_client::{Client, FORM, Limits, Request, system_trust};
-use services::wallet::{GOOGLE_DEADLINE, GoogleRequest, GoogleTransport};
+use base::config::google_api::{GOOGLE_DEADLINE, GoogleRequest, GoogleTransport};
 use wallets::google::TOKEN_URL;
 
 const API_URL: &str = "https://walletobjects.googleapis.com";

@@ -1,9 +1,7 @@
 //! The section `[legal]` of the settings: what the shop says about itself.
 
 use serde::{Deserialize, Serialize};
-use services::legal::Legal;
-use services::legal::LegalPage;
-use services::legal::Statement;
+use base::legal::{Legal, LegalPage, Statement};
 
 use crate::config::ConfigError;
 

@@ -339,9 +339,9 @@ fn backup_violations(by_shard: BTreeMap<u16, String>, registry: &mut Registry) {
 /// Whether each kind of traffic lacks protection although the setting `insecure` does not permit that.
 #[cfg(not(madsim))]
 pub fn exposures(kinds: &[(&'static str, bool)], registry: &mut Registry) {
-    let family = Family::<services::metrics::Kind, Gauge>::default();
+    let family = Family::<base::metrics::Kind, Gauge>::default();
     for &(kind, is_exposed) in kinds {
-        let label = services::metrics::Kind { kind };
+        let label = base::metrics::Kind { kind };
         family.get_or_create(&label).set(is_exposed.into());
     }
     let help = "1 if other machines can reach unprotected listeners, or read emails on their way";
@@ -387,7 +387,7 @@ mod tests {
     use std::time::Duration;
 
     use ledger::{Ledger, ShardId, Timestamp};
-    use services::metrics::{Answer, Kind, Metrics};
+use base::metrics::{Answer, Kind, Metrics};
 
     use super::*;
 

@@ -11,10 +11,10 @@ use mail::{Secret, Smtp, SmtpSettings};
 use payments::PaymentGateway;
 #[cfg(not(madsim))]
 use payments::{ProviderSettings, find_provider, provider_names};
-use services::queue::human_check::HumanCheck;
-use services::subscriptions::WebhookTransport;
-use services::wallet::PassPushes;
-use services::wallet::WalletKeys;
+use after_sale::subscriptions::WebhookTransport;
+use after_sale::wallet::PassPushes;
+use base::config::human_check::HumanCheck;
+use base::config::wallet_keys::WalletKeys;
 
 #[cfg(not(madsim))]
 use crate::beacon_client::BeaconClient;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use api::AppState;
 use axum::Router;
 use axum::http::HeaderValue;
-use catalogue::backend::Backend;
-use services::Context;
-use services::config::{ApiConfig, Shop};
+use catalogue::backend::{Backend, SaleBackend};
+use base::{Context, SaleContext};
+use base::config::{ApiConfig, Shop};
 
 use crate::config::{Config, ConfigError};
 use crate::providers::Providers;
@@ -18,13 +18,27 @@ pub(crate) fn context(
     backend: Arc<dyn Backend>,
     providers: &Providers,
 ) -> Result<Context, RunError> {
+    let config = with_providers(config, providers)?;
+    Context::new(backend, config, providers.payments.clone()).map_err(RunError::Failed)
+}
+
+pub(crate) fn front_context(
+    config: &Config,
+    backend: Arc<dyn SaleBackend>,
+    providers: &Providers,
+) -> Result<SaleContext, RunError> {
+    let config = with_providers(config, providers)?;
+    SaleContext::of_front(backend, config, providers.payments.clone()).map_err(RunError::Failed)
+}
+
+fn with_providers(config: &Config, providers: &Providers) -> Result<ApiConfig, ConfigError> {
     // A front has no mail server of its own, but its pages offer what the core nodes send.
     let sends_mail = providers.mail.is_some() || config.mail.is_some() || config.dev;
     let mut api_config = api_config(config, sends_mail)?;
     api_config.archive.delivers_mail = providers.mail.is_some();
     api_config.human_check = providers.human_check.clone();
     api_config.wallets = providers.wallets.clone();
-    Context::new(backend, api_config, providers.payments.clone()).map_err(RunError::Failed)
+    Ok(api_config)
 }
 
 /// The simulator opens no page, so it is built without them.

@@ -5,7 +5,7 @@
 //! waits: it begins the refund of its seller.
 
 use catalogue::backend::{NoReplica, Shards, read};
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, Ledger, ShardId, version};
 
 /// Whether a command of this kind can give money or credit to a customer. The match is exhaustive, so that a new command needs a decision.
@@ -120,7 +120,7 @@ fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
 mod tests {
     use ledger::after_sale::ReturnTerms;
     use ledger::command::{LegWant, OpenOrder, Want};
-    use ledger::event::Layout;
+    use ledger::events::Layout;
     use ledger::seats::Resale;
     use ledger::{BuyerId, EventId, OrderId, SectionNo, ShardId, Stamp, Timestamp, examples};
 

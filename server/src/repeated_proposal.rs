@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use catalogue::backend::{BackendError, Committed};
-use ledger::{Command, Outcome, Receipt, Rejection, ShardId};
+use ledger::{Command, Outcome, Acceptance, Rejection, ShardId};
 use tokio::time::Instant;
 
 type Proposed = Result<Committed<Outcome>, BackendError>;
@@ -47,7 +47,7 @@ pub(crate) async fn propose<F: Future<Output = Proposed>>(
     // A refusal or an error says nothing about the first attempt.
     let is_success = |it: &Committed<Outcome>| match it.outcome {
         Err(Rejection::OrderInPayment) => matches!(command, Command::StartPayment { .. }),
-        Err(_) | Ok(Receipt::OrderRefused(_)) => false,
+        Err(_) | Ok(Acceptance::OrderRefused(_)) => false,
         Ok(_) => true,
     };
     repeated

@@ -29,7 +29,7 @@ use super::front::wire::key_fingerprint;
 use super::leader_tasks::{
     ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask,
     OutboxRelay, PassNoticeTask, PaymentTask, PlacementReconciler, ReconciliationTask,
-    RetentionTask, WaitlistTask, WebhookTask,
+    RetentionTask, StandbyTask, WebhookTask,
 };
 use super::machines::{MachineFactory, Replicas};
 use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper, Unregistered};
@@ -295,7 +295,7 @@ async fn start(
         Arc::new(DocumentFilesTask {
             context: context.clone(),
         }),
-        Arc::new(WaitlistTask {
+        Arc::new(StandbyTask {
             context: context.clone(),
         }),
         Arc::new(RetentionTask {

@@ -8,7 +8,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use services::queue::human_check::Attempt;
+use base::config::human_check::Attempt;
 use tokio::time::Instant;
 
 /// Turnstile's answers are valid for five minutes, those of hCaptcha and reCAPTCHA for two.

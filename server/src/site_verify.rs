@@ -6,9 +6,7 @@ use axum::http::Uri;
 use futures::future::BoxFuture;
 use serde::Deserialize;
 use service_client::{Answer, Client, Error, FORM, Limits, Request, system_trust};
-use services::queue::human_check::Attempt;
-use services::queue::human_check::HumanCheck;
-use services::queue::human_check::Widget;
+use base::config::human_check::{Attempt, HumanCheck, Widget};
 
 use crate::config::{ConfigError, read_optional};
 use crate::human_check::SiteVerifySettings;

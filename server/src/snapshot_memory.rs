@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use catalogue::version;
 use ledger::command::{LegWant, OpenOrder, Want};
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::*;
 use peak_alloc::PeakAlloc;

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use rustls::pki_types::PrivateKeyDer;
 use rustls::pki_types::pem::PemObject;
-use services::wallet::{GoogleApi, WalletKeys};
+use base::config::google_api::GoogleApi;
+use base::config::wallet_keys::WalletKeys;
 use wallets::apple::{File, PassCertificate};
 use wallets::google::ServiceAccount;
 

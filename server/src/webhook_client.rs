@@ -7,9 +7,8 @@ use axum::http::Uri;
 use futures::future::BoxFuture;
 use rustls::ClientConfig;
 use service_client::{AddressFilter, Client, Error, Limits, Request, system_trust};
-use services::subscriptions::{
-    ATTEMPT_DEADLINE, Destinations, WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport,
-};
+use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
+use base::config::destinations::{ATTEMPT_DEADLINE, Destinations};
 use tokio::time::Instant;
 
 const LIMITS: Limits = Limits {

@@ -10,9 +10,9 @@ use std::sync::Arc;
 use bytes::Bytes;
 use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::mail::MailReason;
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::{Command, Rejection};
 use prost::Message as _;
 use raft_node::machine::{Entry, Facts, FrozenState, Machine, RestoreError, UnsupportedEntry};
@@ -289,7 +289,7 @@ impl Disk for EarlierDisk {
 
 #[cfg(test)]
 mod tests {
-    use ledger::payment::{PaymentResult, PaymentStep};
+    use ledger::payments::{PaymentResult, PaymentStep};
     use ledger::{BuyerId, OrderId, ShardId};
 
     use super::*;

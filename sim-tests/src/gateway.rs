@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::time::Duration;
 
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::version::{JOURNAL, REFUNDS_PAUSE};
 use payments::model::{self, payment_id};
 use payments::{GatewayAnswer, PaymentCall, ProviderState};

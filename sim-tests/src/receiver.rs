@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use services::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
+use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
 
 use crate::seed::Stream;
 

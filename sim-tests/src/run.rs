@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use catalogue::backend::SYSTEM;
 use catalogue::text::parse_order;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::events::EventState;
 use ledger::mail::OrderMail;
 use ledger::orders::Order;

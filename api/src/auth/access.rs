@@ -1,8 +1,8 @@
 //! Access rules of routes. The route table (`api/routes/`) gives each route one; the middleware around the
 //! route ([`crate::guard`]) enforces it before the handler runs.
 
-use services::auth::Role;
-use services::auth::Role::{Buyer, Gate, Operator, Organizer, ReadOnly};
+use base::identity::Role;
+use base::identity::Role::{Buyer, Gate, Operator, Organizer, ReadOnly};
 
 /// The callers that a route admits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

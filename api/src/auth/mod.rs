@@ -5,6 +5,8 @@
 
 pub mod access;
 
+use after_sale::gate::scanners::has_lost_its_member;
+use base::Context;
 use api_types::problem::{Code, Problem};
 use axum::extract::FromRequestParts;
 use catalogue::backend::read_people;
@@ -13,9 +15,10 @@ use http::request::Parts;
 use http::{HeaderMap, header};
 use ledger::Timestamp;
 use people::HouseId;
-use services::auth::key::{ApiKey, PREFIX};
-use services::auth::{Caller, ChosenHouse, Role, key, person_id};
-use services::metrics::Kind;
+use base::auth::ChosenHouse;
+use base::identity::{Caller, Role, person_id};
+use base::identity::key::{ApiKey, PREFIX, self};
+use base::metrics::Kind;
 use subtle::ConstantTimeEq;
 
 use crate::{AppState, request_id};
@@ -64,12 +67,12 @@ impl AppState {
 
     /// Refuses staff whose session has ended.
     pub fn unless_signed_out(&self, caller: Caller) -> Result<Caller, Problem> {
-        let session = caller.session.filter(|_| caller.role != Role::Buyer);
-        let is_over = session.is_some_and(|session| {
-            let now = self.backend.now();
-            read_people(&*self.backend, |people, _| {
-                people.is_session_over(session, now)
-            })
+        let Some(session) = caller.session.filter(|_| caller.role != Role::Buyer) else {
+            return Ok(caller);
+        };
+        let now = self.backend.now();
+        let is_over = read_people(&*self.core()?.backend, |people, _| {
+            people.is_session_over(session, now)
         });
         match is_over {
             true => Err(Problem::new(Code::UNAUTHENTICATED, "the session has ended")),
@@ -85,7 +88,7 @@ impl AppState {
     /// Authenticates the holder of a key.
     fn verify_key(&self, text: &str) -> Result<Caller, Problem> {
         let now = self.backend.now();
-        self.check_key(text, now).map_err(|(kind, why)| {
+        check_key(self.core()?, text, now).map_err(|(kind, why)| {
             self.metrics
                 .keys_refused
                 .get_or_create(&Kind { kind })
@@ -96,22 +99,22 @@ impl AppState {
             }
         })
     }
+}
 
-    fn check_key(&self, text: &str, now: Timestamp) -> Result<Caller, Invalid> {
+fn check_key(context: &Context, text: &str, now: Timestamp) -> Result<Caller, Invalid> {
         let key = ApiKey::parse(text).ok_or(("malformed", "the key is incomplete"))?;
         let unknown = ("unknown", "no such key");
-        let record = self.backend.api_key(key.id).ok_or(unknown)?;
+        let record = context.backend.api_key(key.id).ok_or(unknown)?;
         if !bool::from(key.hash().ct_eq(&record.hash)) {
             return Err(unknown);
         }
-        if self.has_lost_its_member(&record) {
+        if has_lost_its_member(context, &record) {
             return Err((
                 "revoked",
                 "the member who set up this scanner no longer runs the doors",
             ));
         }
         holder(key.id, &record, now)
-    }
 }
 
 /// The caller behind a key whose secret was right.

@@ -8,7 +8,8 @@ use std::convert::Infallible;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{Extensions, HeaderMap};
-use services::clients::{AddressBlock, Client};
+use base::address_block::AddressBlock;
+use base::clients::Client;
 
 use crate::AppState;
 use crate::clients::forwarded::{client_behind, last_reported};

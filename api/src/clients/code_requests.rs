@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use api_types::problem::{Code, Problem};
 use ledger::Timestamp;
-use services::clients::AddressBlock;
+use base::address_block::AddressBlock;
 
 const WINDOW_MS: u64 = 10 * 60_000;
 

@@ -6,7 +6,7 @@
 use std::net::{IpAddr, SocketAddr};
 
 use http::{HeaderMap, header};
-use services::clients::AddressBlock;
+use base::address_block::AddressBlock;
 
 /// The address of the client behind `peer`: the last one in the chain of proxies that is not a trusted proxy itself.
 ///

@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
-use services::clients::AddressBlock;
-use services::metrics::{Kind, Metrics};
+use base::address_block::AddressBlock;
+use base::metrics::{Kind, Metrics};
 use tokio::time::Instant;
 
 /// One line in the log at most in this time, whatever the number of refused clients.

@@ -18,10 +18,11 @@ use std::sync::Arc;
 use api_types::problem::Problem;
 use http::{Extensions, HeaderMap};
 use ledger::Timestamp;
-use services::clients::{AddressBlock, Budget, RequestRates, Sender};
-use services::config::ClientLimits;
-use services::load_class::LoadClass;
-use services::metrics::Metrics;
+use base::address_block::AddressBlock;
+use base::clients::{Budget, RequestRates, Sender};
+use base::config::ClientLimits;
+use base::load_class::LoadClass;
+use base::metrics::Metrics;
 
 pub use self::limit::{Exceeded, Slot};
 use crate::clients::code_requests::CodeRequests;

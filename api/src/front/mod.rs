@@ -9,7 +9,7 @@ use api_types::problem::Problem;
 use axum::extract::Request;
 use axum::response::Response;
 use futures::future::BoxFuture;
-use services::clients::AddressBlock;
+use base::address_block::AddressBlock;
 
 pub(crate) use self::event_lists::EventList;
 use self::event_lists::EventLists;

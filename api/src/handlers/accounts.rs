@@ -3,14 +3,14 @@
 use api_types::accounts::{CodeAnswer, CodeRequest};
 use api_types::problem::Problem;
 use http::request::Parts;
-use services::accounts::codes::{self, Requester};
-use services::clients::Client;
+use base::clients::Client;
+use sale::accounts::codes::{Requester, self};
 
-use crate::AppState;
+use crate::CoreState;
 use crate::extract::challenge_response;
 
 pub async fn code_request(
-    state: &AppState,
+    state: &CoreState,
     key: Option<String>,
     Client(client): Client,
     parts: &Parts,
@@ -21,9 +21,9 @@ pub async fn code_request(
         response: challenge_response(&parts.headers),
     };
     let count = || {
-        state
+        state.app
             .clients
             .request_code(&parts.extensions, &parts.headers, state.backend.now())
     };
-    codes::send(state, &state.challenges, requester, count, key, request).await
+    codes::send(state, &state.app.challenges, requester, count, key, request).await
 }

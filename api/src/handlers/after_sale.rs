@@ -4,16 +4,16 @@ use api_types::after_sale::OfferLinkQuery;
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::HeaderMap;
-use services::after_sale::offer_link;
+use after_sale::holders::offer_link;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn ticket_offer_preview(
-    state: &AppState,
+    state: &CoreState,
     query: OfferLinkQuery,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let caller = state.caller(headers).ok().map(|caller| caller.person);
+    let caller = state.app.caller(headers).ok().map(|caller| caller.person);
     let preview = offer_link::preview(state, caller, &query.transfer).await?;
     Ok((download::PRIVATE, axum::Json(preview)).into_response())
 }

@@ -4,13 +4,14 @@ use api_types::events::{ArchiveState, ArchiveView};
 use api_types::problem::Problem;
 use axum::Json;
 use http::StatusCode;
-use services::auth::{AuditContext, Caller};
-use services::events::archive::{self, Action};
+use back_office::events::archive::{Action, self};
+use base::auth::AuditContext;
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn event_archive(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     event_id: &str,
@@ -20,7 +21,7 @@ pub async fn event_archive(
 }
 
 pub async fn event_restore(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     event_id: &str,

@@ -2,15 +2,15 @@
 
 use api_types::imports::{GuestListPreview, ImportQuery};
 use api_types::problem::Problem;
-use services::auth::Caller;
-use services::clients::Client;
-use services::office::guest_list;
+use back_office::office::guest_list;
+use base::clients::Client;
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 use crate::arguments::Upload;
 
 pub async fn guest_list_preview(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     client: Client,
     event_id: &str,

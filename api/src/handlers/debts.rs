@@ -2,13 +2,14 @@
 
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use services::auth::{Caller, ChosenHouse};
-use services::office::debts;
+use back_office::office::debts;
+use base::auth::ChosenHouse;
+use base::identity::Caller;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn list_debts(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
 ) -> Result<Response, Problem> {

@@ -4,14 +4,14 @@ use api_types::events::{CreateQuery, CreateRequest, CreatedAnswer};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
-use services::auth::{AuditContext, Caller, ChosenHouse};
-use services::events::create;
-use services::events::create::Creation;
+use back_office::events::create::{Creation, self};
+use base::auth::{AuditContext, ChosenHouse};
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn event_create(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     audit: AuditContext,

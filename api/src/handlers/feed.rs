@@ -16,15 +16,16 @@ use http::request::Parts;
 use http::{HeaderMap, header};
 use ledger::ShardId;
 use serde_json::json;
-use services::auth::{Caller, ChosenHouse};
-use services::feed::{Cursor, Follower, Reader};
+use after_sale::feed::{Cursor, Follower, Reader};
+use base::auth::ChosenHouse;
+use base::identity::Caller;
 use tokio::time::timeout;
 
 use crate::event_stream::{KEEP_ALIVE_INTERVAL, OpenStream, accepts_events, event_stream};
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn feed_read(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     mut query: FactsQuery,
@@ -50,7 +51,7 @@ pub async fn feed_read(
 
 /// A request that waits for facts.
 struct Waiting {
-    state: AppState,
+    state: CoreState,
     /// They have the credentials, which are checked again and again.
     headers: HeaderMap,
     reader: Reader,
@@ -59,12 +60,12 @@ struct Waiting {
 
 impl Waiting {
     fn new(
-        state: AppState,
+        state: CoreState,
         caller: &Caller,
         request: &Parts,
         reader: Reader,
     ) -> Result<Self, Problem> {
-        let follower = state.feed_followers.add(caller)?;
+        let follower = state.app.feed_followers.add(caller)?;
         Ok(Self {
             _counted: (
                 OpenStream::new(&state, state.tenant.house, request)?,
@@ -79,7 +80,7 @@ impl Waiting {
     /// A page with facts, or an empty one after `time`.
     async fn next_page(&mut self, time: Duration) -> Result<FactPage, Problem> {
         let (state, headers) = (&self.state, &self.headers);
-        let facts = self.reader.next_facts(|| state.present_caller(headers));
+        let facts = self.reader.next_facts(|| state.app.present_caller(headers));
         let waited = timeout(time, facts).await;
         waited.unwrap_or_else(|_| Ok(self.empty_page(false)))
     }
@@ -115,7 +116,7 @@ impl Waiting {
             let page = waiting.next_page(KEEP_ALIVE_INTERVAL).await.ok()?;
             Some((frames(from, &page), waiting))
         });
-        event_stream(&backend, first, later)
+        event_stream(backend.clone(), first, later)
     }
 }
 

@@ -7,21 +7,23 @@ use api_types::imports::ImportQuery;
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use services::auth::{AuditContext, Caller};
-use services::clients::Client;
-use services::gate::attendees::{self, AttendeeList};
-use services::gate::{imported, list, scans, search};
+use after_sale::gate::{list, scans, search};
+use after_sale::gate::attendees::{AttendeeList, self};
+use back_office::imported_tickets;
+use base::auth::AuditContext;
+use base::clients::Client;
+use base::identity::Caller;
 
 use crate::arguments::Upload;
-use crate::{AppState, download, gzip};
+use crate::{CoreState, download, gzip};
 
 pub async fn attendees(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     event_id: &str,
     query: AttendeesQuery,
 ) -> Result<Response, Problem> {
-    let list = attendees::list(state, &state.ticket_lists, &caller, event_id, query).await?;
+    let list = attendees::list(state, &state.app.ticket_lists, &caller, event_id, query).await?;
     Ok(match list {
         AttendeeList::Json(json) => {
             let content_type = [(header::CONTENT_TYPE, "application/json")];
@@ -32,28 +34,28 @@ pub async fn attendees(
 }
 
 pub async fn gate_scans(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     request: ScansRequest,
 ) -> Result<ScansAnswer, Problem> {
-    scans::record(state, &state.ticket_lists, caller, request).await
+    scans::record(state, &state.app.ticket_lists, caller, request).await
 }
 
 pub async fn gate_search(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     query: SearchQuery,
 ) -> Result<FoundTickets, Problem> {
-    search::find(state, &state.ticket_lists, caller, query).await
+    search::find(state, &state.app.ticket_lists, caller, query).await
 }
 
 pub async fn gate_tickets(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     query: DoorQuery,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let gzipped = list::gzipped_document(state, &state.ticket_lists, &caller, &query).await?;
+    let gzipped = list::gzipped_document(state, &state.app.ticket_lists, &caller, &query).await?;
     let about = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "private, no-store"),
@@ -64,12 +66,12 @@ pub async fn gate_tickets(
             let coding = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
             (about, [coding], gzipped).into_response()
         }
-        false => (about, services::gzip::gunzip(&gzipped)).into_response(),
+        false => (about, base::gzip::gunzip(&gzipped)).into_response(),
     })
 }
 
 pub async fn imported_tickets_create(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     Client(client): Client,
     audit: AuditContext,
@@ -77,13 +79,13 @@ pub async fn imported_tickets_create(
     query: ImportQuery,
     file: Upload<'_>,
 ) -> Result<(StatusCode, axum::Json<ImportAnswer>), Problem> {
-    let record = imported::authorize(state, &caller, event_id).await?;
+    let record = imported_tickets::authorize(state, &caller, event_id).await?;
     let file = file.read().await?;
     let status = if query.check {
         StatusCode::OK
     } else {
         StatusCode::CREATED
     };
-    let answer = imported::create(state, &record, client, &audit, query, file).await?;
+    let answer = imported_tickets::create(state, &record, client, &audit, query, file).await?;
     Ok((status, axum::Json(answer)))
 }

@@ -5,16 +5,17 @@ use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use charts::formats::Format;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
-use services::auth::{AuditContext, Caller, ChosenHouse};
-use services::clients::Client;
-use services::halls::show::{self, ExportedPlan};
-use services::halls::{import, pictures, upload};
+use back_office::halls::{import, pictures, upload};
+use base::auth::{AuditContext, ChosenHouse};
+use base::clients::Client;
+use base::identity::Caller;
+use sale::events::hall::{ExportedPlan, self};
 
 use crate::arguments::Upload;
-use crate::{AppState, gzip};
+use crate::{CoreState, gzip};
 
 pub async fn chart_create(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     Client(client): Client,
@@ -39,7 +40,7 @@ pub(crate) const FOR_EVER: [(HeaderName, HeaderValue); 1] = [(
 )];
 
 pub async fn picture_create(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     Client(client): Client,
@@ -51,8 +52,8 @@ pub async fn picture_create(
     pictures::create(state, house, client, &audit, file).await
 }
 
-pub async fn picture_show(state: &AppState, id: &str) -> Result<Response, Problem> {
-    let (content_type, picture) = pictures::read(state, id).await?;
+pub async fn picture_show(state: &CoreState, id: &str) -> Result<Response, Problem> {
+    let (content_type, picture) = sale::events::pictures::read(state, id).await?;
     let headers = [
         (header::CONTENT_TYPE, content_type),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -61,13 +62,13 @@ pub async fn picture_show(state: &AppState, id: &str) -> Result<Response, Proble
 }
 
 pub async fn chart_show(
-    state: &AppState,
+    state: &CoreState,
     Client(client): Client,
     id: &str,
     query: PlanQuery,
 ) -> Result<Response, Problem> {
     let ExportedPlan { format, text, lost } =
-        show::export(state, &state.exported_plans, client, id, query).await?;
+        hall::export(state, &state.app.exported_plans, client, id, query).await?;
     let content_type = match format {
         Format::Usher | Format::Pretix => "application/json",
         Format::Csv => "text/csv; charset=utf-8",
@@ -83,7 +84,7 @@ pub async fn chart_show(
 }
 
 pub async fn chart_map(
-    state: &AppState,
+    state: &CoreState,
     Client(client): Client,
     id: &str,
     request: &HeaderMap,
@@ -92,10 +93,10 @@ pub async fn chart_map(
         (header::CONTENT_TYPE, "application/json"),
         (header::VARY, "Accept-Encoding"),
     ];
-    let map = show::gzipped_map(state, client, id).await?;
+    let map = hall::gzipped_map(state, client, id).await?;
     let is_excluded = request.contains_key(header::ACCEPT_ENCODING) && !gzip::is_accepted(request);
     Ok(match is_excluded {
-        true => (FOR_EVER, headers, services::gzip::gunzip(&map)).into_response(),
+        true => (FOR_EVER, headers, base::gzip::gunzip(&map)).into_response(),
         false => {
             let gzip = [(header::CONTENT_ENCODING, "gzip")];
             (FOR_EVER, headers, gzip, map).into_response()
@@ -104,11 +105,11 @@ pub async fn chart_map(
 }
 
 pub async fn chart_way(
-    state: &AppState,
+    state: &CoreState,
     Client(client): Client,
     id: &str,
     WayQuery { seat }: WayQuery,
 ) -> Result<Response, Problem> {
-    let way = show::way(state, client, id, seat).await?;
+    let way = hall::way(state, client, id, seat).await?;
     Ok((FOR_EVER, axum::Json(way)).into_response())
 }

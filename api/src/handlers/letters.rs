@@ -3,13 +3,14 @@
 use api_types::letters::{LetterView, NewLetter, NewLetterQuery};
 use api_types::problem::Problem;
 use http::StatusCode;
-use services::auth::{AuditContext, Caller};
-use services::letters::manage;
+use back_office::letters::manage;
+use base::auth::AuditContext;
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn letter_create(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     key: Option<String>,

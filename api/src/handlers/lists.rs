@@ -5,13 +5,14 @@ use api_types::problem::Problem;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use futures::TryStreamExt;
-use services::auth::{AuditContext, Caller};
-use services::lists::export::{self, List};
+use back_office::lists::export::{List, self};
+use base::auth::AuditContext;
+use base::identity::Caller;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn lists(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     id: &str,

@@ -3,16 +3,16 @@
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::header;
-use services::auth::Caller;
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn event_live(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     event_id: &str,
 ) -> Result<Response, Problem> {
-    let answer = state.live_sales.json(state, &caller, event_id).await?;
+    let answer = state.app.live_sales.json(state, &caller, event_id).await?;
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "no-store"),

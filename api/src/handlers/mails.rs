@@ -3,13 +3,14 @@
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::Problem;
 use axum::response::Response;
-use services::auth::{AuditContext, Caller};
-use services::mails::{downloads, resend_tickets};
+use base::auth::AuditContext;
+use base::identity::Caller;
+use sale::mails::{downloads, resend_tickets};
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn order_tickets_pdf(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
 ) -> Result<Response, Problem> {
@@ -18,7 +19,7 @@ pub async fn order_tickets_pdf(
 }
 
 pub async fn order_calendar(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
 ) -> Result<Response, Problem> {
@@ -31,7 +32,7 @@ pub async fn order_calendar(
 }
 
 pub async fn order_mail(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     id: &str,

@@ -3,24 +3,25 @@
 use api_types::office::{ClosingsQuery, FindQuery, FoundOrders, OfficePayRequest};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use services::auth::{AuditContext, Caller, ChosenHouse};
-use services::office::closings::Closings;
-use services::office::{closings, find, pay};
+use back_office::office::{find, pay};
+use back_office::office::closings::{Closings, self};
+use base::auth::{AuditContext, ChosenHouse};
+use base::identity::Caller;
 
 use crate::handlers::orders::pay::respond;
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn orders_find(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     query: FindQuery,
 ) -> Result<FoundOrders, Problem> {
-    find::find(state, &state.people_index, caller, chosen, query).await
+    find::find(state, &state.app.people_index, caller, chosen, query).await
 }
 
 pub async fn office_pay(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     id: &str,
@@ -31,7 +32,7 @@ pub async fn office_pay(
 }
 
 pub async fn closings_list(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     query: ClosingsQuery,

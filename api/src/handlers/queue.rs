@@ -8,12 +8,12 @@ use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use futures::stream;
 use http::{HeaderMap, header};
-use services::queue::draw_file::DrawFile;
-use services::queue::proof;
+use sale::queue::proof;
+use sale::queue::draw_file::DrawFile;
 
-use crate::{AppState, auth};
+use crate::{CoreState, auth};
 
-pub async fn queue_draw(state: &AppState, event_id: &str) -> Result<Response, Problem> {
+pub async fn queue_draw(state: &CoreState, event_id: &str) -> Result<Response, Problem> {
     let mut file = DrawFile::open(state, event_id)?;
     let name = format!("attachment; filename=\"draw-{}.txt\"", file.head.event_id);
     let caching = match file.is_final() {
@@ -33,6 +33,6 @@ pub async fn queue_draw(state: &AppState, event_id: &str) -> Result<Response, Pr
     Ok((headers, body).into_response())
 }
 
-pub async fn queue_proof(state: &AppState, headers: &HeaderMap) -> Result<ProofDocument, Problem> {
+pub async fn queue_proof(state: &CoreState, headers: &HeaderMap) -> Result<ProofDocument, Problem> {
     proof::proof(state, auth::bearer(headers)?)
 }

@@ -3,13 +3,13 @@
 use api_types::problem::Problem;
 use api_types::receipts::FileQuery;
 use axum::response::Response;
-use services::auth::Caller;
-use services::receipts::documents;
+use base::identity::Caller;
+use sale::receipts::documents;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn order_receipt_pdf(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
     query: FileQuery,
@@ -19,7 +19,7 @@ pub async fn order_receipt_pdf(
 }
 
 pub async fn order_receipt_xml(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
     query: FileQuery,

@@ -3,13 +3,13 @@
 use api_types::problem::Problem;
 use api_types::reservations::DocumentQuery;
 use axum::response::Response;
-use services::auth::Caller;
-use services::office::reservations::documents;
+use back_office::office::reservations::documents;
+use base::identity::Caller;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn reservation_pdf(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
     query: DocumentQuery,

@@ -2,16 +2,16 @@
 
 use api_types::problem::Problem;
 use api_types::review::{OrderReviews, ReviewQuery};
-use services::auth::Caller;
-use services::review::list;
+use back_office::review::list;
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn review_list(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     event_id: &str,
     query: ReviewQuery,
 ) -> Result<OrderReviews, Problem> {
-    list::list(state, &state.reviews, caller, event_id, query).await
+    list::list(state, &state.app.reviews, caller, event_id, query).await
 }

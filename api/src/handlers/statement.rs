@@ -3,13 +3,14 @@
 use api_types::problem::Problem;
 use api_types::statement::StatementQuery;
 use axum::response::{IntoResponse, Response};
-use services::auth::{Caller, ChosenHouse};
-use services::statement::{self, Statement};
+use back_office::statement::{Statement, self};
+use base::auth::ChosenHouse;
+use base::identity::Caller;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn show_statement(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     chosen: ChosenHouse,
     query: StatementQuery,

@@ -3,10 +3,11 @@
 use api_types::problem::Problem;
 use api_types::subscriptions::SubscriptionSecret;
 use http::{HeaderName, header};
-use services::auth::{AuditContext, Caller};
-use services::subscriptions::manage;
+use after_sale::subscriptions::manage;
+use base::auth::AuditContext;
+use base::identity::Caller;
 
-use crate::AppState;
+use crate::CoreState;
 
 type Uncached<T> = ([(HeaderName, &'static str); 1], axum::Json<T>);
 
@@ -15,7 +16,7 @@ fn uncached<T>(answer: T) -> Uncached<T> {
 }
 
 pub async fn subscription_secret(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     id: &str,
@@ -24,7 +25,7 @@ pub async fn subscription_secret(
 }
 
 pub async fn subscription_rotate(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     key: Option<String>,

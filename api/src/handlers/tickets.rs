@@ -3,12 +3,12 @@
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::header;
-use services::auth::Caller;
-use services::tickets::show;
+use base::identity::Caller;
+use sale::tickets::show;
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
-pub async fn ticket_qr(state: &AppState, caller: Caller, id: &str) -> Result<Response, Problem> {
+pub async fn ticket_qr(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let svg = show::qr_svg(state, &caller, id).await?;
     Ok((
         [(header::CONTENT_TYPE, "image/svg+xml")],
@@ -18,7 +18,7 @@ pub async fn ticket_qr(state: &AppState, caller: Caller, id: &str) -> Result<Res
         .into_response())
 }
 
-pub async fn ticket_keys(state: &AppState) -> Result<Response, Problem> {
+pub async fn ticket_keys(state: &CoreState) -> Result<Response, Problem> {
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "public, max-age=3600"),

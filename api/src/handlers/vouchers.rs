@@ -3,19 +3,20 @@
 use api_types::problem::Problem;
 use api_types::vouchers::{OfferQuery, VoucherOfferView};
 use http::request::Parts;
-use services::clients::Sender;
-use services::vouchers::{CodeTries, offer};
+use base::clients::Sender;
+use sale::vouchers::offer;
+use sale::vouchers::tries::CodeTries;
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn voucher_show(
-    state: &AppState,
+    state: &CoreState,
     event_id: &str,
     query: OfferQuery,
     parts: &Parts,
 ) -> Result<VoucherOfferView, Problem> {
     // The guard does not authenticate callers of public routes.
-    let caller = state.caller(&parts.headers).ok();
+    let caller = state.app.caller(&parts.headers).ok();
     let tries = caller
         .as_ref()
         .map_or_else(|| anonymous_tries(state, parts), CodeTries::of);
@@ -23,9 +24,9 @@ pub async fn voucher_show(
     offer::show(state, tries, person, event_id, query).await
 }
 
-fn anonymous_tries(state: &AppState, parts: &Parts) -> CodeTries {
-    let client = state.clients.apparent(&parts.extensions, &parts.headers);
-    let peer = state.clients.unlisted_peer(&parts.extensions);
+fn anonymous_tries(state: &CoreState, parts: &Parts) -> CodeTries {
+    let client = state.app.clients.apparent(&parts.extensions, &parts.headers);
+    let peer = state.app.clients.unlisted_peer(&parts.extensions);
     CodeTries {
         sender: client.map(Sender::Network),
         connection: peer.map(Sender::Connection),

@@ -3,11 +3,11 @@
 use api_types::problem::{Code, Problem};
 use http::HeaderMap;
 
-use crate::AppState;
+use crate::CoreState;
 use crate::arguments::Upload;
 
 pub async fn webhook(
-    state: &AppState,
+    state: &CoreState,
     gateway: &str,
     headers: &HeaderMap,
     file: Upload<'_>,
@@ -15,5 +15,5 @@ pub async fn webhook(
     if gateway != state.gateway.name() {
         return Err(Problem::new(Code::NOT_FOUND, "no such gateway"));
     }
-    services::webhook::receive(state, headers, &file.read().await?).await
+    sale::payment_notices::receive(state, headers, &file.read().await?).await
 }

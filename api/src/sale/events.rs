@@ -5,9 +5,10 @@ use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use http::header;
-use services::clients::Client;
-use services::events::browse::{EventSnapshot, page};
-use services::events::{self, Filter};
+use base::events;
+use base::clients::Client;
+use sale::events::browse::{EventSnapshot, page};
+use sale::events::filter::Filter;
 
 use super::json_bytes;
 use crate::extract::{PathText, Query};

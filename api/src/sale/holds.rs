@@ -5,9 +5,9 @@ use api_types::reserve::ReserveRequest;
 use axum::extract::{FromRequest, Request};
 use axum::response::Response;
 use http::StatusCode;
-use services::auth::Caller;
-use services::input::parse_quickly;
-use services::orders::cancel;
+use base::identity::Caller;
+use sale::orders::cancel;
+use base::input::parse_quickly;
 
 use super::json_response;
 use crate::extract::{self, IdempotencyKey, PathText};
@@ -31,7 +31,7 @@ pub async fn reserve(
     IdempotencyKey(key): IdempotencyKey,
     ReserveBody(request): ReserveBody,
 ) -> Result<Response, Problem> {
-    let answer = services::reserve::reserve(&state, &caller, key.as_deref(), &request).await?;
+    let answer = sale::reserve::reserve(&state, &caller, key.as_deref(), &request).await?;
     json_response(StatusCode::CREATED, &answer)
 }
 

@@ -5,9 +5,9 @@ use api_types::queue::JoinQuery;
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
-use services::auth::Caller;
-use services::events;
-use services::queue::{document, join, status};
+use base::events;
+use base::identity::Caller;
+use sale::queue::{document, join, status};
 
 use super::{QueuePoll, json_bytes, json_response};
 use crate::extract::{PathText, Query, challenge_response};
@@ -49,9 +49,8 @@ pub async fn queue_status(
     let answer = match status::status(&state, token).await {
         // Not left to `crate::scope`, which would verify the token of every poll twice.
         Err(unknown) if unknown.code() == Code::EVENT_UNKNOWN => {
-            let archived = Box::pin(state.for_queue_token(token))
-                .await?
-                .ok_or(unknown)?;
+            let archived = Box::pin(state.core()?.for_queue_token(token));
+            let archived = archived.await?.ok_or(unknown)?;
             Box::pin(status::status(&archived, token)).await
         }
         answer => answer,

@@ -8,7 +8,7 @@ use std::sync::{Mutex, PoisonError};
 
 use bytes::Bytes;
 use ledger::EventId;
-use services::events::browse::EventRevision;
+use sale::events::browse::EventRevision;
 
 const EVENTS_MAX: usize = 256;
 

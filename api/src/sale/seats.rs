@@ -11,8 +11,9 @@ use catalogue::EventRecord;
 use flate2::Compression;
 use http::{HeaderValue, StatusCode, header};
 use ledger::SectionNo;
-use services::events::{self, seat_map};
-use services::gzip::gzip;
+use base::events;
+use base::gzip::gzip;
+use sale::events::seat_map;
 
 use super::rendered_maps::Rendered;
 use super::stream;

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use ledger::EventId;
-use services::config::ApiConfig;
-use services::events::Filter;
-use services::queue::Joins;
-use services::shared_results::SharedResults;
-use services::short_cache::ShortCache;
+use base::config::ApiConfig;
+use base::pools::SharedResults;
+use base::short_cache::ShortCache;
+use sale::events::filter::Filter;
+use sale::queue::Joins;
 
 use super::rendered_events::RenderedEvents;
 use super::rendered_maps::SeatMaps;

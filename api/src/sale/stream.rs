@@ -19,8 +19,8 @@ use ledger::seats::{Section, Shape};
 use ledger::{SeatNo, SectionNo, ShardId};
 use people::HouseId;
 use serde_json::{Value, json};
-use services::events::browse::shards;
-use services::events::seat_map::{letter, shown_counts, standing};
+use sale::events::browse::shards;
+use sale::events::seat_map::{letter, shown_counts, standing};
 use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::{Instant, sleep, timeout};
@@ -43,7 +43,7 @@ pub fn open(
     request: &Parts,
 ) -> Result<Response, Problem> {
     // An archived event changes only after its restore, and a stream must not keep its file in memory.
-    let state = &state.with_context(state.live());
+    let state = &state.live();
     let open_stream = OpenStream::new(state, Some(HouseId(record.organizer)), request)?;
     let broadcasts = &state.sale.seat_maps.broadcasts;
     let updates = broadcasts.subscribe(record.plan.event, || {
@@ -65,7 +65,7 @@ pub fn open(
             Some((frame, (updates, open_stream)))
         },
     );
-    Ok(event_stream(&state.backend, first, frames))
+    Ok(event_stream(state.backend.clone(), first, frames))
 }
 
 /// `None` when the broadcast has ended.

@@ -13,8 +13,8 @@ use catalogue::backend::{Backend, Shards};
 use catalogue::{CatalogueCommand, text};
 use ledger::ShardId;
 use serde_json::{Value, json};
-use services::feed::Cursor;
-use services::record::{self, Reader};
+use after_sale::feed::Cursor;
+use back_office::record::{Reader, self};
 
 use super::{DAY_MS, status, until};
 use crate::after_sale::{buy, ticket};
@@ -172,9 +172,9 @@ impl Season {
             .expect("rows");
         let mut rows = BTreeSet::new();
         add_page(&reader, &page, &mut rows).await;
-        let buckets = record::people::buckets(&reader).await.expect("buckets");
+        let buckets = back_office::record::people::buckets(&reader).await.expect("buckets");
         let numbers = buckets.iter().map(|bucket| bucket.number).collect();
-        let people = record::people::rows(&reader, numbers)
+        let people = back_office::record::people::rows(&reader, numbers)
             .await
             .expect("people");
         assert_eq!(people.rows.order_contacts.len(), 2, "Nora and the guest");

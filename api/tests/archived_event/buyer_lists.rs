@@ -9,7 +9,7 @@ use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::{Value, json};
-use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 
 use super::DAY_MS;
 use crate::after_sale::{becomes, buy, event};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use catalogue::archive::ArchiveStatus;
 use catalogue::backend::Shards;
 use catalogue::text;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::{Command, OrderId};
 use payments::{AttemptName, payment_key};
 use serde_json::{Value, json};

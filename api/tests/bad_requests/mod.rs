@@ -184,7 +184,7 @@ async fn a_request_for_a_taken_seat_leaves_seats_and_allowances_as_they_were() {
                 .refused(409, "SEAT_TAKEN");
         }
         let buyer_id =
-            services::auth::person_id(services::config::OWN_ISSUER, &format!("late {number}"));
+            base::identity::person_id(base::config::OWN_ISSUER, &format!("late {number}"));
         let event_id = catalogue::text::parse_event(&world.event).expect("an id");
         let allowance_used: u16 = (1..=support::server::SHARDS)
             .map(|shard| {

@@ -1,7 +1,7 @@
 //! Goal: chargebacks, failed debits and refunds in the provider's dashboard have the same effect after an exchange as without one.
 
 use catalogue::text;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use payments::{AttemptName, payment_key};
 use serde_json::{Value, json};
 

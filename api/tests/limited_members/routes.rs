@@ -4,7 +4,7 @@
 use api::Route;
 use api::auth::access::Access;
 use serde_json::{Value, json};
-use services::auth::Role;
+use base::identity::Role;
 
 use super::{Date, Season, text};
 use crate::support::server::{Answer, with_json};

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use api::clients::{Clients, Peer};
 use http::{Extensions, HeaderMap, HeaderValue};
 use ledger::Timestamp;
-use services::clients::RequestRates;
-use services::config::ClientLimits;
-use services::metrics::Metrics;
+use base::clients::RequestRates;
+use base::config::ClientLimits;
+use base::metrics::Metrics;
 
 fn clients(trusted_proxies: Option<&[&str]>) -> (Clients, Metrics) {
     let parse = |text: &&str| text.parse().expect("a block");

@@ -4,7 +4,7 @@ use api::parts::RenderedEvents;
 use api_types::events::CountsView;
 use bytes::Bytes;
 use ledger::EventId;
-use services::events::browse::EventRevision;
+use sale::events::browse::EventRevision;
 
 #[test]
 fn a_document_is_used_again_until_the_event_changes() {

@@ -12,12 +12,12 @@ use axum::body::Body;
 use catalogue::backend::BackendError;
 use http_body_util::BodyExt;
 use ledger::ShardId;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::queue::beacon::{randomness, test_value};
 use ledger::queue::merkle;
 use payments::{AttemptName, ProviderState, payment_key, webhook_signature};
 use serde_json::{Value, json};
-use services::tickets::verify;
+use base::keys::tickets::verify;
 use support::TestServer;
 use support::server::{CLUSTER, SHARDS, request, with_json};
 

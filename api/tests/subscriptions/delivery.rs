@@ -11,8 +11,8 @@ use ledger::ShardId;
 use ring::hmac;
 use ring::signature::{ED25519, UnparsedPublicKey};
 use serde_json::{Value, json};
-use services::feed::fact_type;
-use services::subscriptions::WebhookRequest;
+use after_sale::feed::fact_type;
+use after_sale::subscriptions::WebhookRequest;
 
 use super::{
     Behavior, Leader, Receivers, WEBHOOKS, body, buy, get, hurry, olga, post, settle, subscribe,

@@ -10,11 +10,9 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use serde_json::{Value, json};
-use services::Context;
-use services::config::ApiConfig;
-use services::subscriptions::{
-    WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks,
-};
+use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks};
+use base::Context;
+use base::config::ApiConfig;
 use tokio::task::JoinHandle;
 
 use crate::support::TestServer;

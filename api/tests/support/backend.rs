@@ -22,7 +22,7 @@ use cluster::route::Router;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::queue::beacon::test_value;
-use ledger::{Command, EventId, Ledger, Outcome, Receipt, ShardId, Stamp, Timestamp};
+use ledger::{Command, EventId, Ledger, Outcome, Acceptance, ShardId, Stamp, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 use tokio::sync::watch;
 use tokio::time::Instant;
@@ -133,7 +133,7 @@ impl LocalBackend {
                 entropy: [0; 32],
             };
             let raised = ledger.apply(stamp, &Command::SetVersion { version: to });
-            assert_eq!(raised, Ok(Receipt::VersionSet { version: to }));
+            assert_eq!(raised, Ok(Acceptance::VersionSet { version: to }));
             ledger.keep_changes(true);
             (ledger, 0)
         };
@@ -182,7 +182,7 @@ impl LocalBackend {
             .expect("a later version");
         for shard in self.router().expect("a cluster").shards() {
             let set = self.apply(shard, &Command::SetVersion { version });
-            assert_eq!(set.outcome, Ok(Receipt::VersionSet { version }));
+            assert_eq!(set.outcome, Ok(Acceptance::VersionSet { version }));
         }
     }
 
@@ -302,7 +302,7 @@ impl LocalBackend {
         };
         for (shard, record) in missing {
             let outcome = self.apply(shard, &Command::InstallEvent(Box::new(record.plan.clone())));
-            assert_eq!(outcome.outcome, Ok(Receipt::EventInstalled));
+            assert_eq!(outcome.outcome, Ok(Acceptance::EventInstalled));
             let (event, version) = (record.plan.event, record.plan.version);
             let installed = CatalogueCommand::RecordInstalled {
                 event,
@@ -319,7 +319,7 @@ impl LocalBackend {
             for event in events {
                 if self.lock().catalogue.is_deleted(event) {
                     let removed = self.apply(shard, &Command::RemoveEvent { event });
-                    assert_eq!(removed.outcome, Ok(Receipt::EventRemoved));
+                    assert_eq!(removed.outcome, Ok(Acceptance::EventRemoved));
                 }
             }
         }
@@ -333,7 +333,7 @@ impl LocalBackend {
                         round,
                         signature,
                     };
-                    assert_eq!(self.apply(shard, &draw).outcome, Ok(Receipt::QueueDrawn));
+                    assert_eq!(self.apply(shard, &draw).outcome, Ok(Acceptance::QueueDrawn));
                 }
             }
         }
@@ -370,7 +370,7 @@ impl LocalBackend {
                         },
                     )
                     .outcome;
-                let Ok(Receipt::Delivered { through }) = delivered else {
+                let Ok(Acceptance::Delivered { through }) = delivered else {
                     panic!("not delivered: {delivered:?}");
                 };
                 self.apply(from, &Command::Acknowledge { to, through })
@@ -441,7 +441,7 @@ impl Shards for LocalBackend {
                 drop(failing);
                 std::future::ready(Ok(self.apply(shard, &command)))
             };
-            services::decision::wait_for(self, shard, deadline, propose).await
+            base::decision::wait_for(self, shard, deadline, propose).await
         }
         .boxed()
     }

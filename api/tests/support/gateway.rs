@@ -7,13 +7,13 @@ use std::sync::{Arc, Mutex};
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use ledger::Timestamp;
-use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
 use payments::model::{Payment, first_state_of};
 use payments::{
     Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
     PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderState,
-    Purchase, WebhookError, WebhookRequest, read_sandbox_webhook,
+    Purchase, NoticeError, NoticeRequest, read_sandbox_webhook,
 };
 
 /// Signs webhooks.
@@ -172,7 +172,7 @@ impl PaymentGateway for ScriptedGateway {
         ready(self.find(call)).boxed()
     }
 
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+    fn read_notice(&self, request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
         match self.notice.lock().expect("no panics").clone() {
             Some((notice, _)) => Ok(notice),
             None => read_sandbox_webhook(&[WEBHOOK_SECRET.to_vec()], request),

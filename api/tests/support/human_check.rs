@@ -5,9 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use services::queue::human_check::Attempt;
-use services::queue::human_check::HumanCheck;
-use services::queue::human_check::Widget;
+use base::config::human_check::{Attempt, HumanCheck, Widget};
 
 pub struct ScriptedHumanCheck {
     widget: Widget,

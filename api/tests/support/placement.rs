@@ -2,8 +2,8 @@
 
 use cluster::route::registrar;
 use ledger::ShardId;
-use ledger::event::EventPlan;
-use ledger::quota::Claimant;
+use ledger::events::EventPlan;
+use ledger::quotas::Claimant;
 use serde_json::{Value, json};
 
 use super::server::SHARDS;

@@ -18,7 +18,7 @@ use http_body_util::BodyExt;
 use ledger::ShardId;
 use payments::{PaymentTerms, serve_payments};
 use serde_json::{Value, json};
-use services::config::ApiConfig;
+use base::config::ApiConfig;
 use tokio::task::JoinHandle;
 use tower::ServiceExt;
 
@@ -161,7 +161,7 @@ impl TestServer {
         // As in production.
         config.public_metrics = false;
         change(&mut config);
-        let context = services::Context::new(backend.clone(), config, gateway.clone());
+        let context = base::Context::new(backend.clone(), config, gateway.clone());
         let state = AppState::new(context.expect("good keys"));
         let mut running = vec![tokio::spawn(backend.clone().run())];
         for shard in 1..=SHARDS {
@@ -358,7 +358,7 @@ impl TestServer {
     pub fn run_archive(&self) {
         let mut worker = self.archive_worker.lock().expect("no panics");
         let context = self.state.context.clone();
-        worker.get_or_insert_with(|| tokio::spawn(services::archive::run_archive(context)));
+        worker.get_or_insert_with(|| tokio::spawn(back_office::archive::worker::run_archive(context)));
     }
 
     /// Closes the sale, archives the event, and waits until no shard has it. An event with a date has to be over.

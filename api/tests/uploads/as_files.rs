@@ -10,7 +10,7 @@ use catalogue::backend::{Backend, read_catalogue};
 use catalogue::version::DOCUMENT_FILES;
 use catalogue::{CatalogueCommand, text};
 use serde_json::{Value, json};
-use services::halls::move_to_files;
+use back_office::halls::files::move_to_files;
 
 use super::{CHARTS, event_in, plan, upload};
 use crate::support::TestServer;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use catalogue::{EventDetails, text};
 use ledger::Timestamp;
-use ledger::event::{AfterSale, Law, ReturnTerms};
+use ledger::events::{AfterSale, Law, ReturnTerms};
 use serde::{Deserialize, Serialize};
 
 use crate::halls::PlaceView;

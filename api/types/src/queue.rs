@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use catalogue::text;
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 use ledger::queue::{ClosedRoster, RoomView};
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;

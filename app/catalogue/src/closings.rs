@@ -12,7 +12,7 @@ use ledger::{BuyerId, Timestamp};
 use people::HouseId;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 
 /// Ten people who close their tills every day, for 25 years.
 pub const CLOSINGS_PER_HOUSE_MAX: u32 = 100_000;
@@ -74,7 +74,7 @@ impl Catalogue {
             found.map(|(number, _)| number)
         };
         if let Some(number) = latest(&|known| known.id == closing.id) {
-            return Ok(CatalogueReceipt::TillClosed { number });
+            return Ok(CatalogueAcceptance::TillClosed { number });
         }
         let of_clerk =
             |known: &Closing| known.clerk == closing.clerk && known.currency == closing.currency;
@@ -93,6 +93,6 @@ impl Catalogue {
         }
         self.closings
             .insert((house, number), Arc::new(closing.clone()));
-        Ok(CatalogueReceipt::TillClosed { number })
+        Ok(CatalogueAcceptance::TillClosed { number })
     }
 }

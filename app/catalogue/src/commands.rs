@@ -2,7 +2,7 @@
 //! gets the same receipt.
 
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole};
-use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
+use ledger::events::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::{EventId, ShardId, Timestamp};
 use people::HouseId;
 
@@ -433,7 +433,7 @@ fn has_end(details: &EventDetails) -> bool {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CatalogueReceipt {
+pub enum CatalogueAcceptance {
     ShardsFixed {
         shards: u16,
     },
@@ -648,4 +648,4 @@ pub enum CatalogueRejection {
     NodeTooOld { version: u16 },
 }
 
-pub type CatalogueOutcome = Result<CatalogueReceipt, CatalogueRejection>;
+pub type CatalogueOutcome = Result<CatalogueAcceptance, CatalogueRejection>;

@@ -1,7 +1,7 @@
 //! What people read about an event.
 
 use ledger::Timestamp;
-use ledger::event::AfterSale;
+use ledger::events::AfterSale;
 use ledger::limits::EARLIER_TERMS_MAX;
 
 use super::{DocumentId, DoorPlan, DoorRules, InvoiceFacts, Question, Tax};

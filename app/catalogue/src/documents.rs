@@ -18,7 +18,7 @@ use people::HouseId;
 use sha2::{Digest, Sha256};
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 use crate::{DocumentFile, text, version};
 
 /// Bytes of one document.
@@ -253,7 +253,7 @@ impl Documents {
 }
 
 pub(super) fn stored(through: usize) -> CatalogueOutcome {
-    Ok(CatalogueReceipt::PieceStored {
+    Ok(CatalogueAcceptance::PieceStored {
         through: through as u32,
     })
 }
@@ -303,7 +303,7 @@ impl Catalogue {
         self.documents.files.remove(&document);
         self.documents.unarchived.remove(&document);
         self.documents.owners.remove(&document);
-        Ok(CatalogueReceipt::DocumentDeleted)
+        Ok(CatalogueAcceptance::DocumentDeleted)
     }
 
     /// Houses that use the document become its owners, so that it counts towards their shares and they can delete it.
@@ -322,7 +322,7 @@ impl Catalogue {
                 }
                 match owners.is_empty() {
                     true => self.delete_document(document),
-                    false => Ok(CatalogueReceipt::DocumentDeleted),
+                    false => Ok(CatalogueAcceptance::DocumentDeleted),
                 }
             }
         }

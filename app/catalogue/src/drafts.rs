@@ -11,7 +11,7 @@ use ledger::Timestamp;
 use people::shares::Usage;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 
 /// Bytes of a draft's body. A log entry has at most 1 MiB.
 pub const DRAFT_BYTES_MAX: usize = 256 << 10;
@@ -45,7 +45,7 @@ impl Catalogue {
 
     /// Stores a draft as the revision that it has. The one before it has to be present; a new draft has revision 1.
     pub(super) fn save_draft(&mut self, id: DraftId, draft: &Draft) -> CatalogueOutcome {
-        let saved = Ok(CatalogueReceipt::DraftSaved {
+        let saved = Ok(CatalogueAcceptance::DraftSaved {
             revision: draft.revision,
         });
         let known = self.drafts.get(&id);
@@ -94,7 +94,7 @@ impl Catalogue {
             }
             _ => self.drafts.remove(&id),
         };
-        Ok(CatalogueReceipt::DraftDeleted)
+        Ok(CatalogueAcceptance::DraftDeleted)
     }
 }
 

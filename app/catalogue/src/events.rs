@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
+use ledger::events::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::limits::{
     SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX,
 };
@@ -13,7 +13,7 @@ use people::shares::Usage;
 
 use super::Catalogue;
 use super::commands::{
-    CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent,
+    CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, ChangeDetails, CorrectEvent,
 };
 use super::records::EventRecord;
 use crate::{EventDetails, ProductionId, version};
@@ -29,7 +29,7 @@ impl Catalogue {
             if !is_same_request && !is_repetition(known, record) {
                 return Err(CatalogueRejection::EventExistsWithDifferentContent);
             }
-            return Ok(CatalogueReceipt::EventSaved {
+            return Ok(CatalogueAcceptance::EventSaved {
                 version: known.plan.version,
             });
         }
@@ -52,7 +52,7 @@ impl Catalogue {
         }
         self.events
             .insert(record.plan.event, Arc::new(record.clone()));
-        Ok(CatalogueReceipt::EventSaved {
+        Ok(CatalogueAcceptance::EventSaved {
             version: record.plan.version,
         })
     }
@@ -138,7 +138,7 @@ impl Catalogue {
     pub(super) fn delete_event(&mut self, event: EventId, expected: u64) -> CatalogueOutcome {
         let Some(record) = self.events.get(&event) else {
             return match self.is_deleted(event) {
-                true => Ok(CatalogueReceipt::EventDeleted),
+                true => Ok(CatalogueAcceptance::EventDeleted),
                 false => Err(CatalogueRejection::EventUnknown),
             };
         };
@@ -167,7 +167,7 @@ impl Catalogue {
         }
         self.remove_event(event);
         self.deleted.insert(event);
-        Ok(CatalogueReceipt::EventDeleted)
+        Ok(CatalogueAcceptance::EventDeleted)
     }
 
     /// Removes an event that is deleted or archived.
@@ -191,7 +191,7 @@ impl Catalogue {
             .ok_or(CatalogueRejection::EventUnknown)?;
         let version = record.plan.version;
         if follows(version, expected) && record.plan.rules == *rules {
-            return Ok(CatalogueReceipt::EventSaved { version });
+            return Ok(CatalogueAcceptance::EventSaved { version });
         }
         if version != expected {
             return Err(CatalogueRejection::VersionConflict { version });
@@ -203,7 +203,7 @@ impl Catalogue {
         if rules.sale != Sale::Paused {
             self.repairs.paused_unopened.remove(&event);
         }
-        Ok(CatalogueReceipt::EventSaved { version })
+        Ok(CatalogueAcceptance::EventSaved { version })
     }
 
     pub(super) fn change_details(&mut self, change: &ChangeDetails) -> CatalogueOutcome {
@@ -222,7 +222,7 @@ impl Catalogue {
         let is_present = (&known.name, &known.venue, &known.details)
             == (&change.name, &change.venue, &change.details);
         if follows(version, change.expected) && is_present {
-            return Ok(CatalogueReceipt::EventSaved { version });
+            return Ok(CatalogueAcceptance::EventSaved { version });
         }
         if version != change.expected {
             return Err(CatalogueRejection::VersionConflict { version });
@@ -253,7 +253,7 @@ impl Catalogue {
         *notice = notice.saturating_add(change.is_announced.into());
         follow_details(record);
         record.plan.version = version;
-        Ok(CatalogueReceipt::EventSaved { version })
+        Ok(CatalogueAcceptance::EventSaved { version })
     }
 
     fn event_mut(&mut self, event: EventId) -> Result<&mut EventRecord, CatalogueRejection> {
@@ -322,7 +322,7 @@ impl Catalogue {
         }
         let known = self.installed.entry((event, shard)).or_insert(version);
         *known = version.max(*known);
-        Ok(CatalogueReceipt::InstallRecorded)
+        Ok(CatalogueAcceptance::InstallRecorded)
     }
 }
 

@@ -3,7 +3,7 @@
 //! A shard's facts are the changes of its ledger. The system group's facts are the records of the audit log, with their numbers.
 
 use bytes::Bytes;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::{Change, EventId, ShardId, Timestamp};
 use prost::Message;
 use proto::wire::Wire;

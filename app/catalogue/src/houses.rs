@@ -8,7 +8,7 @@ use std::sync::Arc;
 use ledger::Timestamp;
 use people::HouseId;
 
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 use super::{Catalogue, DocumentId, ReviewRules, Tax};
 
 /// Bytes of all texts of a house. A log entry has at most 1 MiB.
@@ -102,7 +102,7 @@ impl Catalogue {
         let revision = house.revision;
         let known = self.houses.get(&id);
         if known.is_some_and(|known| **known == *house) {
-            return Ok(CatalogueReceipt::HouseSaved { revision });
+            return Ok(CatalogueAcceptance::HouseSaved { revision });
         }
         let present = known.map_or(0, |known| known.revision);
         if revision.checked_sub(1) != Some(present) {
@@ -120,6 +120,6 @@ impl Catalogue {
             return Err(CatalogueRejection::HousesMax);
         }
         self.houses.insert(id, Arc::new(house.clone()));
-        Ok(CatalogueReceipt::HouseSaved { revision })
+        Ok(CatalogueAcceptance::HouseSaved { revision })
     }
 }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::Timestamp;
 
 use super::Capacity;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 
 /// How long a key stays bound.
 pub const KEY_BOUND_MS: u64 = 24 * 3_600_000;
@@ -62,7 +62,7 @@ impl IdempotencyKeys {
         let known = self.bindings.get(&binding.slot());
         if let Some(known) = known.filter(|known| !known.has_expired(binding.at)) {
             return match known.request == binding.request {
-                true => Ok(CatalogueReceipt::IdempotencyKeyBound { is_new: false }),
+                true => Ok(CatalogueAcceptance::IdempotencyKeyBound { is_new: false }),
                 false => Err(CatalogueRejection::IdempotencyKeyReused),
             };
         }
@@ -81,7 +81,7 @@ impl IdempotencyKeys {
             self.remove(self.oldest().map(KeyBinding::slot));
         }
         self.insert(*binding);
-        Ok(CatalogueReceipt::IdempotencyKeyBound { is_new: true })
+        Ok(CatalogueAcceptance::IdempotencyKeyBound { is_new: true })
     }
 
     /// Removes exactly this binding; a later one of the same key stays.
@@ -89,7 +89,7 @@ impl IdempotencyKeys {
         if self.bindings.get(&binding.slot()) == Some(binding) {
             self.remove(Some(binding.slot()));
         }
-        Ok(CatalogueReceipt::IdempotencyKeyReleased)
+        Ok(CatalogueAcceptance::IdempotencyKeyReleased)
     }
 
     pub(crate) fn insert(&mut self, binding: KeyBinding) {

@@ -3,7 +3,7 @@
 use ledger::Timestamp;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 use super::records::{KeyId, KeyRecord};
 use crate::version;
 
@@ -21,7 +21,7 @@ impl Catalogue {
                 && known.name == record.name
                 && known.event == record.event;
             return match same {
-                true => Ok(CatalogueReceipt::KeyUpdated { key }),
+                true => Ok(CatalogueAcceptance::KeyUpdated { key }),
                 false => Err(CatalogueRejection::KeyIdTaken),
             };
         }
@@ -39,7 +39,7 @@ impl Catalogue {
             false => self.make_room_for_key(record.created_at)?,
         }
         self.keys.insert(key, record.clone());
-        Ok(CatalogueReceipt::KeyUpdated { key })
+        Ok(CatalogueAcceptance::KeyUpdated { key })
     }
 
     fn has_scanner_limits(&self, record: &KeyRecord) -> bool {
@@ -70,14 +70,14 @@ impl Catalogue {
         let known = known.ok_or(CatalogueRejection::KeyUnknown)?;
         // Snapshots write "never" as 0.
         known.last_contact_at = Some(at).filter(|at| at.0 > 0);
-        Ok(CatalogueReceipt::KeyUpdated { key })
+        Ok(CatalogueAcceptance::KeyUpdated { key })
     }
 
     pub(super) fn revoke_key(&mut self, key: KeyId, at: Timestamp) -> CatalogueOutcome {
         let known = self.keys.get_mut(&key);
         let known = known.ok_or(CatalogueRejection::KeyUnknown)?;
         known.revoked_at.get_or_insert(at);
-        Ok(CatalogueReceipt::KeyUpdated { key })
+        Ok(CatalogueAcceptance::KeyUpdated { key })
     }
 }
 

@@ -64,7 +64,7 @@ pub use self::audit_log::{
 pub use self::capacity::Capacity;
 pub use self::closings::{CLOSING_BYTES_MAX, CLOSINGS_PER_HOUSE_MAX, ClosedSum, Closing, Closings};
 pub use self::commands::{
-    CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails,
+    CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, ChangeDetails,
     CorrectEvent,
 };
 pub use self::details::{EventDetails, ProductionId, ReturnDeadline, TicketType};
@@ -290,7 +290,7 @@ impl Catalogue {
             CatalogueCommand::RecordRestore(restore) => self.record_restore(restore),
             CatalogueCommand::EndReconciliation => {
                 self.is_unreconciled = false;
-                Ok(CatalogueReceipt::AuditEntryAdded)
+                Ok(CatalogueAcceptance::AuditEntryAdded)
             }
             CatalogueCommand::BeginRepair {
                 generation,
@@ -301,13 +301,13 @@ impl Catalogue {
             CatalogueCommand::RecordFindings { findings } => self.record_findings(findings),
             CatalogueCommand::EndRepair => {
                 self.repairs.is_running = false;
-                Ok(CatalogueReceipt::RepairRecorded)
+                Ok(CatalogueAcceptance::RepairRecorded)
             }
             CatalogueCommand::RaiseVersion { to } => self.raise_version(*to),
             CatalogueCommand::CreateKey { key, record } => self.create_key(*key, record),
             CatalogueCommand::RevokeKey { key, at } => self.revoke_key(*key, *at),
             CatalogueCommand::RecordScannerContact { key, at } => self.record_contact(*key, *at),
-            CatalogueCommand::AddAuditEntry => Ok(CatalogueReceipt::AuditEntryAdded),
+            CatalogueCommand::AddAuditEntry => Ok(CatalogueAcceptance::AuditEntryAdded),
         }
     }
 
@@ -388,7 +388,7 @@ impl Catalogue {
         }
         self.registry = Registry::default();
         self.repairs.generations.clear();
-        Ok(CatalogueReceipt::OriginClusterSet)
+        Ok(CatalogueAcceptance::OriginClusterSet)
     }
 
     fn raise_version(&mut self, to: u16) -> CatalogueOutcome {
@@ -400,7 +400,7 @@ impl Catalogue {
         }
         self.version = self.version().max(to);
         let version = self.version;
-        Ok(CatalogueReceipt::VersionRaised { version })
+        Ok(CatalogueAcceptance::VersionRaised { version })
     }
 
     fn fix_shards(&mut self, shards: u16) -> CatalogueOutcome {
@@ -412,6 +412,6 @@ impl Catalogue {
         Router::new(shards).ok_or(CatalogueRejection::NoShards)?;
         self.archive.is_default |= self.shards == 0 && self.version() >= version::ARCHIVE;
         self.shards = shards;
-        Ok(CatalogueReceipt::ShardsFixed { shards })
+        Ok(CatalogueAcceptance::ShardsFixed { shards })
     }
 }

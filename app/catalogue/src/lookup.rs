@@ -1,6 +1,6 @@
 //! The questions about one buyer that the routes of a sale ask a shard. A front node sends them to a core node (ADR 0100).
 
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{BuyerId, EventId, Ledger, OrderId};
 
 /// Each has a number or nothing as its answer.

@@ -6,7 +6,7 @@ use cluster::members::{
     ADDRESS_BYTES_MAX, NODES_MAX, NodeRecord, NodeRole, NodeState, ZONE_BYTES_MAX,
 };
 
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 use super::{Catalogue, version};
 
 impl Catalogue {
@@ -61,7 +61,7 @@ impl Catalogue {
                 known.zone.clone_from(&record.zone);
             }
             return match record.zone.is_empty() || known.zone == record.zone {
-                true => Ok(CatalogueReceipt::NodeUpdated { node }),
+                true => Ok(CatalogueAcceptance::NodeUpdated { node }),
                 false => Err(CatalogueRejection::NodeIdTaken),
             };
         }
@@ -77,7 +77,7 @@ impl Catalogue {
             ..record.clone()
         };
         self.registry.nodes.insert(node, record);
-        Ok(CatalogueReceipt::NodeUpdated { node })
+        Ok(CatalogueAcceptance::NodeUpdated { node })
     }
 
     pub(super) fn claim_node(
@@ -112,7 +112,7 @@ impl Catalogue {
             .filter(|(_, it)| it.state != NodeState::Leaving);
         let Some((&lost, known)) = staying.find(|(_, it)| it.peer == record.peer) else {
             registry.nodes.insert(node, record);
-            return Ok(CatalogueReceipt::NodeUpdated { node });
+            return Ok(CatalogueAcceptance::NodeUpdated { node });
         };
         if known.role != record.role {
             return Err(CatalogueRejection::RoleDiffers);
@@ -132,7 +132,7 @@ impl Catalogue {
             }
         }
         registry.replace_placement(registry.placement.replication, groups);
-        Ok(CatalogueReceipt::NodeUpdated { node })
+        Ok(CatalogueAcceptance::NodeUpdated { node })
     }
 
     pub(super) fn set_node_address(&mut self, node: u64, peer: &str) -> CatalogueOutcome {
@@ -156,7 +156,7 @@ impl Catalogue {
             return Err(CatalogueRejection::AddressTaken { node });
         }
         self.registry.nodes.insert(node, record);
-        Ok(CatalogueReceipt::NodeUpdated { node })
+        Ok(CatalogueAcceptance::NodeUpdated { node })
     }
 
     pub(super) fn drain_node(&mut self, node: u64) -> CatalogueOutcome {
@@ -164,7 +164,7 @@ impl Catalogue {
             None => Err(CatalogueRejection::NodeUnknown),
             // A node that is being removed is drained first anyway.
             Some(NodeState::Draining | NodeState::Leaving) => {
-                Ok(CatalogueReceipt::NodeUpdated { node })
+                Ok(CatalogueAcceptance::NodeUpdated { node })
             }
             Some(NodeState::Member) => self.withdraw_member(node, NodeState::Draining),
         }
@@ -179,7 +179,7 @@ impl Catalogue {
 
     pub(super) fn remove_node(&mut self, node: u64) -> CatalogueOutcome {
         if self.registry.removed.contains(&node) {
-            return Ok(CatalogueReceipt::NodeUpdated { node });
+            return Ok(CatalogueAcceptance::NodeUpdated { node });
         }
         match self.registry.state(node) {
             Some(NodeState::Member) => self.withdraw_member(node, NodeState::Leaving),
@@ -189,7 +189,7 @@ impl Catalogue {
 
     pub(super) fn finish_node_removal(&mut self, node: u64) -> CatalogueOutcome {
         if self.registry.removed.contains(&node) {
-            return Ok(CatalogueReceipt::NodeUpdated { node });
+            return Ok(CatalogueAcceptance::NodeUpdated { node });
         }
         let state = self.registry.state(node);
         let state = state.ok_or(CatalogueRejection::NodeUnknown)?;
@@ -197,7 +197,7 @@ impl Catalogue {
             return Err(CatalogueRejection::NotDrained);
         }
         self.registry.finish_removal(node);
-        Ok(CatalogueReceipt::NodeUpdated { node })
+        Ok(CatalogueAcceptance::NodeUpdated { node })
     }
 
     /// Changes the state of a member to one that may not vote, if enough core nodes remain for every group.
@@ -218,7 +218,7 @@ impl Catalogue {
     fn set_state(&mut self, node: u64, state: NodeState) -> CatalogueOutcome {
         let known = self.registry.nodes.get_mut(&node);
         known.ok_or(CatalogueRejection::NodeUnknown)?.state = state;
-        Ok(CatalogueReceipt::NodeUpdated { node })
+        Ok(CatalogueAcceptance::NodeUpdated { node })
     }
 }
 

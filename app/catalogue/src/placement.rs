@@ -8,7 +8,7 @@ use cluster::route::SHARDS_MAX;
 use probes::planted;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 
 type Groups<'a> = &'a [(u32, GroupPlacement)];
 
@@ -63,7 +63,7 @@ impl Catalogue {
             (placement.new_shards, self.shards) = (None, shards);
         }
         match (1..=self.shards).contains(&shards) {
-            true => Ok(CatalogueReceipt::ShardsFixed { shards }),
+            true => Ok(CatalogueAcceptance::ShardsFixed { shards }),
             false => Err(CatalogueRejection::PlacementInvalid),
         }
     }
@@ -81,7 +81,7 @@ impl Catalogue {
             return Err(CatalogueRejection::PlacementConflict { version });
         }
         placement.retiring.remove(&(group, node));
-        Ok(CatalogueReceipt::NodeUpdated { node })
+        Ok(CatalogueAcceptance::NodeUpdated { node })
     }
 
     /// Whether the placement results from this change of version `expected`.
@@ -133,8 +133,8 @@ impl Catalogue {
         Ok(())
     }
 
-    fn placement_set(&self) -> CatalogueReceipt {
+    fn placement_set(&self) -> CatalogueAcceptance {
         let version = self.registry.placement.version;
-        CatalogueReceipt::PlacementSet { version }
+        CatalogueAcceptance::PlacementSet { version }
     }
 }

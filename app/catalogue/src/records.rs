@@ -1,6 +1,6 @@
 //! What the catalogue stores about an event and about a key of the HTTP API.
 
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::{BuyerId, EventId, SectionNo, Timestamp};
 
 use super::{EventDetails, ProductionId};

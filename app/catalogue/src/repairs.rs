@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cluster::SYSTEM_GROUP;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::repair::Measure;
 use ledger::{EventId, ShardId, Timestamp, shard_generation};
 
 use crate::{
-    Catalogue, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, EventRecord, Restore, text,
+    Catalogue, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, EventRecord, Restore, text,
 };
 
 /// Further findings take effect and are logged, but are not listed.
@@ -62,7 +62,7 @@ impl Catalogue {
     ) -> CatalogueOutcome {
         let known = self.repairs.generations.get(&new.shard);
         if known == Some(new) {
-            return Ok(CatalogueReceipt::RepairRecorded);
+            return Ok(CatalogueAcceptance::RepairRecorded);
         }
         let first = known.map_or(1, |known| known.number + 1);
         if !(1..=self.shards).contains(&new.shard.0)
@@ -93,7 +93,7 @@ impl Catalogue {
         self.repairs.generations.insert(new.shard, new.clone());
         self.restores.push(restore.clone());
         let Some(now) = pause_at else {
-            return Ok(CatalogueReceipt::RepairRecorded);
+            return Ok(CatalogueAcceptance::RepairRecorded);
         };
         let events = self.events();
         let findings: Vec<_> = events
@@ -128,7 +128,7 @@ impl Catalogue {
                 plan.version = version;
             }
         }
-        Ok(CatalogueReceipt::RepairRecorded)
+        Ok(CatalogueAcceptance::RepairRecorded)
     }
 }
 

@@ -3,7 +3,7 @@
 
 use ledger::ShardId;
 
-use crate::{Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, version};
+use crate::{Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, version};
 
 /// Action in the audit log: the cluster was created from a backup.
 pub const RESTORE_ACTION: &str = "cluster.restore";
@@ -74,6 +74,6 @@ impl Catalogue {
             self.restores.push(restore.clone());
             self.is_unreconciled = true;
         }
-        Ok(CatalogueReceipt::OriginClusterSet)
+        Ok(CatalogueAcceptance::OriginClusterSet)
     }
 }

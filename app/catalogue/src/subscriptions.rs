@@ -13,7 +13,7 @@ use people::HouseId;
 use people::shares::Usage;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 use super::deliveries::{Attempt, FeedPosition, Message, Retry};
 
 /// Subscriptions of all houses. Each has at most one request in progress.
@@ -154,7 +154,7 @@ impl Subscription {
 
 pub type Subscriptions = BTreeMap<SubscriptionId, Arc<Subscription>>;
 
-pub(crate) const UPDATED: CatalogueOutcome = Ok(CatalogueReceipt::SubscriptionUpdated);
+pub(crate) const UPDATED: CatalogueOutcome = Ok(CatalogueAcceptance::SubscriptionUpdated);
 
 impl Catalogue {
     pub fn subscriptions(&self) -> &Subscriptions {

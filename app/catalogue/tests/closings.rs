@@ -4,7 +4,7 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{NEWEST, TILLS_CLOSED};
 use catalogue::{
-    CLOSING_BYTES_MAX, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt,
+    CLOSING_BYTES_MAX, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance,
     CatalogueRejection, ClosedSum, Closing,
 };
 use ledger::{BuyerId, Timestamp};
@@ -41,7 +41,7 @@ fn close(catalogue: &mut Catalogue, after: u32, closing: Closing) -> CatalogueOu
 #[test]
 fn of_two_closings_after_the_same_one_the_second_is_refused() {
     let mut catalogue = Catalogue::default().at_version(NEWEST);
-    let closed = |number| Ok(CatalogueReceipt::TillClosed { number });
+    let closed = |number| Ok(CatalogueAcceptance::TillClosed { number });
     let conflict = Err(CatalogueRejection::ClosingConflict);
     assert_eq!(close(&mut catalogue, 0, closing(11, 1)), closed(1));
     assert_eq!(close(&mut catalogue, 0, closing(12, 1)), conflict);

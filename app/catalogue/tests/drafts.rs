@@ -5,7 +5,7 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{DRAFTS, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection,
+    Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection,
     DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId,
 };
 use ledger::Timestamp;
@@ -34,7 +34,7 @@ fn delete(catalogue: &mut Catalogue, id: u128, revision: u64) -> CatalogueOutcom
 #[test]
 fn of_two_changes_to_one_revision_the_second_is_refused() {
     let mut catalogue = Catalogue::default().at_version(NEWEST);
-    let saved = |revision| Ok(CatalogueReceipt::DraftSaved { revision });
+    let saved = |revision| Ok(CatalogueAcceptance::DraftSaved { revision });
     assert_eq!(save(&mut catalogue, 1, draft(7, 1, "{}")), saved(1));
     assert_eq!(save(&mut catalogue, 1, draft(7, 2, "one")), saved(2));
     let conflict = Err(CatalogueRejection::DraftConflict { revision: 2 });
@@ -54,11 +54,11 @@ fn of_two_changes_to_one_revision_the_second_is_refused() {
     assert_eq!(delete(&mut catalogue, 1, 1), conflict);
     assert_eq!(
         delete(&mut catalogue, 1, 2),
-        Ok(CatalogueReceipt::DraftDeleted)
+        Ok(CatalogueAcceptance::DraftDeleted)
     );
     assert_eq!(
         delete(&mut catalogue, 1, 2),
-        Ok(CatalogueReceipt::DraftDeleted)
+        Ok(CatalogueAcceptance::DraftDeleted)
     );
     let gone = Err(CatalogueRejection::DraftUnknown);
     assert_eq!(save(&mut catalogue, 1, draft(7, 3, "late")), gone);

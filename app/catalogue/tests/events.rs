@@ -3,10 +3,10 @@
 use catalogue::repairs::Generation;
 use catalogue::version::{EVENTS_DELETED, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails, EventRecord,
+    Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventDetails, EventRecord,
     Restore, text,
 };
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::limits::{SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
 use ledger::{EventId, ShardId, Timestamp, examples};
 
@@ -53,7 +53,7 @@ fn the_seats_of_an_event_of_an_organizer_and_of_a_cluster_are_limited() {
     for organizer in 0..2 {
         for number in 0..per_organizer {
             let created = catalogue.apply(&largest(100 * organizer + number, organizer));
-            assert_eq!(created, Ok(CatalogueReceipt::EventSaved { version: 1 }));
+            assert_eq!(created, Ok(CatalogueAcceptance::EventSaved { version: 1 }));
         }
         let max = SEATS_PER_ORGANIZER_MAX;
         assert_eq!(
@@ -86,7 +86,7 @@ fn the_sections_of_all_events_are_limited() {
 fn there_are_no_such_limits_before_the_version_is_raised() {
     let mut catalogue = catalogue(EVENTS_DELETED - 1);
     let created = catalogue.apply(&event(1, 1, 1_000, 60));
-    assert_eq!(created, Ok(CatalogueReceipt::EventSaved { version: 1 }));
+    assert_eq!(created, Ok(CatalogueAcceptance::EventSaved { version: 1 }));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_closed_event_is_deleted_and_its_id_is_never_used_again() {
     for _ in 0..2 {
         assert_eq!(
             catalogue.apply(&delete(2)),
-            Ok(CatalogueReceipt::EventDeleted)
+            Ok(CatalogueAcceptance::EventDeleted)
         );
         assert!(catalogue.event(event).is_none());
     }

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{HOUSES, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection,
+    Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection,
     DocumentId, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Piece,
 };
 use people::HouseId;
@@ -27,7 +27,7 @@ fn named(revision: u64, name: &str) -> House {
 #[test]
 fn of_two_changes_to_one_revision_the_second_is_refused() {
     let mut catalogue = Catalogue::default().at_version(NEWEST);
-    let saved = |revision| Ok(CatalogueReceipt::HouseSaved { revision });
+    let saved = |revision| Ok(CatalogueAcceptance::HouseSaved { revision });
     assert_eq!(save(&mut catalogue, 1, named(1, "Old Theatre")), saved(1));
     assert_eq!(save(&mut catalogue, 1, named(2, "one")), saved(2));
     assert_eq!(save(&mut catalogue, 1, named(2, "one")), saved(2));

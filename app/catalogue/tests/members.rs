@@ -7,12 +7,12 @@ use bytes::Bytes;
 use catalogue::CatalogueCommand::{
     AddNode, DrainNode, FinishNodeRemoval, FixShards, RemoveNode, SetPlacement, UndrainNode,
 };
-use catalogue::CatalogueReceipt::{NodeUpdated, PlacementSet};
+use catalogue::CatalogueAcceptance::{NodeUpdated, PlacementSet};
 use catalogue::codec::{
     decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
 };
 use catalogue::version::OLDEST;
-use catalogue::{Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection};
+use catalogue::{Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection};
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 
 fn add(node: u64, peer: &str, zone: &str) -> CatalogueCommand {
@@ -70,7 +70,7 @@ fn a_restored_cluster_drops_the_nodes_of_the_cluster_that_was_backed_up() {
             .apply(&add(9, "old:1", ""))
             .expect("a valid command");
         let outcome = catalogue.apply(&set_origin);
-        assert_eq!(outcome, Ok(CatalogueReceipt::OriginClusterSet));
+        assert_eq!(outcome, Ok(CatalogueAcceptance::OriginClusterSet));
         assert_eq!(catalogue.registry().nodes().count(), 0);
         assert_eq!(catalogue.registry().placement().version, 0);
     }
@@ -91,7 +91,7 @@ fn a_restored_cluster_drops_the_nodes_of_the_cluster_that_was_backed_up() {
         assert_eq!(decode_command(&bytes), Ok(command));
     }
     for outcome in [
-        Ok(CatalogueReceipt::OriginClusterSet),
+        Ok(CatalogueAcceptance::OriginClusterSet),
         Err(CatalogueRejection::OriginClusterIsFixed),
     ] {
         assert_eq!(decode_outcome(&encode_outcome(&outcome)), Ok(outcome));

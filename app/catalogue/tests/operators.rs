@@ -9,7 +9,7 @@ use catalogue::restores::{RECONCILE_ACTION, RESTORE_ACTION, SKIP_ACTION, end_rec
 use catalogue::version::{NEWEST, RESTORES};
 use catalogue::{
     AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueCommand,
-    CatalogueReceipt, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
+    CatalogueAcceptance, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
 };
 use ledger::{EventId, Timestamp};
 
@@ -154,7 +154,7 @@ fn audit_changes(version: u16, time_of_late_record: u64) {
         Some(&entry(3)),
         &CatalogueCommand::AddAuditEntry,
     );
-    assert_eq!(noted, Ok(CatalogueReceipt::AuditEntryAdded));
+    assert_eq!(noted, Ok(CatalogueAcceptance::AuditEntryAdded));
     let records: Vec<_> = catalogue.audit_log().records().collect();
     let records: Vec<_> = records
         .iter()
@@ -192,7 +192,7 @@ fn the_audit_log_keeps_the_newest_records_and_their_numbers() {
 #[test]
 fn a_key_is_created_once_revoked_for_ever_and_their_number_is_limited() {
     let mut catalogue = newest();
-    let updated = |key| Ok(CatalogueReceipt::KeyUpdated { key: KeyId(key) });
+    let updated = |key| Ok(CatalogueAcceptance::KeyUpdated { key: KeyId(key) });
     assert_eq!(catalogue.apply(&create(1, record("north"))), updated(1));
     // A repetition with a later time.
     let later = KeyRecord {
@@ -293,8 +293,8 @@ fn commands_and_outcomes_about_keys_and_the_audit_log_survive_encoding() {
         }
     }
     let outcomes = [
-        Ok(CatalogueReceipt::AuditEntryAdded),
-        Ok(CatalogueReceipt::KeyUpdated { key: KeyId(4) }),
+        Ok(CatalogueAcceptance::AuditEntryAdded),
+        Ok(CatalogueAcceptance::KeyUpdated { key: KeyId(4) }),
         Err(CatalogueRejection::KeyInvalid),
         Err(CatalogueRejection::KeyIdTaken),
         Err(CatalogueRejection::KeysMax),

@@ -5,11 +5,11 @@ use catalogue::archive::{ArchiveCommand, Contents};
 use catalogue::blobs::{BlobId, BlobKey};
 use catalogue::version::{HOUSE_SHARES, NEWEST};
 use catalogue::{
-    Capacity, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, DocumentFile,
+    Capacity, Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, DocumentFile,
     DocumentFormat, DocumentId, Draft, DraftId, EventDetails, EventRecord, KEY_BOUND_MS,
     KeyBinding, Piece,
 };
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::{EventId, ShardId, Timestamp, examples};
 use people::HouseId;
 
@@ -270,7 +270,7 @@ fn an_idempotency_key_is_bound_until_it_expires_or_its_caller_has_many_newer_one
             at: Timestamp(at),
         }))
     };
-    let bound = |is_new| Ok(CatalogueReceipt::IdempotencyKeyBound { is_new });
+    let bound = |is_new| Ok(CatalogueAcceptance::IdempotencyKeyBound { is_new });
     assert_eq!(bind(1, 7, 100, 0), bound(true));
     assert_eq!(bind(1, 7, 100, 1), bound(false));
     for key in 0..10 {

@@ -13,7 +13,7 @@ use catalogue::version::{
     EVENT_DETAILS, NEWEST, OLDEST, ORDER_QUESTIONS, PREVIOUS, QUESTIONS, RETURNS_END,
 };
 use catalogue::{
-    self, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails,
+    self, Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventDetails,
 };
 use cluster::members::NodeRecord;
 use ledger::{EventId, Timestamp};
@@ -60,7 +60,7 @@ fn hex(bytes: &Bytes) -> String {
 fn a_version_is_raised_once_and_never_lowered() {
     let mut catalogue = initialized();
     assert_eq!(catalogue.version(), OLDEST);
-    let raised = |version| Ok(CatalogueReceipt::VersionRaised { version });
+    let raised = |version| Ok(CatalogueAcceptance::VersionRaised { version });
     assert_eq!(catalogue.apply(&RaiseVersion { to: 2 }), raised(2));
     assert_eq!(catalogue.apply(&RaiseVersion { to: 2 }), raised(2));
     assert_eq!(catalogue.apply(&RaiseVersion { to: 1 }), raised(2));
@@ -139,7 +139,7 @@ fn versions_survive_encoding() {
     }
     assert_eq!(hex(&encode_command(&RaiseVersion { to: 2 })), "6002");
     let outcomes = [
-        Ok(CatalogueReceipt::VersionRaised { version: 2 }),
+        Ok(CatalogueAcceptance::VersionRaised { version: 2 }),
         Err(CatalogueRejection::VersionTooLow { required: 2 }),
         Err(CatalogueRejection::NodeTooOld { version: 2 }),
     ];

@@ -4,7 +4,7 @@
 use catalogue::text;
 use ledger::OrderId;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
-use ledger::payment::{PaymentDue, PaymentStep};
+use ledger::payments::{PaymentDue, PaymentStep};
 use ledger::payments::PaymentKind;
 use sha2::{Digest, Sha256};
 

@@ -6,7 +6,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use http::HeaderMap;
 use ledger::Timestamp;
-use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentStep};
 
 use crate::check::check_answer;
 use crate::{Dispute, DisputeNotice, Finding, PaymentOrigin, ProviderPayment, ProviderState};
@@ -114,7 +114,7 @@ pub struct PaymentForm {
 
 /// A webhook as it was received.
 #[derive(Clone, Copy, Debug)]
-pub struct WebhookRequest<'a> {
+pub struct NoticeRequest<'a> {
     pub headers: &'a HeaderMap,
     pub body: &'a [u8],
     pub now: Timestamp,
@@ -176,13 +176,13 @@ pub struct PaymentNotice {
 
 /// A webhook that is not authentic or not understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WebhookError {
+pub struct NoticeError {
     /// The one that is wrong, if it is a single field.
     pub field: Option<&'static str>,
     pub reason: String,
 }
 
-impl WebhookError {
+impl NoticeError {
     pub fn invalid(field: impl Into<Option<&'static str>>, reason: impl Into<String>) -> Self {
         Self {
             field: field.into(),
@@ -343,7 +343,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
     ///
     /// # Errors
     /// It is not authentic or not understood.
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError>;
+    fn read_notice(&self, request: NoticeRequest<'_>) -> Result<Notice, NoticeError>;
 
     /// Lists the account's payments from `since` on. `after` is [`PaymentPage::next`] of the page before.
     ///

@@ -41,7 +41,7 @@ pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use gateway::{
     Checkout, FailedDashboardRefund, FailedRefund, Fee, GatewayAnswer, KEY_LIFETIME, ListedPayment,
     LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice,
-    PaymentPage, Purchase, WebhookError, WebhookRequest,
+    PaymentPage, Purchase, NoticeError, NoticeRequest,
 };
 pub use metrics::PaymentMetrics;
 #[cfg(not(madsim))]

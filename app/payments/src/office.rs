@@ -1,7 +1,7 @@
 //! Payments at a till, for which no provider is asked.
 
 use ledger::office::is_office_method;
-use ledger::payment::PaymentDue;
+use ledger::payments::PaymentDue;
 
 use crate::GatewayAnswer;
 

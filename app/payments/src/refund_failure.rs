@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use ledger::payment::PaymentResult;
+use ledger::payments::PaymentResult;
 use ledger::{Command, OrderId, version};
 
 use crate::AttemptName;

@@ -12,7 +12,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
-use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
 use serde_json::{Value, json};
 use service_client::{Client, Limits, Request};
@@ -23,7 +23,7 @@ use crate::transport::Transport;
 use crate::{
     Checkout, Dispute, DisputeNotice, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice,
     PaymentCall, PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Verdict,
-    WebhookError, WebhookRequest, read_sandbox_webhook, step_name,
+    NoticeError, NoticeRequest, read_sandbox_webhook, step_name,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -335,7 +335,7 @@ impl PaymentGateway for SandboxGateway {
         self.transport.probe()
     }
 
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+    fn read_notice(&self, request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
         read_sandbox_webhook(&self.webhook_secrets, request)
     }
 

@@ -1,12 +1,12 @@
 //! Webhooks of the sandbox provider. The simulated provider sends the same.
 
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::payments::DisputeStatus;
 use serde::Deserialize;
 
 use crate::{
     Dispute, DisputeNotice, FailedRefund, Notice, PaymentNotice, PaymentOrigin, ProviderPayment,
-    ProviderState, SIGNATURE_HEADER, WebhookError, WebhookRequest, step_name, verify_webhook,
+    ProviderState, SIGNATURE_HEADER, NoticeError, NoticeRequest, step_name, verify_webhook,
 };
 
 /// A change of a payment at the sandbox provider. The field `id`, which is the same for every repetition, is for people
@@ -49,8 +49,8 @@ pub struct SandboxWebhook {
 /// It is not signed with one of `secrets`, too old, or not understood.
 pub fn read_sandbox_webhook(
     secrets: &[Vec<u8>],
-    request: WebhookRequest<'_>,
-) -> Result<Notice, WebhookError> {
+    request: NoticeRequest<'_>,
+) -> Result<Notice, NoticeError> {
     let signature = request.headers.get(SIGNATURE_HEADER);
     let signature = signature.and_then(|value| value.to_str().ok());
     verify_webhook(
@@ -59,9 +59,9 @@ pub fn read_sandbox_webhook(
         request.body,
         request.now,
     )
-    .map_err(|reason| WebhookError::invalid(None, reason))?;
+    .map_err(|reason| NoticeError::invalid(None, reason))?;
     let body: SandboxWebhook = serde_json::from_slice(request.body)
-        .map_err(|error| WebhookError::invalid(None, error.to_string()))?;
+        .map_err(|error| NoticeError::invalid(None, error.to_string()))?;
     match body.kind.as_str() {
         "refund_failed" => Ok(Notice::RefundFailed(FailedRefund {
             order: body.order,
@@ -77,11 +77,11 @@ pub fn read_sandbox_webhook(
     }
 }
 
-fn invalid(field: &'static str) -> WebhookError {
-    WebhookError::invalid(field, "not understood")
+fn invalid(field: &'static str) -> NoticeError {
+    NoticeError::invalid(field, "not understood")
 }
 
-fn read_dispute(body: SandboxWebhook, status: DisputeStatus) -> Result<Notice, WebhookError> {
+fn read_dispute(body: SandboxWebhook, status: DisputeStatus) -> Result<Notice, NoticeError> {
     Ok(Notice::Dispute(DisputeNotice {
         reference: body.reference,
         origin: Some(PaymentOrigin {
@@ -111,7 +111,7 @@ fn read_bounce(body: SandboxWebhook) -> Notice {
     })
 }
 
-fn read_payment(body: SandboxWebhook) -> Result<Notice, WebhookError> {
+fn read_payment(body: SandboxWebhook) -> Result<Notice, NoticeError> {
     let state = ProviderState::parse(&body.kind).ok_or_else(|| invalid("type"))?;
     let payment = ProviderPayment::new(body.reference, state);
     let is_refund = body.refunded.is_some_and(|refunded| refunded > 0);

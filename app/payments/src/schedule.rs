@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use ledger::payment::{PaymentDue, PaymentStep};
+use ledger::payments::{PaymentDue, PaymentStep};
 use ledger::{Ledger, OrderId, version};
 use tokio::time::Instant;
 
@@ -165,8 +165,8 @@ fn retry_pause(carried: &Carried, tries: u32) -> Duration {
 #[cfg(test)]
 mod tests {
     use ledger::command::{LegWant, OpenOrder, Want};
-    use ledger::event::Layout;
-    use ledger::payment::PaymentResult;
+    use ledger::events::Layout;
+    use ledger::payments::PaymentResult;
     use ledger::{BuyerId, Command, EventId, SectionNo, ShardId, Stamp, Timestamp, examples};
 
     use super::*;

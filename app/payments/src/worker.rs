@@ -13,7 +13,7 @@ use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use ledger::command::Command;
 use ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
-use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::PaymentKind;
 use ledger::{OrderId, ShardId, Timestamp, version};
 use probes::planted;

@@ -7,7 +7,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::ANSWERS_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 /// The answers of one order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,7 +56,7 @@ impl People {
             let content = content.clone();
             self.insert_answers(person, order, Answers { content, until });
         }
-        Ok(PeopleReceipt::AnswersSaved)
+        Ok(PeopleAcceptance::AnswersSaved)
     }
 
     pub(crate) fn insert_answers(&mut self, person: BuyerId, order: OrderId, answers: Answers) {
@@ -119,7 +119,7 @@ mod tests {
         ];
         for command in &all {
             let saved = people.apply(NOW, NEWEST, command);
-            assert_eq!(saved, Ok(PeopleReceipt::AnswersSaved));
+            assert_eq!(saved, Ok(PeopleAcceptance::AnswersSaved));
         }
         assert_eq!(orders(&people, ANN), [1, 2]);
         let kept = people.answers(ANN, OrderId(1)).expect("answers");
@@ -133,7 +133,7 @@ mod tests {
         assert!(people.apply(Timestamp(2_000), NEWEST, &nothing).is_ok());
         assert_eq!(orders(&people, ANN), [1]);
         let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
-        assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
+        assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
         assert_eq!(orders(&people, ANN), [0; 0]);
         assert_eq!(orders(&people, BuyerId(2)), [3]);
         assert_eq!(people.answers_by_end.len(), 1);

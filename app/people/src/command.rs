@@ -411,7 +411,7 @@ pub struct NewSession {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PeopleReceipt {
+pub enum PeopleAcceptance {
     /// The code is valid until then.
     CodeRequested {
         until: Timestamp,
@@ -505,4 +505,4 @@ pub enum PeopleRejection {
     VersionTooLow { required: u16 },
 }
 
-pub type PeopleOutcome = Result<PeopleReceipt, PeopleRejection>;
+pub type PeopleOutcome = Result<PeopleAcceptance, PeopleRejection>;

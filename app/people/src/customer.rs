@@ -10,7 +10,7 @@ use ledger::{BuyerId, OrderId};
 
 use crate::limits::PROFILE_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 impl People {
     /// The encrypted profile that a box office has entered for this person and order. Empty if the person was erased since.
@@ -45,7 +45,7 @@ impl People {
         self.customers.insert(key, profile.clone());
         let (person, _) = key;
         self.record_activity(person, self.account_kind(person));
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 
     pub(crate) fn remove_customer(&mut self, key: (BuyerId, OrderId)) {
@@ -75,7 +75,7 @@ impl People {
                 self.remove_invoice_address(person, order);
             }
         }
-        Ok(PeopleReceipt::PersonErased)
+        Ok(PeopleAcceptance::PersonErased)
     }
 
     pub(crate) fn forget_customers_of(&mut self, person: BuyerId) {

@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 
 use crate::command::INVITATIONS_COUNTED_VERSION;
 use crate::limits::{EVENTS_PER_MEMBER_MAX, INVITATION_MS, PROFILE_BYTES_MAX, REMOVED_MEMBER_MS};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection, StaffRole};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection, StaffRole};
 
 /// The organizer of events: see [`People::own_house`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -198,7 +198,7 @@ impl People {
         let known = known.or(is_founder.then_some(HouseRole::Everything));
         match known {
             Some(role) if role == invitation.role && has_same_events => {
-                return Ok(PeopleReceipt::MembersSaved);
+                return Ok(PeopleAcceptance::MembersSaved);
             }
             Some(_) => return Err(PeopleRejection::MemberKnown),
             None if invitation.revision != self.member_revision(house, person) => {
@@ -239,7 +239,7 @@ impl People {
                 }
             });
         }
-        Ok(PeopleReceipt::MembersSaved)
+        Ok(PeopleAcceptance::MembersSaved)
     }
 
     /// Limits the mails that a house causes by inviting and removing one address.
@@ -292,7 +292,7 @@ impl People {
             None if is_last => return Err(PeopleRejection::LastMember),
             None => return Err(PeopleRejection::MemberUnknown),
             Some(known) if known == role && has_same_events => {
-                return Ok(PeopleReceipt::MembersSaved);
+                return Ok(PeopleAcceptance::MembersSaved);
             }
             Some(_) if revision != self.member_revision(house, person) => {
                 return Err(PeopleRejection::MemberChanged);
@@ -304,7 +304,7 @@ impl People {
             member.role = Some(role);
             member.events = events.to_vec();
         });
-        Ok(PeopleReceipt::MembersSaved)
+        Ok(PeopleAcceptance::MembersSaved)
     }
 
     /// Removes a member who is still at `revision`, and ends the sessions that only a house gives them.
@@ -316,7 +316,7 @@ impl People {
     ) -> PeopleOutcome {
         let is_last = self.is_last(house, person);
         match self.role_in(house, person) {
-            None if !is_last || self.is_recorded(house) => return Ok(PeopleReceipt::MembersSaved),
+            None if !is_last || self.is_recorded(house) => return Ok(PeopleAcceptance::MembersSaved),
             Some(_) if revision != self.member_revision(house, person) => {
                 return Err(PeopleRejection::MemberChanged);
             }
@@ -327,7 +327,7 @@ impl People {
         if self.houses_of(person).next().is_none() {
             self.end_sessions_of(person, |session| session.is_of_house);
         }
-        Ok(PeopleReceipt::MembersSaved)
+        Ok(PeopleAcceptance::MembersSaved)
     }
 
     /// Whether a membership lets a person sign in with this role.

@@ -30,14 +30,14 @@ impl People {
             }
         }
         let first_mail = self.next_mail;
-        let receipt = self.decide(at, version, command)?;
+        let acceptance = self.decide(at, version, command)?;
         let mails = (first_mail..self.next_mail).map(Record::mail);
         for record in written.into_iter().map(|(record, _)| record).chain(mails) {
             if self.has_record(record) {
                 self.owners.assign(record, house);
             }
         }
-        Ok(receipt)
+        Ok(acceptance)
     }
 
     /// Ends every command: a record that it has deleted no longer counts for its house.

@@ -8,7 +8,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::INVOICE_ADDRESS_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InvoiceAddress {
@@ -60,7 +60,7 @@ impl People {
         if !address.content.is_empty() && address.until > self.now {
             self.insert_invoice_address(person, order, address.clone());
         }
-        Ok(PeopleReceipt::InvoiceAddressSaved)
+        Ok(PeopleAcceptance::InvoiceAddressSaved)
     }
 
     pub(crate) fn insert_invoice_address(
@@ -132,7 +132,7 @@ mod tests {
             is_invoiced: true,
         });
         let none = InvoiceAddress::default();
-        let saved = Ok(PeopleReceipt::InvoiceAddressSaved);
+        let saved = Ok(PeopleAcceptance::InvoiceAddressSaved);
         let changed = Err(PeopleRejection::InvoiceAddressChanged);
         for (address, expected, outcome, stored) in [
             (&ost, &none, &saved, &ost),
@@ -164,13 +164,13 @@ mod tests {
         ];
         for command in &all {
             let saved = people.apply(NOW, NEWEST, command);
-            assert_eq!(saved, Ok(PeopleReceipt::InvoiceAddressSaved));
+            assert_eq!(saved, Ok(PeopleAcceptance::InvoiceAddressSaved));
         }
         assert_eq!(orders(&people), [1, 2, 3]);
         assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
 
         let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
-        assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
+        assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
         assert_eq!(orders(&people), [1, 3]);
         let nothing = PeopleCommand::FinishMails {
             numbers: Vec::new(),

@@ -11,7 +11,7 @@ use ledger::{BuyerId, EventId, Timestamp};
 use crate::command::MISSED_COUNTED_VERSION;
 use crate::limits::{EVENTS_PER_LETTER_MAX, LETTER_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
 use crate::owners::Record;
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LetterId(pub u128);
@@ -95,7 +95,7 @@ impl People {
     pub(crate) fn write_letter(&mut self, version: u16, part: &LetterPart) -> PeopleOutcome {
         let known = self.letters.get(&part.letter);
         if known.is_some_and(|letter| letter.is_complete) || part.until <= self.now {
-            return Ok(PeopleReceipt::LetterWritten);
+            return Ok(PeopleAcceptance::LetterWritten);
         }
         if part.content.len() > LETTER_BYTES_MAX
             || part.persons.len() > PERSONS_PER_COMMAND_MAX
@@ -125,14 +125,14 @@ impl People {
         }
         letter.is_complete = part.is_last;
         self.insert_letter(part.letter, letter);
-        Ok(PeopleReceipt::LetterWritten)
+        Ok(PeopleAcceptance::LetterWritten)
     }
 
     pub(crate) fn finish_letters(&mut self, results: &[LetterResult]) -> PeopleOutcome {
         for result in results {
             self.finish_letter(*result);
         }
-        Ok(PeopleReceipt::LettersFinished)
+        Ok(PeopleAcceptance::LettersFinished)
     }
 
     fn finish_letter(&mut self, result: LetterResult) {

@@ -6,7 +6,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::limits::MAIL_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mail {
@@ -92,6 +92,6 @@ impl People {
 
     pub(crate) fn finish_mails(&mut self, numbers: &[u64]) -> PeopleOutcome {
         numbers.iter().for_each(|number| self.remove_mail(*number));
-        Ok(PeopleReceipt::MailsFinished)
+        Ok(PeopleAcceptance::MailsFinished)
     }
 }

@@ -9,7 +9,7 @@ use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
 use crate::limits::{NOTE_BYTES_MAX, PROFILE_BYTES_MAX};
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderFile {
@@ -89,7 +89,7 @@ impl People {
         let known = self.order_files.get(&key);
         let notes = known.map_or(&[][..], |file| &file.notes);
         if notes.iter().any(|known| known.id == note.id) {
-            return Ok(PeopleReceipt::OrderFileSaved);
+            return Ok(PeopleAcceptance::OrderFileSaved);
         }
         if notes.len() >= self.limits.notes_per_order {
             return Err(PeopleRejection::NotesMax);
@@ -104,7 +104,7 @@ impl People {
             true => self.change_order_file(key, Timestamp(0), |file| {
                 file.notes.retain(|known| known.id != note);
             }),
-            false => Ok(PeopleReceipt::OrderFileSaved),
+            false => Ok(PeopleAcceptance::OrderFileSaved),
         }
     }
 
@@ -165,7 +165,7 @@ impl People {
         if !is_empty && file.until > self.now {
             self.insert_order_file(key, file);
         }
-        Ok(PeopleReceipt::OrderFileSaved)
+        Ok(PeopleAcceptance::OrderFileSaved)
     }
 
     pub(crate) fn insert_order_file(&mut self, key: (BuyerId, OrderId), file: OrderFile) {
@@ -229,7 +229,7 @@ mod tests {
 
     fn apply(people: &mut People, at: u64, command: &PeopleCommand) {
         let saved = people.apply(Timestamp(at), NEWEST, command);
-        assert_eq!(saved, Ok(PeopleReceipt::OrderFileSaved), "{command:?}");
+        assert_eq!(saved, Ok(PeopleAcceptance::OrderFileSaved), "{command:?}");
     }
 
     #[test]
@@ -270,7 +270,7 @@ mod tests {
         assert!(people.order_file(ANN, OrderId(1)).is_none());
         assert!(people.order_file(ANN, OrderId(2)).is_some());
         let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
-        assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
+        assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
         assert!(people.order_files.is_empty() && people.order_files_by_end.is_empty());
     }
 

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::limits::{PASSKEY_PART_BYTES_MAX, REMOVED_PASSKEYS_MAX};
 use crate::{
-    NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, Person, Roles, SessionId,
+    NewSession, People, PeopleOutcome, PeopleAcceptance, PeopleRejection, Person, Roles, SessionId,
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl People {
         let record = self.persons.get_mut(&person);
         let record = Arc::make_mut(record.ok_or(PeopleRejection::PersonUnknown)?);
         if record.passkeys.iter().any(|known| known.id == passkey.id) {
-            return Ok(PeopleReceipt::PersonSaved);
+            return Ok(PeopleAcceptance::PersonSaved);
         }
         if record.removed_passkeys.contains(&passkey.short_hash()) {
             return Err(PeopleRejection::PasskeyRemoved);
@@ -82,7 +82,7 @@ impl People {
         if let Some(session) = session.filter(|session| session.person == person) {
             session.has_passkey = true;
         }
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 
     pub(crate) fn use_passkey(
@@ -107,7 +107,7 @@ impl People {
         if let Some(record) = self.persons.get_mut(&person) {
             Arc::make_mut(record).remove_passkeys(|known| known.id == *id);
         }
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 
     /// Whether a code is not enough for this session.

@@ -8,7 +8,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::command::ERASURE_FINAL_VERSION;
 use crate::limits::{PROFILE_BYTES_MAX, changed_profile_bytes_max};
-use crate::{AccountKind, Passkey, People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{AccountKind, Passkey, People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 /// What a member of an event's staff may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -119,7 +119,7 @@ impl People {
             self.remember(person, profile)?;
             self.record_activity(person, kind);
         }
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 
     pub(crate) fn set_profile(
@@ -134,7 +134,7 @@ impl People {
         let record = self.persons.get_mut(&person);
         let record = record.ok_or(PeopleRejection::PersonUnknown)?;
         Arc::make_mut(record).profile = profile.clone();
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 
     pub(crate) fn set_roles(
@@ -161,7 +161,7 @@ impl People {
             let loses_role = session.role.is_some_and(|role| !roles.contains(role));
             loses_role || (loses_passkeys && session.has_passkey)
         });
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 
     pub(crate) fn erase(&mut self, version: u16, person: BuyerId) -> PeopleOutcome {
@@ -170,7 +170,7 @@ impl People {
             self.list_erased(person, self.now);
         }
         self.forget(version, person);
-        Ok(PeopleReceipt::PersonErased)
+        Ok(PeopleAcceptance::PersonErased)
     }
 
     fn forget(&mut self, version: u16, person: BuyerId) {
@@ -208,7 +208,7 @@ impl People {
             }
             self.list_erased(person, at);
         }
-        Ok(PeopleReceipt::PersonErased)
+        Ok(PeopleAcceptance::PersonErased)
     }
 
     /// The time of a person's latest erasure, while it is listed.

@@ -8,7 +8,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::REMINDER_KNOWN_MS;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 /// Ordered by time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -50,7 +50,7 @@ impl People {
             }
             self.insert_reminder(reminder, false);
         }
-        Ok(PeopleReceipt::RemindersSaved)
+        Ok(PeopleAcceptance::RemindersSaved)
     }
 
     pub(crate) fn finish_reminders(&mut self, reminders: &[Reminder]) -> PeopleOutcome {
@@ -61,7 +61,7 @@ impl People {
                 self.owners.dequeue(Record::reminder(*reminder));
             }
         }
-        Ok(PeopleReceipt::RemindersSaved)
+        Ok(PeopleAcceptance::RemindersSaved)
     }
 
     /// The oldest reminder, if it is of no use any more.

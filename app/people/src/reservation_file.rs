@@ -3,7 +3,7 @@
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::{PRO_FORMA_BYTES_MAX, PRO_FORMAS_PER_ORDER_MAX};
-use crate::{Note, People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{Note, People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 impl People {
     pub(crate) fn pro_formas_max(&self) -> usize {
@@ -22,7 +22,7 @@ impl People {
         let file = self.order_files.get(&key);
         let known = file.map_or(&[][..], |file| &file.pro_formas);
         if known.iter().any(|known| known.id == invoice.id) {
-            return Ok(PeopleReceipt::OrderFileSaved);
+            return Ok(PeopleAcceptance::OrderFileSaved);
         }
         if known.len() >= self.pro_formas_max() {
             return Err(PeopleRejection::NotesMax);
@@ -42,7 +42,7 @@ impl People {
             .filter(|_| from != to)
             .cloned()
         else {
-            return Ok(PeopleReceipt::OrderFileSaved);
+            return Ok(PeopleAcceptance::OrderFileSaved);
         };
         let (notes_max, pro_formas_max) = (self.limits.notes_per_order, self.pro_formas_max());
         let saved = self.change_order_file((person, to), until.max(source.until), |file| {

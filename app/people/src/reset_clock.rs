@@ -7,7 +7,7 @@ use ledger::Timestamp;
 use ledger::clock::Rewind;
 
 use crate::limits::SESSION_MS;
-use crate::{People, PeopleOutcome, PeopleReceipt};
+use crate::{People, PeopleOutcome, PeopleAcceptance};
 
 impl People {
     pub(crate) fn reset_clock(&mut self, to: Timestamp) -> PeopleOutcome {
@@ -24,7 +24,7 @@ impl People {
                 activity.at = activity.at.min(to);
             }
         }
-        Ok(PeopleReceipt::ClockReset)
+        Ok(PeopleAcceptance::ClockReset)
     }
 
     /// Each code keeps its age.

@@ -6,7 +6,7 @@
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::owners::Record;
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection, Reminder};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection, Reminder};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OrderReview {
@@ -41,7 +41,7 @@ impl People {
         if until > self.now {
             self.insert_order_review(order, OrderReview { delivery, until });
         }
-        Ok(PeopleReceipt::OrderReviewed)
+        Ok(PeopleAcceptance::OrderReviewed)
     }
 
     pub(crate) fn insert_order_review(&mut self, order: OrderId, review: OrderReview) {
@@ -76,7 +76,7 @@ mod tests {
             until: Timestamp(until),
         };
         let saved = people.apply(Timestamp(at), NEWEST, &command);
-        assert_eq!(saved, Ok(PeopleReceipt::OrderReviewed));
+        assert_eq!(saved, Ok(PeopleAcceptance::OrderReviewed));
     }
 
     #[test]
@@ -94,7 +94,7 @@ mod tests {
             NEWEST,
             &PeopleCommand::Erase { person: ANN },
         );
-        assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
+        assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
         assert!(people.order_review(ORDER).is_some());
         assert_eq!(due(&people), 0, "there is no address any more");
 

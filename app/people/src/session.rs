@@ -6,7 +6,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::limits::SESSION_MS;
 use crate::{
-    AccountKind, NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, StaffRole,
+    AccountKind, NewSession, People, PeopleOutcome, PeopleAcceptance, PeopleRejection, StaffRole,
 };
 
 /// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by which a
@@ -129,9 +129,9 @@ impl People {
         Ok(self.session_started(&session))
     }
 
-    fn session_started(&self, session: &Session) -> PeopleReceipt {
+    fn session_started(&self, session: &Session) -> PeopleAcceptance {
         let person = self.persons.get(&session.person);
-        PeopleReceipt::SessionStarted {
+        PeopleAcceptance::SessionStarted {
             person: session.person,
             profile: person.map_or(Bytes::new(), |person| person.profile.clone()),
             until: session.until,

@@ -9,7 +9,7 @@ use probes::planted;
 use crate::limits::{
     CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX,
 };
-use crate::{NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, SessionId};
+use crate::{NewSession, People, PeopleOutcome, PeopleAcceptance, PeopleRejection, SessionId};
 
 /// Chosen by the API server. The code is derived from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,7 +118,7 @@ impl People {
         let person = asked.person;
         if let Some(known) = self.sign_ins.get(&id) {
             return match known.person == person {
-                true => Ok(PeopleReceipt::CodeRequested {
+                true => Ok(PeopleAcceptance::CodeRequested {
                     until: known.until(),
                 }),
                 false => Err(PeopleRejection::SignInOver),
@@ -136,7 +136,7 @@ impl People {
         let until = asked.until();
         self.queue_mail(person, mail, until)?;
         self.insert_sign_in(id, asked);
-        Ok(PeopleReceipt::CodeRequested { until })
+        Ok(PeopleAcceptance::CodeRequested { until })
     }
 
     pub(crate) fn enter_code(

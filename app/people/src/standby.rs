@@ -18,7 +18,7 @@ use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use crate::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
 use crate::owners::Record;
 use crate::standby_list::{StandbyEntry, StandbyList, StandbyOffer, StandbyRules, StandbyWish};
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 /// What became of an offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,14 +97,14 @@ impl People {
         let list = self.standby.entry(event).or_default();
         if let Some(known) = list.entry(person) {
             if known.wish == *wish && !known.is_leaving {
-                return Ok(PeopleReceipt::StandbySaved);
+                return Ok(PeopleAcceptance::StandbySaved);
             }
             if known.offer.is_some() {
                 return Err(PeopleRejection::StandbyOffered);
             }
             let (number, joined_at) = (known.number, known.joined_at);
             list.insert(person, StandbyEntry::new(number, joined_at, wish));
-            return Ok(PeopleReceipt::StandbySaved);
+            return Ok(PeopleAcceptance::StandbySaved);
         }
         if list.rules.is_closed {
             return Err(PeopleRejection::StandbyClosed);
@@ -116,7 +116,7 @@ impl People {
         list.next += 1;
         list.insert(person, StandbyEntry::new(number, now, wish));
         self.index_standby(event);
-        Ok(PeopleReceipt::StandbySaved)
+        Ok(PeopleAcceptance::StandbySaved)
     }
 
     pub(crate) fn leave_standby(&mut self, event: EventId, persons: &[BuyerId]) -> PeopleOutcome {
@@ -127,7 +127,7 @@ impl People {
             persons.iter().for_each(|person| list.leave(*person));
         }
         self.index_standby(event);
-        Ok(PeopleReceipt::StandbySaved)
+        Ok(PeopleAcceptance::StandbySaved)
     }
 
     /// Ends the wait of people who have no offer, with one mail to each. Whoever has left before gets none.
@@ -158,7 +158,7 @@ impl People {
                 }
             }
         }
-        Ok(PeopleReceipt::StandbySaved)
+        Ok(PeopleAcceptance::StandbySaved)
     }
 
     /// Without rules, the list is forgotten as soon as nobody is on it.
@@ -175,7 +175,7 @@ impl People {
             }
             None => {}
         }
-        Ok(PeopleReceipt::StandbySaved)
+        Ok(PeopleAcceptance::StandbySaved)
     }
 
     /// Names the order that will hold seats for somebody who waits.
@@ -190,7 +190,7 @@ impl People {
         let list = list.ok_or(PeopleRejection::StandbyChanged)?;
         let known = list.entry(person).ok_or(PeopleRejection::StandbyChanged)?;
         match known.offer {
-            Some(offer) if offer.order == order => return Ok(PeopleReceipt::StandbySaved),
+            Some(offer) if offer.order == order => return Ok(PeopleAcceptance::StandbySaved),
             Some(_) => return Err(PeopleRejection::StandbyChanged),
             None if list.rules.is_closed || until <= self.now => {
                 return Err(PeopleRejection::StandbyChanged);
@@ -207,7 +207,7 @@ impl People {
             ..known.clone()
         };
         list.insert(person, entry);
-        Ok(PeopleReceipt::StandbySaved)
+        Ok(PeopleAcceptance::StandbySaved)
     }
 
     /// `mail`: to the person, encrypted. It is sent once, with the record that the seats are held. Empty: none.
@@ -255,7 +255,7 @@ impl People {
             }
         }
         self.index_standby(event);
-        Ok(PeopleReceipt::StandbySaved)
+        Ok(PeopleAcceptance::StandbySaved)
     }
 
     pub(crate) fn forget_standby_of(&mut self, person: BuyerId) {
@@ -294,7 +294,7 @@ mod tests {
         let (event, mut people) = (EventId(1), People::default());
         let mut apply = |command: &PeopleCommand| {
             let saved = people.apply(Timestamp(1_000), NEWEST, command);
-            assert_eq!(saved, Ok(PeopleReceipt::StandbySaved), "{command:?}");
+            assert_eq!(saved, Ok(PeopleAcceptance::StandbySaved), "{command:?}");
             people.mails_waiting()
         };
         let wish = StandbyWish {

@@ -10,7 +10,7 @@ use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, Limits
 use crate::owners::Owners;
 use crate::{
     Activity, Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile,
-    OrderReview, PeopleCommand, PeopleOutcome, PeopleReceipt, Person, Reminder, Session, SessionId,
+    OrderReview, PeopleCommand, PeopleOutcome, PeopleAcceptance, Person, Reminder, Session, SessionId,
     SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
 };
 
@@ -125,11 +125,11 @@ impl People {
             } => self.start_session(*person, profile, *session, None),
             PeopleCommand::EndSession { session } => {
                 self.end_session(*session);
-                Ok(PeopleReceipt::SessionsEnded)
+                Ok(PeopleAcceptance::SessionsEnded)
             }
             PeopleCommand::EndSessions { person } => {
                 self.end_sessions_of(*person, |_| true);
-                Ok(PeopleReceipt::SessionsEnded)
+                Ok(PeopleAcceptance::SessionsEnded)
             }
             PeopleCommand::SetProfile { person, profile } => {
                 self.set_profile(version, *person, profile)
@@ -269,7 +269,7 @@ impl People {
                 until,
             } => {
                 self.queue_mail(*person, mail, *until)?;
-                Ok(PeopleReceipt::MailQueued)
+                Ok(PeopleAcceptance::MailQueued)
             }
             PeopleCommand::FinishMails { numbers } => self.finish_mails(numbers),
             PeopleCommand::WriteLetter(part) => self.write_letter(version, part),
@@ -282,7 +282,7 @@ impl People {
             } => self.add_wallet_pass(*device, *ticket, pass),
             PeopleCommand::RemoveWalletPass { device, ticket } => {
                 self.remove_wallet_pass(*device, *ticket);
-                Ok(PeopleReceipt::WalletPassesSaved)
+                Ok(PeopleAcceptance::WalletPassesSaved)
             }
             PeopleCommand::RecordPassNotices { notices } => self.record_pass_notices(notices),
         }

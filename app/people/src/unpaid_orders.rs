@@ -2,7 +2,7 @@
 
 use ledger::{BuyerId, OrderId};
 
-use crate::{People, PeopleOutcome, PeopleReceipt};
+use crate::{People, PeopleOutcome, PeopleAcceptance};
 
 impl People {
     /// Handles [`PeopleCommand::ForgetOrders`](crate::PeopleCommand::ForgetOrders).
@@ -20,6 +20,6 @@ impl People {
                 self.remove_invoice_address(person, order);
             }
         }
-        Ok(PeopleReceipt::PersonSaved)
+        Ok(PeopleAcceptance::PersonSaved)
     }
 }

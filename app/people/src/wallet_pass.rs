@@ -8,7 +8,7 @@ use ledger::{BuyerId, TicketId, Timestamp};
 
 use crate::limits::PUSH_TOKEN_BYTES_MAX;
 use crate::owners::Record;
-use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 /// A phone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,7 +90,7 @@ impl People {
         if pass.until > self.now {
             self.insert_wallet_pass(device, ticket, pass.clone());
         }
-        Ok(PeopleReceipt::WalletPassesSaved)
+        Ok(PeopleAcceptance::WalletPassesSaved)
     }
 
     pub(crate) fn insert_wallet_pass(
@@ -126,7 +126,7 @@ impl People {
                 pass.shown = notice.shown;
             }
         }
-        Ok(PeopleReceipt::WalletPassesSaved)
+        Ok(PeopleAcceptance::WalletPassesSaved)
     }
 
     pub(crate) fn forget_wallet_passes_of(&mut self, person: BuyerId) {
@@ -180,7 +180,7 @@ mod tests {
         let mut people = People::default();
         let apply = |people: &mut People, at: u64, command: &PeopleCommand| {
             let saved = people.apply(Timestamp(at), NEWEST, command);
-            assert_eq!(saved, Ok(PeopleReceipt::WalletPassesSaved));
+            assert_eq!(saved, Ok(PeopleAcceptance::WalletPassesSaved));
         };
         for command in [
             add(1, 7, ANN, 9_000),
@@ -219,7 +219,7 @@ mod tests {
         apply(&mut people, 2_000, &remove);
         assert_eq!(people.wallet_passes_of(ANN).count(), 1);
         let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
-        assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
+        assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
         assert_eq!(known(&people), []);
         assert!(
             people.wallet_passes_by_end.is_empty() && people.wallet_passes_by_person.is_empty()
@@ -231,11 +231,11 @@ mod tests {
         let mut people = People::default();
         for device in 0..WALLET_PASSES_PER_PERSON_MAX as u128 {
             let added = people.apply(NOW, NEWEST, &add(device, 1, ANN, 9_000));
-            assert_eq!(added, Ok(PeopleReceipt::WalletPassesSaved));
+            assert_eq!(added, Ok(PeopleAcceptance::WalletPassesSaved));
         }
         let other = people.apply(NOW, NEWEST, &add(u128::MAX, 1, ANN, 9_000));
         assert_eq!(other, Err(PeopleRejection::Full));
         let known = people.apply(NOW, NEWEST, &add(0, 1, ANN, 9_000));
-        assert_eq!(known, Ok(PeopleReceipt::WalletPassesSaved));
+        assert_eq!(known, Ok(PeopleAcceptance::WalletPassesSaved));
     }
 }

@@ -7,7 +7,7 @@ use ledger::{BuyerId, Timestamp};
 use people::limits::MEMBERS_PER_HOUSE_MAX;
 use people::{
     HouseId, HouseRole, Invitation, NewSession, People, PeopleCommand, PeopleOutcome,
-    PeopleReceipt, PeopleRejection, SessionId, StaffRole,
+    PeopleAcceptance, PeopleRejection, SessionId, StaffRole,
 };
 
 const ANN: BuyerId = BuyerId(0xa11);
@@ -15,7 +15,7 @@ const BOB: BuyerId = BuyerId(0xb0b);
 const CEM: BuyerId = BuyerId(0xce3);
 const HOUSE: HouseId = HouseId(ANN.0);
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
-const SAVED: PeopleOutcome = Ok(PeopleReceipt::MembersSaved);
+const SAVED: PeopleOutcome = Ok(PeopleAcceptance::MembersSaved);
 
 /// Applies a command to a store whose every state survives its snapshot.
 fn apply(people: &mut People, command: PeopleCommand) -> PeopleOutcome {

@@ -8,7 +8,7 @@ use people::limits::{
     CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, SESSION_MS,
 };
 use people::{
-    NewSession, Passkey, People, PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection,
+    NewSession, Passkey, People, PeopleCommand, PeopleOutcome, PeopleAcceptance, PeopleRejection,
     Roles, SessionId, SignInId, StaffRole,
 };
 
@@ -74,7 +74,7 @@ fn new_session(id: u128, role: Option<StaffRole>) -> NewSession {
 }
 
 fn started(person: BuyerId, until: u64) -> PeopleOutcome {
-    Ok(PeopleReceipt::SessionStarted {
+    Ok(PeopleAcceptance::SessionStarted {
         person,
         profile: Bytes::from_static(b"profile"),
         until: Timestamp(until),
@@ -98,7 +98,7 @@ fn codes_and_sessions_from_a_clock_that_was_ahead_end_in_time_after_its_reset() 
 
     store.now = START;
     let reset = store.apply(PeopleCommand::ResetClock);
-    assert_eq!(reset, Ok(PeopleReceipt::ClockReset));
+    assert_eq!(reset, Ok(PeopleAcceptance::ClockReset));
     let (people, now) = (&store.people, Timestamp(START));
     assert_eq!(people.now(), now);
     let until = |id| people.session(SessionId(id), now).map(|found| found.until);
@@ -113,7 +113,7 @@ fn codes_and_sessions_from_a_clock_that_was_ahead_end_in_time_after_its_reset() 
 fn a_code_works_once_within_its_time_and_its_tries() {
     let mut store = Store::new();
     let until = Timestamp(START + CODE_MS);
-    let requested = Ok(PeopleReceipt::CodeRequested { until });
+    let requested = Ok(PeopleAcceptance::CodeRequested { until });
     assert_eq!(store.request(1, ANN), requested);
     assert_eq!(store.request(1, ANN), requested, "repeated");
     assert_eq!(store.people.mails().count(), 1);
@@ -398,24 +398,24 @@ fn a_removed_passkey_stays_removed() {
             .map(|known| known.id.clone())
             .collect()
     };
-    assert_eq!(store.apply(add(b"lost")), Ok(PeopleReceipt::PersonSaved));
+    assert_eq!(store.apply(add(b"lost")), Ok(PeopleAcceptance::PersonSaved));
     let remove = PeopleCommand::RemovePasskey {
         person: ANN,
         id: Bytes::from_static(b"lost"),
     };
-    assert_eq!(store.apply(remove), Ok(PeopleReceipt::PersonSaved));
+    assert_eq!(store.apply(remove), Ok(PeopleAcceptance::PersonSaved));
     let removed = Err(PeopleRejection::PasskeyRemoved);
     assert_eq!(store.apply(add(b"lost")), removed);
     assert_eq!(ids(&store), [] as [Bytes; 0]);
 
-    assert_eq!(store.apply(add(b"new")), Ok(PeopleReceipt::PersonSaved));
+    assert_eq!(store.apply(add(b"new")), Ok(PeopleAcceptance::PersonSaved));
     assert_eq!(ids(&store), ["new"]);
     let no_roles = PeopleCommand::SetRoles {
         person: ANN,
         roles: Roles::default(),
         profile: Bytes::from_static(b"profile"),
     };
-    assert_eq!(store.apply(no_roles), Ok(PeopleReceipt::PersonSaved));
+    assert_eq!(store.apply(no_roles), Ok(PeopleAcceptance::PersonSaved));
     assert_eq!(store.apply(add(b"new")), removed);
     assert_eq!(ids(&store), [] as [Bytes; 0]);
 }

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, Timestamp};
 use people::{
-    People, PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection, StandbyResult,
+    People, PeopleCommand, PeopleOutcome, PeopleAcceptance, PeopleRejection, StandbyResult,
     StandbyRules, StandbyWish,
 };
 
@@ -15,7 +15,7 @@ const BOB: BuyerId = BuyerId(0xb0b);
 const CEM: BuyerId = BuyerId(0xce3);
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
 const UNTIL: Timestamp = Timestamp(NOW.0 + 3_600_000);
-const SAVED: PeopleOutcome = Ok(PeopleReceipt::StandbySaved);
+const SAVED: PeopleOutcome = Ok(PeopleAcceptance::StandbySaved);
 const CHANGED: PeopleOutcome = Err(PeopleRejection::StandbyChanged);
 
 /// Applies a command to a store whose every state survives its snapshot.

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use catalogue::CatalogueCommand;
 use cluster::SYSTEM_GROUP;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
 use ops::backup::cut::{self, Dependency};

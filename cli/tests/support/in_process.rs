@@ -17,7 +17,7 @@ use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, run_with};
-use services::queue::challenge::ChallengeMode;
+use base::config::ChallengeMode;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use uuid::Uuid;

@@ -36,7 +36,7 @@ impl Ledger {
         let id = moved.order;
         let Some((order, checked)) = self.plan_move(moved)? else {
             probes::reached(probes::Mark::RepeatedCommand);
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         };
         let (reference, holds) = (order.reference(), new_legs(order, moved));
         let mut resold = self.check_moved_seats(order, moved)?;
@@ -62,7 +62,7 @@ impl Ledger {
             amount: checked.amount,
         });
         self.schedule_mail(id, MailReason::Change);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Whether [`Command::MoveTickets`](crate::Command::MoveTickets) would move tickets now, as far as this shard decides. `false` for

@@ -7,7 +7,7 @@ use super::ReturnTerms;
 use super::returns::Returned;
 use crate::ids::*;
 use crate::orders::Order;
-use crate::outcome::{HeldLeg, LegSeats, Outcome, Receipt, Rejection};
+use crate::outcome::{HeldLeg, LegSeats, Outcome, Acceptance, Rejection};
 use crate::payments::kept_part;
 use crate::seats::{Pins, Resale, Ticket};
 use crate::state::Ledger;
@@ -62,7 +62,7 @@ impl Ledger {
                 probes::reached(probes::Mark::TicketOnSale);
             }
         }
-        Ok(Receipt::TicketRenewed {
+        Ok(Acceptance::TicketRenewed {
             revision: self.tickets.revision(id),
         })
     }

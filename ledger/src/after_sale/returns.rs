@@ -46,7 +46,7 @@ impl Ledger {
             credit: credit.map_or(0, |credit| credit.amount),
         };
         let Some(terms) = self.check_return(order, tickets, expected, holder, now)? else {
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         };
         // For credit, the organizer keeps all of the money.
         let fee = Fee::share(match terms.as_credit {
@@ -61,11 +61,11 @@ impl Ledger {
         self.ask_for_tickets(&valid, TicketChange::Return { holder })?;
         self.commit_steps();
         probes::reached(probes::Mark::TicketsReturned);
-        let receipt = self.refund_tickets_less_fee(id, tickets, fee, now)?;
+        let acceptance = self.refund_tickets_less_fee(id, tickets, fee, now)?;
         if let Some(credit) = credit.filter(|_| terms.as_credit) {
             self.grant_credit(id, credit.issuer, credit.amount);
         }
-        Ok(receipt)
+        Ok(acceptance)
     }
 
     /// Checks a return of tickets of a paid order for which the buyer expects the refund `expected`. Returns its terms, or `None` if

@@ -5,7 +5,7 @@
 use crate::change::Change;
 use crate::ids::*;
 use crate::limits::SEATS_PER_ORDER_MAX;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::quotas::Counter;
 use crate::scan::Movement;
 use crate::seats::{Ownership, Ticket, TicketOffer};
@@ -53,7 +53,7 @@ impl Ledger {
                 offer,
             });
         }
-        Ok(Receipt::TicketRenewed {
+        Ok(Acceptance::TicketRenewed {
             revision: self.tickets.revision(id),
         })
     }
@@ -62,7 +62,7 @@ impl Ledger {
     pub(crate) fn accept_ticket(&mut self, id: TicketId, buyer: BuyerId) -> Outcome {
         self.accept_tickets(&[id], buyer)?;
         let revision = self.tickets.revision(id);
-        Ok(Receipt::TicketRenewed { revision })
+        Ok(Acceptance::TicketRenewed { revision })
     }
 
     /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets).
@@ -89,7 +89,7 @@ impl Ledger {
         for ticket in own {
             self.change_holder(&ticket, buyer);
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// The tickets that a buyer would get by accepting `ids`, without those that the buyer holds already.
@@ -131,7 +131,7 @@ impl Ledger {
             probes::reached(probes::Mark::TicketGiven);
             self.change_holder(&ticket, to);
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// The tickets that the box office would reassign from `from` to `to`, without those that `to` holds already.

@@ -2,7 +2,7 @@
 
 use super::mark::{ArchiveMark, MarkState};
 use crate::ids::EventId;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -11,13 +11,13 @@ impl Ledger {
         let mark = self.checked_mark(event)?.filter(|mark| mark.seal == seal);
         match mark.map(|mark| mark.state) {
             Some(MarkState::Sealed) => {}
-            Some(MarkState::Dropped) => return Ok(Receipt::EventDropped),
+            Some(MarkState::Dropped) => return Ok(Acceptance::EventDropped),
             Some(MarkState::Open) | None => return Err(Rejection::SealStale),
         }
         self.forget_event(event);
         let state = MarkState::Dropped;
         self.archive.set_mark(event, ArchiveMark { seal, state });
         self.archive.drops = self.archive.drops.saturating_add(1);
-        Ok(Receipt::EventDropped)
+        Ok(Acceptance::EventDropped)
     }
 }

@@ -15,7 +15,7 @@ use crate::payments::AttemptKey;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum Obstacle {
     #[error("seats are still reserved")]
-    Reservation,
+    Hold,
     #[error("a payment is still under way")]
     Payment,
     #[error("a refund is still under way")]
@@ -68,7 +68,7 @@ impl Ledger {
             .flatten()
             .any(|it| self.may_concern(it, event, is_spread));
         let others = [
-            (seats.held + seats.pinned > 0).then_some(Obstacle::Reservation),
+            (seats.held + seats.pinned > 0).then_some(Obstacle::Hold),
             has_debts.then_some(Obstacle::Debt),
             has_messages.then_some(Obstacle::Message),
         ];
@@ -90,7 +90,7 @@ impl Ledger {
 
 fn order_obstacle(order: &Order, is_cancelled: bool, ignores_mail: bool) -> Option<Obstacle> {
     match order.state() {
-        OrderState::Opening { .. } | OrderState::Held => Some(Obstacle::Reservation),
+        OrderState::Opening { .. } | OrderState::Held => Some(Obstacle::Hold),
         OrderState::Pinning { .. }
         | OrderState::AuthPending { .. }
         | OrderState::AuthUnknown { .. }

@@ -2,7 +2,7 @@
 
 use super::mark::MarkState;
 use crate::ids::{EventId, OrderId};
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::part::{Part, RestoreEvent};
 use crate::state::Ledger;
 
@@ -14,7 +14,7 @@ impl Ledger {
         let mark = mark.filter(|mark| mark.seal == piece.seal);
         match mark.map(|mark| mark.state) {
             Some(MarkState::Dropped) => {}
-            Some(MarkState::Open) => return Ok(Receipt::EventRestoring { received: count }),
+            Some(MarkState::Open) => return Ok(Acceptance::EventRestoring { received: count }),
             Some(MarkState::Sealed) | None => return Err(Rejection::SealStale),
         }
         if piece.number >= count || !piece.parts.iter().all(Part::belongs_in_slice) {
@@ -28,7 +28,7 @@ impl Ledger {
         let usable = staged.iter().take_while(|it| it.count == count).count();
         if number > usable {
             let received = usable as u32;
-            return Ok(Receipt::EventRestoring { received });
+            return Ok(Acceptance::EventRestoring { received });
         }
         let received = piece.number + 1;
         if received == count {
@@ -43,7 +43,7 @@ impl Ledger {
             staged.truncate(number);
             staged.push(piece.clone());
         }
-        Ok(Receipt::EventRestoring { received })
+        Ok(Acceptance::EventRestoring { received })
     }
 
     fn merge_slice(&mut self, event: EventId, parts: Vec<Part>) -> Result<(), Rejection> {

@@ -3,7 +3,7 @@
 use super::mark::{ArchiveMark, MarkState};
 use crate::due::Due;
 use crate::ids::{EventId, Timestamp};
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
@@ -42,7 +42,7 @@ impl Ledger {
         let state = MarkState::Sealed;
         let sealed = ArchiveMark { seal, state };
         match self.checked_mark(event)? {
-            Some(mark) if mark == sealed => return Ok(Receipt::EventSealed),
+            Some(mark) if mark == sealed => return Ok(Acceptance::EventSealed),
             Some(mark) if seal <= mark.seal || mark.state == MarkState::Dropped => {
                 return Err(Rejection::SealStale);
             }
@@ -56,7 +56,7 @@ impl Ledger {
         }
         self.archive.set_mark(event, sealed);
         self.suspend_deadlines(event);
-        Ok(Receipt::EventSealed)
+        Ok(Acceptance::EventSealed)
     }
 
     /// Handles [`Command::UnsealEvent`](crate::Command::UnsealEvent).
@@ -66,7 +66,7 @@ impl Ledger {
             return Err(Rejection::SealStale);
         }
         self.open_event(event, seal);
-        Ok(Receipt::EventUnsealed)
+        Ok(Acceptance::EventUnsealed)
     }
 
     /// Ends the attempt with this seal.

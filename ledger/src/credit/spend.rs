@@ -9,7 +9,7 @@ use super::accounts::{Account, Balances, OrderCredit};
 use crate::ids::*;
 use crate::messages::Message;
 use crate::orders::Order;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -26,7 +26,7 @@ impl Ledger {
     ) -> Outcome {
         self.own_held_order(id, buyer)?;
         self.spend_credit(id, issuer);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Handles [`Command::SendCredit`](crate::Command::SendCredit).
@@ -42,7 +42,7 @@ impl Ledger {
             probes::reached(probes::Mark::CreditSent);
             self.outboxes.send(to, Message::Credit { account, amount });
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// After the prices of a held order have changed: its credit pays for as much of the new ones as it can.

@@ -4,7 +4,7 @@
 use crate::due::Due;
 use crate::ids::Timestamp;
 use crate::limits::DEADLINES_PER_TICK_MAX;
-use crate::outcome::{Outcome, Receipt};
+use crate::outcome::{Outcome, Acceptance};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -28,7 +28,7 @@ impl Ledger {
             }
         }
         swept += self.continue_refunds(now) + self.abort_overdue(now);
-        Ok(Receipt::Ticked {
+        Ok(Acceptance::Ticked {
             swept: swept as u32,
         })
     }

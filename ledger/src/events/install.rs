@@ -6,7 +6,7 @@ use super::{EventPlan, EventRules, Sale};
 use crate::change::Change;
 use crate::ids::*;
 use crate::limits::EVENTS_MAX;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -16,7 +16,7 @@ impl Ledger {
                 self.correct_sections(plan, now)?;
             }
             return match self.set_rules(plan.event, plan.version, &plan.rules, now) {
-                Err(Rejection::VersionOld) => Ok(Receipt::EventInstalled),
+                Err(Rejection::VersionOld) => Ok(Acceptance::EventInstalled),
                 answer => answer,
             };
         }
@@ -44,7 +44,7 @@ impl Ledger {
             version: plan.version,
         });
         self.open_waiting_room(plan.event, now);
-        Ok(Receipt::EventInstalled)
+        Ok(Acceptance::EventInstalled)
     }
 
     pub(crate) fn set_rules(
@@ -61,7 +61,7 @@ impl Ledger {
         }
         if version == plan.version {
             return if plan.rules == *rules {
-                Ok(Receipt::EventInstalled)
+                Ok(Acceptance::EventInstalled)
             } else {
                 Err(Rejection::EventExistsWithDifferentContent)
             };
@@ -77,6 +77,6 @@ impl Ledger {
             .set_cancelled(event, rules.sale == Sale::Cancelled);
         self.record_change(Change::RulesChanged { event, version });
         self.schedule_waiting_room(event, now);
-        Ok(Receipt::EventInstalled)
+        Ok(Acceptance::EventInstalled)
     }
 }

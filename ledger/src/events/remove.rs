@@ -1,20 +1,20 @@
 //! Removes an event that was deleted from the catalogue, if this shard has nothing of it.
 
 use crate::ids::*;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
     pub(crate) fn remove_event(&mut self, event: EventId) -> Outcome {
         let Some(state) = self.events.get(&event) else {
-            return Ok(Receipt::EventRemoved);
+            return Ok(Acceptance::EventRemoved);
         };
         if !state.plan.rules.sale.is_over() || self.has_orders_of(event) {
             return Err(Rejection::EventInUse);
         }
         self.removed_events.insert(event);
         self.forget_event(event);
-        Ok(Receipt::EventRemoved)
+        Ok(Acceptance::EventRemoved)
     }
 
     /// Whether the shard has removed the event.

@@ -7,7 +7,7 @@ use crate::change::Change;
 use crate::due::Due;
 use crate::ids::*;
 use crate::messages::Message;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::queue::WaitingRoom;
 use crate::queue::beacon::Beacon;
 use crate::seats::Stock;
@@ -40,7 +40,7 @@ impl Ledger {
             self.record_change(Change::QueueJoined { event, joined });
         }
         self.schedule_waiting_room(event, now);
-        Ok(Receipt::QueueJoined { indexes })
+        Ok(Acceptance::QueueJoined { indexes })
     }
 
     /// Handles [`Command::DrawQueue`](crate::Command::DrawQueue).
@@ -62,7 +62,7 @@ impl Ledger {
             self.record_draw(event);
             self.schedule_waiting_room(event, now);
         }
-        Ok(Receipt::QueueDrawn)
+        Ok(Acceptance::QueueDrawn)
     }
 
     /// The draws for which this shard needs a value of a beacon, with its round.

@@ -28,7 +28,7 @@ impl Ledger {
     ) -> Outcome {
         if self.is_repeated_exchange(exchange)? {
             probes::reached(probes::Mark::RepeatedCommand);
-            return self.payment_receipt(exchange.order);
+            return self.payment_acceptance(exchange.order);
         }
         self.check_exchange_order(exchange)?;
         let mut resold = self.check_exchange(exchange)?;
@@ -55,7 +55,7 @@ impl Ledger {
         self.pay_exchange_order(exchange, now);
         self.apply_resale_refunds(resold, now);
         probes::reached(probes::Mark::TicketsExchanged);
-        self.payment_receipt(exchange.order)
+        self.payment_acceptance(exchange.order)
     }
 
     /// Checks the old order, its tickets and the new seats, as far as they are in this shard. Returns the refunds of the resale

@@ -3,7 +3,7 @@
 use crate::credit::Credit;
 use crate::ids::*;
 use crate::payments::OfficeWay;
-use crate::reservation::LegWant;
+use crate::order_types::LegWant;
 
 /// The content of [`Command::ExchangeTickets`](crate::Command::ExchangeTickets).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

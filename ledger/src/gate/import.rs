@@ -4,7 +4,7 @@ use super::{ImportedRecord, ImportedTickets};
 use crate::change::Change;
 use crate::ids::*;
 use crate::limits::*;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::scan::ImportedTicket;
 use crate::state::Ledger;
 
@@ -40,7 +40,7 @@ impl Ledger {
                 });
             }
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// Tickets that another system has sold.

@@ -3,7 +3,7 @@
 use super::decide::{Effect, Question, decide};
 use crate::change::Change;
 use crate::limits::{DOOR_NAME_BYTES_MAX, SCANS_PER_COMMAND_MAX};
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::scan::*;
 use crate::seats::TicketState;
 use crate::state::Ledger;
@@ -22,7 +22,7 @@ impl Ledger {
         let door = door.ok_or(Rejection::DoorsMax)?;
         let scans = command.scans.iter();
         let results = scans.map(|scan| self.record_scan(command, door, scan));
-        Ok(Receipt::ScansRecorded {
+        Ok(Acceptance::ScansRecorded {
             results: results.collect(),
         })
     }

@@ -2,7 +2,7 @@
 
 use crate::change::Change;
 use crate::ids::*;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::seats::TicketState;
 use crate::shard_generation;
 use crate::state::Ledger;
@@ -27,7 +27,7 @@ impl Ledger {
                 revision,
             });
         }
-        Ok(Receipt::TicketRenewed { revision })
+        Ok(Acceptance::TicketRenewed { revision })
     }
 
     /// The revision of a ticket's next code.

@@ -106,7 +106,7 @@ impl Ledger {
         open: &OpenOrder,
         privileges: &Privileges,
     ) -> Result<(), Rejection> {
-        self.check_waitlist(plan, open, privileges.voucher.as_ref())
+        self.check_standby_seats(plan, open, privileges.voucher.as_ref())
     }
 
     /// Unblocks the requested seats to which the order is entitled. Those that it does not get are blocked again at the end of the

@@ -13,7 +13,7 @@ impl Ledger {
         let mut invoice = order.invoice().ok_or(Rejection::OrderInvalid)?;
         if recipient <= invoice.recipient() {
             probes::reached(probes::Mark::RepeatedCommand);
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         }
         let left = invoice.remainders(order, usize::MAX);
         let is_next = recipient == invoice.recipient() + 1 && recipient <= INVOICE_RECIPIENTS_MAX;
@@ -34,6 +34,6 @@ impl Ledger {
             order.set_reissues(invoice.reissues);
         }
         self.report_documents(id);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 }

@@ -9,7 +9,7 @@ use super::state::{MailNumber, MailReason, MailResult, OrderMail};
 use crate::ids::*;
 use crate::journal::of_event;
 use crate::orders::{Order, OrderState};
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
@@ -80,7 +80,7 @@ impl Ledger {
             return Err(Rejection::RefundImpossible);
         }
         self.schedule_mail(id, MailReason::Again);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Handles [`Command::RecordMails`](crate::Command::RecordMails).
@@ -104,7 +104,7 @@ impl Ledger {
                 self.mail_index.due.remove(order.event, slot);
             }
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// Orders about which a mail is due, except those of sealed events, in no particular order: not for decisions of the ledger.

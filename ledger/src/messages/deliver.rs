@@ -3,7 +3,7 @@
 use super::Message;
 use crate::ids::*;
 use crate::limits::MESSAGES_PER_DELIVERY_MAX;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -22,7 +22,7 @@ impl Ledger {
             self.break_seal(message);
             self.handle(from, message, now);
         }
-        Ok(Receipt::Delivered {
+        Ok(Acceptance::Delivered {
             through: self.inboxes.last(from),
         })
     }

@@ -5,18 +5,18 @@ use probes::planted;
 use super::Message;
 use crate::command::HoldLeg;
 use crate::ids::{Generation, LegKey, Timestamp};
-use crate::outcome::Receipt;
+use crate::outcome::Acceptance;
 use crate::state::Ledger;
 
 impl Ledger {
     /// Handles [`Message::Hold`].
     pub(crate) fn answer_hold(&mut self, hold: &HoldLeg, now: Timestamp) {
         let answer = match self.hold_leg(hold, now) {
-            Ok(Receipt::LegHeld(held)) => Message::LegHeld {
+            Ok(Acceptance::LegHeld(held)) => Message::LegHeld {
                 order: hold.leg.order,
                 held,
             },
-            Ok(Receipt::LegRefused(why)) | Err(why) => Message::LegRefused { leg: hold.leg, why },
+            Ok(Acceptance::LegRefused(why)) | Err(why) => Message::LegRefused { leg: hold.leg, why },
             Ok(_) => return,
         };
         self.answer(hold.leg, answer);

@@ -4,7 +4,7 @@ use crate::credit::Account;
 use crate::ids::*;
 use crate::outcome::{HeldLeg, Rejection};
 use crate::quotas::Counter;
-use crate::reservation::HoldLeg;
+use crate::order_types::HoldLeg;
 use crate::seats::{FirstOrders, SeatMask};
 use crate::step::{Answer, Step};
 

@@ -16,8 +16,8 @@ impl Ledger {
             return Err(Rejection::VersionOld);
         }
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
-        let (receipt, order) = (order.receipt(), order.reference());
+        let (acceptance, order) = (order.acceptance(), order.reference());
         self.record_change(Change::OrderCorrected { order });
-        Ok(receipt)
+        Ok(acceptance)
     }
 }

@@ -9,7 +9,7 @@ mod refunds;
 mod renewal;
 mod reservations;
 mod split;
-mod waitlist;
+mod standby;
 
 pub use commands::{OfficeRefund, PayOut, RefundScope};
 pub(crate) use expired::ExpiredReservations;

@@ -38,14 +38,14 @@ impl Ledger {
         let id = payout.order;
         if !self.would_pay_out(payout)? {
             probes::reached(probes::Mark::RepeatedCommand);
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         }
         let debts = self.debts_of(self.paid_order(id)?);
         self.begin_posting(id);
         for debt in debts {
             self.pay_debt(debt, payout.clerk, payout.way, now);
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Runs `refund`, and records that `clerk` pays out what it leaves owed of the money of tills. Earlier debts stay.

@@ -48,7 +48,7 @@ impl Ledger {
         if self.plan_refund(refund)?.is_some() {
             self.make_refund(refund)?;
         }
-        self.payment_receipt(refund.order)
+        self.payment_acceptance(refund.order)
     }
 
     /// The postings that a refund would cause now; none for a repetition.

@@ -1,14 +1,14 @@
 //! Reservations with their tickets, other deadlines for them, and their moves to other events (ADR 0113, ADR 0124).
 //!
 //! The entry that holds the seats also sets ticket types and complimentary tickets, so a reservation never has another price than the
-//! agreed one. A change is a replacement (`orders/exchange.rs`).
+//! agreed one. A change is a replacement (`orders/replace.rs`).
 
 use crate::command::{CloseReason, OfficeOrder, OpenOrder, VoucherCode};
 use crate::events::EventPlan;
 use crate::ids::*;
 use crate::limits::OFFICE_HOLD_MS_MAX;
 use crate::orders::Order;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::seats::SeatMask;
 use crate::state::Ledger;
 use crate::version;
@@ -27,7 +27,7 @@ impl Ledger {
             return Err(Rejection::OrderInvalid);
         }
         if until <= order.until {
-            return Ok(order.receipt());
+            return Ok(order.acceptance());
         }
         if order
             .legs
@@ -38,7 +38,7 @@ impl Ledger {
         }
         let legs = order.held_legs();
         self.postpone_deadline(id, order.opened_at()..until);
-        Ok(Receipt::OrderHeld { until, legs })
+        Ok(Acceptance::OrderHeld { until, legs })
     }
 
     /// Handles [`Command::ShortenOrder`](crate::Command::ShortenOrder). It also applies during a payment, which may still fail.
@@ -60,7 +60,7 @@ impl Ledger {
         }
         self.orders
             .get(&id)
-            .map(Order::receipt)
+            .map(Order::acceptance)
             .ok_or(Rejection::OrderUnknown)
     }
 
@@ -88,7 +88,7 @@ impl Ledger {
             return Err(Rejection::OrderClosed { why: closed.why });
         }
         self.closed.remember(handed_over);
-        Ok(Receipt::OrderClosed)
+        Ok(Acceptance::OrderClosed)
     }
 
     fn held_reservation(&self, id: OrderId, now: Timestamp) -> Result<&Order, Rejection> {

@@ -21,7 +21,7 @@ impl Ledger {
         if let Some(known) = self.orders.get(&split.part) {
             probes::reached(probes::Mark::RepeatedCommand);
             return match known.buyer == split.buyer && split.part != split.order {
-                true => Ok(known.receipt()),
+                true => Ok(known.acceptance()),
                 false => Err(Rejection::OrderExistsWithDifferentContent),
             };
         }
@@ -61,9 +61,9 @@ impl Ledger {
         }
         self.buyers.take(key(split.buyer), seats, None);
         self.keep_part(&before, &kept, &remote, now);
-        let receipt = self.open_part(&before, new, &given, voucher, &remote, now);
+        let acceptance = self.open_part(&before, new, &given, voucher, &remote, now);
         probes::reached(probes::Mark::OrderSplit);
-        Ok(receipt)
+        Ok(acceptance)
     }
 
     fn order_to_split(&self, split: &SplitOrder, now: Timestamp) -> Result<&Order, Rejection> {

@@ -19,7 +19,7 @@ impl Ledger {
         if let Some(known) = self.orders.get(&change.new_order) {
             probes::reached(probes::Mark::RepeatedCommand);
             return match known.buyer == change.to && change.new_order != change.order {
-                true => Ok(known.receipt()),
+                true => Ok(known.acceptance()),
                 false => Err(Rejection::OrderExistsWithDifferentContent),
             };
         }

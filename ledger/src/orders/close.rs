@@ -9,7 +9,7 @@ use crate::command::CloseReason;
 use crate::due::Due;
 use crate::ids::*;
 use crate::messages::Message;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
@@ -25,7 +25,7 @@ impl Ledger {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             let same = closed.why == why || self.version < version::CLOSED_FOR_ONE_REASON;
             return match closed.buyer == buyer {
-                true if same => Ok(Receipt::OrderClosed),
+                true if same => Ok(Acceptance::OrderClosed),
                 true => Err(Rejection::OrderClosed { why: closed.why }),
                 false => Err(Rejection::OrderNotOfBuyer),
             };
@@ -37,7 +37,7 @@ impl Ledger {
             return Err(Rejection::OrderInPayment);
         }
         self.end_order(id, why, now);
-        Ok(Receipt::OrderClosed)
+        Ok(Acceptance::OrderClosed)
     }
 
     /// Ends an unpaid order. The caller is responsible for its payment.

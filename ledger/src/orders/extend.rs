@@ -12,7 +12,7 @@ use crate::due::Due;
 use crate::ids::*;
 use crate::limits::{HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS, OUTAGE_MS_MIN};
 use crate::messages::Message;
-use crate::outcome::{Outcome, Receipt};
+use crate::outcome::{Outcome, Acceptance};
 use crate::seats::LegState;
 use crate::state::Ledger;
 
@@ -22,7 +22,7 @@ impl Ledger {
         planted!(BudgetRefillsOnFailover => self.unpaid = crate::buyers::UnpaidOrders::default());
         let gap = now.since_ms(before);
         if gap <= OUTAGE_MS_MIN {
-            return Ok(Receipt::HoldsExtended { holds: 0, by_ms: 0 });
+            return Ok(Acceptance::HoldsExtended { holds: 0, by_ms: 0 });
         }
         let by_ms = gap.min(HOLD_EXTENSION_MS_MAX);
         let live: Vec<Due> = self.due.iter().map(|(_, due)| due).collect();
@@ -36,7 +36,7 @@ impl Ledger {
             holds += u32::from(extended);
         }
         let by_ms = if holds == 0 { 0 } else { by_ms };
-        Ok(Receipt::HoldsExtended { holds, by_ms })
+        Ok(Acceptance::HoldsExtended { holds, by_ms })
     }
 
     fn extend_order(&mut self, id: OrderId, before: Timestamp, by_ms: u64) -> bool {

@@ -6,7 +6,7 @@ use crate::change::Change;
 use crate::command::{CloseReason, HoldLeg};
 use crate::ids::*;
 use crate::messages::Message;
-use crate::outcome::{HeldLeg, OrderPhase, Outcome, Receipt, Rejection};
+use crate::outcome::{HeldLeg, OrderPhase, Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -40,7 +40,7 @@ impl Ledger {
                 self.feed.record(&mut self.seats.changes, held);
             }
         }
-        Ok(order.receipt())
+        Ok(order.acceptance())
     }
 
     /// Handles [`Message::LegHeld`].
@@ -97,14 +97,14 @@ fn fits(order: &Order, held: &HeldLeg) -> bool {
 
 impl Ledger {
     /// The answer to a payment command: the order's present phase.
-    pub(crate) fn payment_receipt(&self, id: OrderId) -> Outcome {
+    pub(crate) fn payment_acceptance(&self, id: OrderId) -> Outcome {
         if let Some(order) = self.orders.get(&id) {
-            return Ok(Receipt::Payment {
+            return Ok(Acceptance::Payment {
                 phase: order.phase(),
             });
         }
         let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
-        Ok(Receipt::Payment {
+        Ok(Acceptance::Payment {
             phase: OrderPhase::Closed(closed.why),
         })
     }

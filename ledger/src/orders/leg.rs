@@ -7,7 +7,7 @@
 use super::saved::{SavedOrderLeg, SavedWant};
 use crate::ids::*;
 use crate::outcome::{HeldLeg, LegSeats};
-use crate::reservation::{LegWant, Want};
+use crate::order_types::{LegWant, Want};
 use crate::seats::SeatMask;
 use crate::stored_seats::StoredSeats;
 use crate::table::fingerprint_of;

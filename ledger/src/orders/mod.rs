@@ -21,7 +21,7 @@ mod admit;
 mod change_buyer;
 mod close;
 mod closed;
-mod exchange;
+mod replace;
 mod expire;
 mod extend;
 mod feature_fields;

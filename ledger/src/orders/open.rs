@@ -16,7 +16,7 @@ use crate::command::{CloseReason, HoldLeg, OpenOrder};
 use crate::due::Due;
 use crate::ids::*;
 use crate::limits::PASS_DURATION_MS;
-use crate::outcome::{HeldLeg, Outcome, Receipt, Rejection};
+use crate::outcome::{HeldLeg, Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
@@ -97,10 +97,10 @@ impl Ledger {
         if let Some(at) = order.deadline() {
             self.due.set(at, Due::Order(order.id));
         }
-        let receipt = order.receipt();
+        let acceptance = order.acceptance();
         self.orders.insert(order);
         self.on_order_opened(open, replaced, &privileges, now);
-        Ok(receipt)
+        Ok(acceptance)
     }
 
     /// The answer if the order was opened before: its present state, whatever the state of the sale is now.
@@ -109,7 +109,7 @@ impl Ledger {
             let same = order.same_content(open);
             return Some(if same {
                 probes::reached(probes::Mark::OrderOpenedAgain);
-                Ok(order.receipt())
+                Ok(order.acceptance())
             } else {
                 probes::reached(probes::Mark::KeyReused);
                 Err(Rejection::OrderExistsWithDifferentContent)
@@ -179,7 +179,7 @@ impl Ledger {
     /// because of an earlier refusal (P8, ADR 0008).
     pub(crate) fn hold_leg(&mut self, hold: &HoldLeg, now: Timestamp) -> Outcome {
         match self.try_hold_leg(hold, now) {
-            Ok(held) => Ok(Receipt::LegHeld(held)),
+            Ok(held) => Ok(Acceptance::LegHeld(held)),
             Err(why) if depends_on_time(why) && !planted!(RefusalForgotten) => {
                 let LegKey { order, .. } = hold.leg;
                 if order.home() == self.shard {
@@ -187,7 +187,7 @@ impl Ledger {
                 } else {
                     self.seats.refuse_future_holds(hold.leg, now);
                 }
-                Ok(Receipt::LegRefused(why))
+                Ok(Acceptance::LegRefused(why))
             }
             Err(why) => Err(why),
         }

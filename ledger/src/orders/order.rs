@@ -14,7 +14,7 @@ use crate::ids::*;
 use crate::invoices::FactsNumber;
 use crate::limits::OPENING_GRACE_MS;
 use crate::mail::{MailNumber, OrderMail};
-use crate::outcome::{HeldLeg, OrderPhase, Receipt};
+use crate::outcome::{HeldLeg, OrderPhase, Acceptance};
 use crate::payments::BuyerAction;
 use crate::seats::{SeatMask, ticket_id};
 use crate::slab::Keyed;
@@ -384,14 +384,14 @@ impl Order {
     }
 
     /// The answer to `OpenOrder` and its repeats.
-    pub(crate) fn receipt(&self) -> Receipt {
+    pub(crate) fn acceptance(&self) -> Acceptance {
         if self.all_held() {
-            Receipt::OrderHeld {
+            Acceptance::OrderHeld {
                 until: self.until,
                 legs: self.held_legs(),
             }
         } else {
-            Receipt::OrderOpened { until: self.until }
+            Acceptance::OrderOpened { until: self.until }
         }
     }
 

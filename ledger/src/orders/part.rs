@@ -7,7 +7,7 @@ use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::due::Due;
 use crate::ids::*;
-use crate::outcome::{HeldLeg, LegSeats, Receipt, Rejection};
+use crate::outcome::{HeldLeg, LegSeats, Acceptance, Rejection};
 use crate::seat_list::SeatList;
 use crate::state::Ledger;
 use crate::vouchers::VoucherUse;
@@ -97,7 +97,7 @@ impl Ledger {
         voucher: Option<VoucherUse>,
         remote: &RemoteLegs,
         now: Timestamp,
-    ) -> Receipt {
+    ) -> Acceptance {
         let until = before.until;
         self.record_change(Change::OrderOpened { order });
         let legs = self.hold_part(order, given, remote, until, now);
@@ -117,10 +117,10 @@ impl Ledger {
         part.set_voucher(voucher);
         self.vouchers.add(&part);
         self.due.set(until, Due::Order(part.id));
-        let receipt = part.receipt();
+        let acceptance = part.acceptance();
         self.orders.insert(part);
         self.price_part(order.order, before, given);
-        receipt
+        acceptance
     }
 
     pub(crate) fn hold_part(

@@ -9,7 +9,7 @@ use super::closed::request_hash;
 use super::refused::RefusedOrder;
 use crate::command::OpenOrder;
 use crate::ids::*;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
@@ -20,7 +20,7 @@ impl Ledger {
         planted!(RefusalOfOrderForgotten => return None);
         probes::reached(probes::Mark::RefusedOrderOpenedAgain);
         Some(if refused.content == request_hash(open) {
-            Ok(Receipt::OrderRefused(refused.why))
+            Ok(Acceptance::OrderRefused(refused.why))
         } else {
             Err(Rejection::OrderExistsWithDifferentContent)
         })
@@ -46,6 +46,6 @@ impl Ledger {
             why,
             refused_at: now,
         });
-        Ok(Receipt::OrderRefused(why))
+        Ok(Acceptance::OrderRefused(why))
     }
 }

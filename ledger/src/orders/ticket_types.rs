@@ -20,7 +20,7 @@ impl Ledger {
         let priced = order.set_prices(&state.plan, types, voucher);
         priced.ok_or(Rejection::OrderInvalid)?;
         self.on_prices_changed(id);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// An order that its buyer can still change.

@@ -84,7 +84,7 @@ impl Ledger {
         if self.is_awaiting(id, buyer)? {
             self.ask_about_action(id, proof, now);
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Handles [`Command::AbandonPayment`](crate::Command::AbandonPayment).
@@ -97,7 +97,7 @@ impl Ledger {
         if self.is_awaiting(id, buyer)? {
             self.cancel_payment(id, now);
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Whether an order of this buyer waits for its buyer.

@@ -297,6 +297,6 @@ impl Ledger {
         }
         let order = self.orders.get_mut(&id).ok_or(Rejection::OrderUnknown)?;
         order.change_losses(|link| link.places == 0, |recorded| *recorded = loss);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 }

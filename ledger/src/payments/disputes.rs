@@ -71,7 +71,7 @@ impl Ledger {
         let is_open = self.version >= version::LOSSES_CARRIED
             && self.uncovered_disputes(self.paid_order(id)?) > 0;
         if known == Some((report.status, amount)) && !is_open {
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         }
         probes::reached(probes::Mark::DisputeRecorded);
         if was.is_some()
@@ -84,7 +84,7 @@ impl Ledger {
         if was != Some(report.status) && report.status != DisputeStatus::Won {
             self.restrict_disputed_order(id, report.status, now)?;
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Stores a report about the dispute with the id `name`.

@@ -43,7 +43,7 @@ impl Ledger {
             OrderState::Paid => {}
             OrderState::Refunding | OrderState::Refunded => {
                 self.try_refunds_again(id, named_places, now);
-                return self.payment_receipt(id);
+                return self.payment_acceptance(id);
             }
             _ => return Err(Rejection::RefundImpossible),
         }
@@ -52,7 +52,7 @@ impl Ledger {
         if seats == 0 {
             // All of them were returned before.
             self.try_refunds_again(id, named_places, now);
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         }
         let returned_places = place_mask(order, &chosen);
         let kept = order.prices_of(returned_places);
@@ -113,7 +113,7 @@ impl Ledger {
                     .send(shard, Message::ReturnSeats { leg, seats }),
             }
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Makes the refund of everything pending that was paid beyond `price`, which the order costs after the return of `seats`.

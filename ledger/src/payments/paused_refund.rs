@@ -10,7 +10,7 @@
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
 use super::table::keys_of_order;
-use super::unclaimed::unclaimed_receipt;
+use super::unclaimed::unclaimed_acceptance;
 use super::{PaymentResult, PaymentStep};
 use crate::ids::*;
 use crate::journal::Account;
@@ -97,18 +97,18 @@ impl Ledger {
                     refund.in_dashboard = false;
                 });
             });
-            return self.payment_receipt(key.order);
+            return self.payment_acceptance(key.order);
         }
         // The new order of an exchange decides what is owed of its money.
         let carried = self.uncarry_refund(key, amount)?;
         if carried > 0 {
             self.settle_disputes(key.order, &[]);
             if carried == amount {
-                return self.payment_receipt(key.order);
+                return self.payment_acceptance(key.order);
             }
         }
         let reason = reason.to_owned();
-        let receipt = self.record_refund(
+        let acceptance = self.record_refund(
             key,
             opened_s,
             failures,
@@ -124,7 +124,7 @@ impl Ledger {
                 .change(key, |attempt| attempt.enter(AttemptState::Owed, now));
             self.on_refund_failed(key.order);
         }
-        Ok(receipt)
+        Ok(acceptance)
     }
 
     /// The provider has accepted a refund and carries it out later.
@@ -133,7 +133,7 @@ impl Ledger {
         self.payments.change(key, |attempt| {
             attempt.pause_refund(AttemptState::RefundAccepted, REFUND_ACCEPTED_PAUSE_MS, now);
         });
-        self.refund_receipt(key)
+        self.refund_acceptance(key)
     }
 
     fn refund_failed(&mut self, key: AttemptKey, reason: &str, now: Timestamp) -> Outcome {
@@ -156,7 +156,7 @@ impl Ledger {
         if self.payments.get(key).is_some_and(is_first) {
             self.on_refund_failed(key.order);
         }
-        self.refund_receipt(key)
+        self.refund_acceptance(key)
     }
 
     /// Refunds of an event's orders that the provider has accepted or that have failed, by the end of their pause.
@@ -212,7 +212,7 @@ impl Ledger {
 
     /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds).
     pub(crate) fn settle_refunds(&mut self, id: OrderId, now: Timestamp) -> Outcome {
-        let receipt = self.payment_receipt(id)?;
+        let acceptance = self.payment_acceptance(id)?;
         let attempts = self.refundable_attempts(id);
         let is_failed = |it: &Attempt| it.has_refund_failed() || it.state == AttemptState::Owed;
         let failed = attempts.iter().filter(|(_, attempt)| is_failed(attempt));
@@ -226,7 +226,7 @@ impl Ledger {
             return Err(Rejection::RefundNotFailed);
         }
         if failed.is_empty() {
-            return Ok(receipt);
+            return Ok(acceptance);
         }
         probes::reached(probes::Mark::RefundSettled);
         self.begin_posting(id);
@@ -236,7 +236,7 @@ impl Ledger {
             });
             self.refund_ended(key);
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// All payments of an order, which need not have been paid, with their parts.
@@ -249,10 +249,10 @@ impl Ledger {
     }
 
     /// The state of the payment's order, which may be forgotten.
-    fn refund_receipt(&self, key: AttemptKey) -> Outcome {
+    fn refund_acceptance(&self, key: AttemptKey) -> Outcome {
         match key.kind() == PaymentKind::Unclaimed {
-            true => Ok(unclaimed_receipt()),
-            false => self.payment_receipt(key.order).or(Ok(unclaimed_receipt())),
+            true => Ok(unclaimed_acceptance()),
+            false => self.payment_acceptance(key.order).or(Ok(unclaimed_acceptance())),
         }
     }
 }

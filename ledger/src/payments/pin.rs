@@ -46,9 +46,9 @@ impl Ledger {
             OrderState::Pinning { .. } if order.legs.iter().all(|leg| leg.pinned) => {
                 self.wait_for_commit_steps(id, now)?;
                 self.commit(id, now);
-                return self.payment_receipt(id);
+                return self.payment_acceptance(id);
             }
-            _ => return self.payment_receipt(id),
+            _ => return self.payment_acceptance(id),
         }
         if now >= order.until && !planted!(ExpiredHoldPaid) {
             probes::reached(probes::Mark::PaidTooLate);
@@ -105,7 +105,7 @@ impl Ledger {
                     .send(part.shard, Message::Pin { leg, generation });
             }
         }
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Counts the seats of an order for the card with which it is being paid.

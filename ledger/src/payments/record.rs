@@ -2,7 +2,7 @@
 
 use super::attempt::{Attempt, AttemptKey, AttemptState, OrderEffect};
 use super::kind::PaymentKind;
-use super::unclaimed::unclaimed_receipt;
+use super::unclaimed::unclaimed_acceptance;
 use super::{PaymentDue, PaymentResult, PaymentStep};
 use crate::change::Change;
 use crate::command::CloseReason;
@@ -110,7 +110,7 @@ impl Ledger {
                 self.check_not_archived(id, drops)?;
                 return self.return_unclaimed(id, opened_s.unwrap_or_default(), reference, now);
             }
-            self.payment_receipt(id)?;
+            self.payment_acceptance(id)?;
             return Err(Rejection::PaymentStale);
         }
         // Reports of the provider do not say which one of several refunds they are about. After a failure only the answer to the
@@ -183,13 +183,13 @@ impl Ledger {
         if is_latest || !told_apart {
             self.apply_effect(id, effect, result, now);
         }
-        let receipt = self.payment_receipt(id);
-        if receipt.is_err() {
+        let acceptance = self.payment_acceptance(id);
+        if acceptance.is_err() {
             // The order is no longer remembered; only its unsettled payment was.
             self.payments.remove_settled(key);
-            return Ok(unclaimed_receipt());
+            return Ok(unclaimed_acceptance());
         }
-        receipt
+        acceptance
     }
 
     fn apply_effect(

@@ -32,7 +32,7 @@ impl Ledger {
             OrderState::Refunding | OrderState::Refunded => {
                 probes::reached(probes::Mark::RefundedAgain);
                 self.try_refunds_again(id, u64::MAX, now);
-                return self.payment_receipt(id);
+                return self.payment_acceptance(id);
             }
             _ => return Err(Rejection::RefundImpossible),
         }
@@ -85,7 +85,7 @@ impl Ledger {
         self.orders.insert(order);
         self.refund_surcharges(id, now);
         self.on_order_refunded(id, kept_share);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Follows a refund that was begun at the payment provider and not here: the money is with the buyer already, so the
@@ -114,7 +114,7 @@ impl Ledger {
                 .change_refund(|it| it.in_dashboard = in_dashboard);
         });
         self.refunded(key.order);
-        self.payment_receipt(key.order)
+        self.payment_acceptance(key.order)
     }
 
     /// The buyer has received the money of an attempt without the provider. If it was the order's own payment, the order is refunded.

@@ -286,11 +286,11 @@ impl Ledger {
         };
         self.dry_run_copy([key.order])
             .post_foreign_refund(paid, foreign, is_rest, carried)?;
-        let receipt = self.post_foreign_refund(paid, foreign, is_rest, carried)?;
+        let acceptance = self.post_foreign_refund(paid, foreign, is_rest, carried)?;
         if self.version >= version::JOURNAL {
             self.on_dashboard_refund(key.order);
         }
-        Ok(receipt)
+        Ok(acceptance)
     }
 
     /// Sets a refund against debts, then takes it from the payment, and beyond that from the money that was retained of it.
@@ -348,7 +348,7 @@ impl Ledger {
         match voids_own {
             // An exchange has also brought money of a till, which is owed now.
             true => self.start_refund(id, now),
-            false => self.payment_receipt(id),
+            false => self.payment_acceptance(id),
         }
     }
 

@@ -11,7 +11,7 @@ use super::rare_fields::RareFields;
 use super::{PaymentResult, PaymentStep};
 use crate::command::CloseReason;
 use crate::ids::*;
-use crate::outcome::{OrderPhase, Outcome, Receipt, Rejection};
+use crate::outcome::{OrderPhase, Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -47,7 +47,7 @@ impl Ledger {
             };
             self.payments.insert(order, attempt);
         }
-        Ok(unclaimed_receipt())
+        Ok(unclaimed_acceptance())
     }
 
     /// Applies an answer about an unclaimed payment, which has no effect on any order.
@@ -66,13 +66,13 @@ impl Ledger {
         });
         effect.flatten().ok_or(Rejection::PaymentStale)?;
         self.payments.remove_settled(key);
-        Ok(unclaimed_receipt())
+        Ok(unclaimed_acceptance())
     }
 }
 
 /// The answer about a payment whose order is no longer known.
-pub(super) fn unclaimed_receipt() -> Receipt {
-    Receipt::Payment {
+pub(super) fn unclaimed_acceptance() -> Acceptance {
+    Acceptance::Payment {
         phase: OrderPhase::Closed(CloseReason::PaymentCancelled),
     }
 }

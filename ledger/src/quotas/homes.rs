@@ -9,7 +9,7 @@ use super::{Claimant, Counter};
 use crate::command::Command;
 use crate::ids::{EventId, ShardId};
 use crate::limits::CLAIMS_PER_COMMAND_MAX;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {
@@ -65,7 +65,7 @@ impl Ledger {
         }
         let claims = claims.iter();
         let homes = claims.map(|(claimant, wanted)| self.claim_home(event, *claimant, *wanted));
-        Ok(Receipt::HomesClaimed {
+        Ok(Acceptance::HomesClaimed {
             homes: homes.collect(),
         })
     }

@@ -6,7 +6,7 @@ use crate::ids::*;
 use crate::limits::{PAYMENT_ATTEMPTS_MAX, PROVIDER_REFERENCE_BYTES_MAX};
 use crate::messages::Message;
 use crate::orders::{Order, OrderState};
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::payments::{AttemptKey, AttemptState, Fee, WHOLE};
 use crate::seats::LegState;
 use crate::state::Ledger;
@@ -39,7 +39,7 @@ impl Ledger {
         };
         outcome?;
         self.break_seal_of(event);
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     fn fence(&mut self, peer: ShardId, epoch: u8, received: u64, now: Timestamp) -> Outcome {
@@ -48,7 +48,7 @@ impl Ledger {
         }
         let last = self.inboxes.last(peer);
         if shard_generation::of(last) >= epoch {
-            return Ok(Receipt::Acknowledged);
+            return Ok(Acceptance::Acknowledged);
         }
         self.inboxes
             .restore(peer, shard_generation::rebase(last, epoch));
@@ -67,7 +67,7 @@ impl Ledger {
                 self.unpin_to_held(id, now.min(Timestamp(until)));
             }
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     fn handle_lost(
@@ -81,7 +81,7 @@ impl Ledger {
             return Err(Rejection::Busy);
         }
         self.handle(from, message, now);
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     fn free_leg(&mut self, key: LegKey, generation: Generation, now: Timestamp) -> Outcome {
@@ -91,7 +91,7 @@ impl Ledger {
                 && (key.order.home() != self.shard || leg.state == LegState::Releasing)
         });
         match leg.is_some() && self.seats.undo_hold(key, now, &mut self.due) {
-            true => Ok(Receipt::Acknowledged),
+            true => Ok(Acceptance::Acknowledged),
             false => Err(Rejection::LegUnknown),
         }
     }
@@ -107,7 +107,7 @@ impl Ledger {
         self.seats.make_room(SectionKey { event, section }, &seats);
         self.seats
             .hold_promised(hold, generation, now, &mut self.due, self.version)?;
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// The worker looks the payment up, and the order continues as if the provider's answer had been late.
@@ -145,7 +145,7 @@ impl Ledger {
         self.payments.change(AttemptKey { order, attempt }, |it| {
             (it.unknown, it.reference) = (true, reference.into());
         });
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     pub(super) fn end_unpaid_order(
@@ -171,7 +171,7 @@ impl Ledger {
         });
         self.abort_transaction_of(id);
         self.end_order(id, CloseReason::LegLost, now);
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// Refunds the whole order if it has no payment numbers left for a part.

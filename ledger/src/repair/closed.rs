@@ -8,7 +8,7 @@ use crate::feed::Feed;
 use crate::ids::{OrderId, Timestamp};
 use crate::limits::PAYMENT_UNKNOWN_TIMEOUT_MS;
 use crate::orders::{Order, OrderState};
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::{shard_generation, version};
 
@@ -82,7 +82,7 @@ impl Ledger {
                 _ => drop(self.end_unpaid_order(id, false, now)?),
             }
         }
-        Ok(Receipt::Acknowledged)
+        Ok(Acceptance::Acknowledged)
     }
 
     /// Sorted by id.

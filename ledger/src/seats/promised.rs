@@ -6,7 +6,7 @@ use super::{LegState, SeatMask, SeatTable};
 use crate::due::DueIndex;
 use crate::ids::{EventId, Generation, LegKey, SeatNo, SectionKey, Timestamp};
 use crate::outcome::Rejection;
-use crate::reservation::{HeldLeg, HoldLeg, LegSeats, Want};
+use crate::order_types::{HeldLeg, HoldLeg, LegSeats, Want};
 use crate::seat_list::SeatList;
 
 impl SeatTable {

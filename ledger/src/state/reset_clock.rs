@@ -14,7 +14,7 @@
 use super::{Ledger, tables};
 use crate::clock::Rewind;
 use crate::ids::Timestamp;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::version;
 
 impl Ledger {
@@ -25,11 +25,11 @@ impl Ledger {
         }
         let from = std::mem::replace(&mut self.clock.now, to);
         if to >= from {
-            return Ok(Receipt::ClockReset);
+            return Ok(Acceptance::ClockReset);
         }
         for rewind in tables().filter_map(|table| table.rewind) {
             rewind(self, Rewind { from, to });
         }
-        Ok(Receipt::ClockReset)
+        Ok(Acceptance::ClockReset)
     }
 }

@@ -10,13 +10,13 @@ use crate::ids::{OrderId, ShardId, Timestamp};
 use crate::journal::Cause;
 use crate::limits::{DEADLINES_PER_TICK_MAX, TRANSACTION_TIMEOUT_MS, TRANSACTIONS_MAX};
 use crate::messages::Message;
-use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Acceptance, Rejection};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step};
 use crate::version;
 
 impl Ledger {
-    /// The outcome of a command that was answered with [`Receipt::Deferred`]. `None` until it is decided, and a minute later.
+    /// The outcome of a command that was answered with [`Acceptance::Deferred`]. `None` until it is decided, and a minute later.
     pub fn outcome_of(&self, transaction: u64) -> Option<&Decided> {
         self.transactions.decided.get(&transaction)
     }
@@ -137,7 +137,7 @@ impl Ledger {
             deadline,
             steps,
         });
-        Ok(Receipt::Deferred {
+        Ok(Acceptance::Deferred {
             transaction: number,
         })
     }
@@ -183,7 +183,7 @@ impl Ledger {
             used: BTreeSet::new(),
         };
         match self.run_inside(&pending.command, run) {
-            Ok(Receipt::Deferred { .. }) => {}
+            Ok(Acceptance::Deferred { .. }) => {}
             outcome => self.record_outcome(number, outcome, shards),
         }
     }

@@ -42,7 +42,7 @@ impl Ledger {
                 .voucher()
                 .is_some_and(|used| used.places != order.places_left());
         if order.voucher().map(|used| used.code) == code && !is_partial {
-            return self.payment_receipt(id);
+            return self.payment_acceptance(id);
         }
         let event = order.event;
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
@@ -80,7 +80,7 @@ impl Ledger {
         };
         self.commit_steps();
         self.set_voucher(id, used);
-        self.payment_receipt(id)
+        self.payment_acceptance(id)
     }
 
     /// Checks that an order which replaces `earlier` takes over no seats that are kept for a voucher, unless it has the same code.

@@ -5,7 +5,7 @@ use ledger::command::*;
 use ledger::invoices::Invoice;
 use ledger::journal::{Account, Posting, PostingKind, Totals};
 use ledger::orders::Order;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::*;
 use test_ledger::commands::{CASH, account, answer, install, new_order, start_payment};
 use test_ledger::names::EVENT;
@@ -180,10 +180,10 @@ impl Season {
     /// Applies a command, and delivers the messages that follow from it.
     fn decide(&mut self, command: &Command) -> Outcome {
         self.world.now = self.world.now.plus_ms(1_500);
-        let receipt = self.world.apply(HOME, command)?;
+        let acceptance = self.world.apply(HOME, command)?;
         self.world.deliver_all();
-        let Receipt::Deferred { transaction } = receipt else {
-            return Ok(receipt);
+        let Acceptance::Deferred { transaction } = acceptance else {
+            return Ok(acceptance);
         };
         let decided = self.ledger().outcome_of(transaction);
         decided.expect("it is decided").outcome.clone()

@@ -1,7 +1,7 @@
 //! Steps of the buyer, of clerks, of the provider and of the buyer's bank.
 
 use ledger::command::*;
-use ledger::payment::PaymentResult;
+use ledger::payments::PaymentResult;
 use ledger::payments::{Attempt, AttemptState, DisputeStatus, PaymentKind};
 use test_ledger::actions::{money, payments, tickets};
 use test_ledger::commands::{CASH, answer};

@@ -2,7 +2,7 @@
 
 use ledger::command::{MoveTickets, MovedPrice, SplitOrder};
 use ledger::credit::{Account, Credit};
-use ledger::outcome::Receipt;
+use ledger::outcome::Acceptance;
 use ledger::seats::{Resale, TicketOffer};
 use ledger::*;
 
@@ -170,7 +170,7 @@ impl Story {
 
     fn apply_to_ticket(&mut self, command: &Command, ticket: TicketId) -> String {
         match self.world.apply(ticket.shard(), command) {
-            Ok(Receipt::TicketRenewed { revision }) => format!("code {revision}"),
+            Ok(Acceptance::TicketRenewed { revision }) => format!("code {revision}"),
             other => answer(other),
         }
     }

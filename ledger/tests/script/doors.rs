@@ -1,7 +1,7 @@
 //! Commands of scripts for the doors.
 
 use ledger::command::{Command, RecordScans, Scan};
-use ledger::outcome::{Receipt, ScanResult};
+use ledger::outcome::{Acceptance, ScanResult};
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
 use ledger::*;
 
@@ -50,7 +50,7 @@ impl Story {
             scans: vec![scan],
         }));
         match self.world.apply(ticket.shard(), &command) {
-            Ok(Receipt::ScansRecorded { results }) => result(&results[0]),
+            Ok(Acceptance::ScansRecorded { results }) => result(&results[0]),
             other => answer(other),
         }
     }
@@ -61,7 +61,7 @@ impl Story {
         let from = words[3].parse().expect("a revision");
         let command = Command::RenewTicket { ticket, from };
         match self.world.apply(ticket.shard(), &command) {
-            Ok(Receipt::TicketRenewed { revision }) => format!("code {revision}"),
+            Ok(Acceptance::TicketRenewed { revision }) => format!("code {revision}"),
             other => answer(other),
         }
     }

@@ -205,7 +205,7 @@ impl Story {
                 .world
                 .apply(leg.shard, &Command::HoldLeg(Box::new(hold)))
             {
-                Ok(Receipt::LegHeld(held)) => legs.push(held),
+                Ok(Acceptance::LegHeld(held)) => legs.push(held),
                 other => return answer(other),
             }
         }

@@ -107,7 +107,7 @@ impl Story {
                     None => self.world.apply_everywhere(&Command::Tick),
                 };
                 let swept = |outcome: &Outcome| match outcome {
-                    Ok(Receipt::Ticked { swept }) => *swept,
+                    Ok(Acceptance::Ticked { swept }) => *swept,
                     other => panic!("{other:?}"),
                 };
                 format!("{} due", outcomes.iter().map(swept).sum::<u32>())

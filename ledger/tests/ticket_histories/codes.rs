@@ -25,7 +25,7 @@ pub fn check(mut ledger: Ledger, records: &Records) {
     }
     let entropy = [0; 32];
     let outcome = ledger.apply(Stamp { at, entropy }, &at_door(event_of(shard), scans));
-    let Ok(Receipt::ScansRecorded { results }) = outcome else {
+    let Ok(Acceptance::ScansRecorded { results }) = outcome else {
         panic!("the door got no answer: {outcome:?}");
     };
     let (mut seats, mut standing) = ([0; SEATS], 0);

@@ -1,7 +1,7 @@
 //! The state of one history, and the path of a command: apply, crash, compare with the records, and perhaps repeat.
 
 use ledger::credit::Credit;
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::snapshot::Part;
 use ledger::*;
 use test_ledger::commands::ISSUER;
@@ -121,7 +121,7 @@ impl History {
 
         let applied = Applied {
             command: &command,
-            receipt: outcome.as_ref().ok(),
+            acceptance: outcome.as_ref().ok(),
             plan: &self.world.plans[index(shard)],
             ledger,
             tickets: &tickets,

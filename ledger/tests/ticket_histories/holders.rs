@@ -12,11 +12,11 @@ impl Records {
     pub fn follow_holder(
         &mut self,
         command: &Command,
-        receipt: &Receipt,
+        acceptance: &Acceptance,
         applied: &Applied,
         tally: &mut Tally,
     ) {
-        match (command, receipt) {
+        match (command, acceptance) {
             (
                 Command::OfferTicket {
                     ticket,
@@ -48,7 +48,7 @@ impl Records {
                 }
                 ticket.is_on_sale = resale.is_some();
             }
-            (Command::AcceptTicket { ticket, buyer }, Receipt::TicketRenewed { revision }) => {
+            (Command::AcceptTicket { ticket, buyer }, Acceptance::TicketRenewed { revision }) => {
                 let ticket = self.ticket(*ticket);
                 if ticket.holder != *buyer {
                     let (now, rules) = (applied.ledger.now(), applied.plan.rules.after_sale);
@@ -76,7 +76,7 @@ impl Records {
                     }
                 }
             }
-            (Command::RecordScans(door), Receipt::ScansRecorded { results }) => {
+            (Command::RecordScans(door), Acceptance::ScansRecorded { results }) => {
                 for (scan, result) in door.scans.iter().zip(results) {
                     self.ticket(scan.ticket).scanned(scan, result, tally);
                 }

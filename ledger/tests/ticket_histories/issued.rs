@@ -4,7 +4,7 @@
 
 use ledger::BuyerId;
 use ledger::command::{MoveTickets, MovedPrice};
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::seats::{Ticket, TicketState};
 
 use super::records::{Applied, Records, TicketRecord};

@@ -3,7 +3,7 @@
 //! It is checked after a history has settled, for each order and each person, so that two errors cannot cancel each other out. A
 //! ticket that was passed on counts for its buyer, because `holders.rs` has checked that this was their decision.
 
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::journal::{Account, Totals};
 use ledger::outcome::OrderPhase;
 use ledger::*;

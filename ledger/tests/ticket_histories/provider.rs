@@ -3,7 +3,7 @@
 //! Property: a key always names the same amount, and no payment returns more than it has taken.
 
 use ledger::OrderId;
-use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::PaymentKind;
 use test_ledger::Rng;
 use test_ledger::commands::CASH;

@@ -3,8 +3,8 @@
 //! Property: a ticket ends or changes its holder only for a reason that its holder or the organizer gave.
 
 use ledger::after_sale::ReturnTerms;
-use ledger::event::EventPlan;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::events::EventPlan;
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::scan::ScanId;
 use ledger::seats::{Ticket, TicketOffer};
 use ledger::*;
@@ -57,7 +57,7 @@ pub struct TicketRecord {
 pub struct Applied<'a> {
     pub command: &'a Command,
     /// `None` if it was rejected.
-    pub receipt: Option<&'a Receipt>,
+    pub acceptance: Option<&'a Acceptance>,
     pub plan: &'a EventPlan,
     pub ledger: &'a Ledger,
     /// All tickets in the snapshot.
@@ -89,13 +89,13 @@ impl Records {
         let is_new = |new: &&Ticket| self.tickets.iter().all(|known| known.id != new.id);
         let mut issued: Vec<&Ticket> = applied.tickets.iter().filter(is_new).collect();
         issued.sort_by_key(|ticket| (ticket.leg, ticket.ordinal));
-        match (applied.command, applied.receipt) {
+        match (applied.command, applied.acceptance) {
             (_, None) => assert!(issued.is_empty(), "a rejection has issued tickets"),
             (Command::MoveTickets(moved), _) => self.moved(moved, &issued, applied.plan, tally),
-            (command, Some(receipt)) => {
+            (command, Some(acceptance)) => {
                 self.bought(&issued, applied, tally);
-                self.follow_order(command, receipt, applied, tally);
-                self.follow_holder(command, receipt, applied, tally);
+                self.follow_order(command, acceptance, applied, tally);
+                self.follow_holder(command, acceptance, applied, tally);
             }
         }
         self.resold(issued, applied, tally);
@@ -104,12 +104,12 @@ impl Records {
     fn follow_order(
         &mut self,
         command: &Command,
-        receipt: &Receipt,
+        acceptance: &Acceptance,
         applied: &Applied,
         tally: &mut Tally,
     ) {
         match command {
-            Command::OpenOrder(open) if matches!(receipt, Receipt::OrderHeld { .. }) => {
+            Command::OpenOrder(open) if matches!(acceptance, Acceptance::OrderHeld { .. }) => {
                 self.opened(open.order, open.buyer);
             }
             Command::SplitOrder(split) => self.opened(split.part, split.buyer),

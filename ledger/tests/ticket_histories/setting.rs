@@ -1,7 +1,7 @@
 //! The events and people of a history. Events are tiny, so that steps compete for the same seats.
 
 use ledger::after_sale::{AfterSale, ReturnTerms, WHOLE};
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::*;
 use test_ledger::plan::{seated, standing};
 use test_ledger::{Mix, Rng};

@@ -1,7 +1,7 @@
 //! The course of a history: a first purchase, random steps, and a last phase in which everything pending ends.
 
 use ledger::command::CloseReason;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::outcome::OrderPhase;
 use ledger::*;
 use test_ledger::actions::{events, money, orders, payments, tickets};
@@ -145,7 +145,7 @@ impl History {
                 .shard(shard)
                 .next_due()
                 .is_some_and(|due| due <= self.world.now)
-                && let Ok(Receipt::Ticked { swept: 1.. }) = self.send(shard, Command::Tick)
+                && let Ok(Acceptance::Ticked { swept: 1.. }) = self.send(shard, Command::Tick)
             {
                 self.tally.count(Kind::DeadlinePassed);
             }

@@ -1,6 +1,6 @@
 //! Steps of the payment worker: it makes the pending calls to the provider, and records the answers.
 
-use ledger::payment::{PaymentDue, PaymentResult};
+use ledger::payments::{PaymentDue, PaymentResult};
 use ledger::*;
 use test_ledger::Scenario;
 use test_ledger::commands::answer;

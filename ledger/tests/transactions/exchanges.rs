@@ -1,9 +1,9 @@
 //! A second date whose seats are in one shard, and the check of both sides of exchanges with it.
 
 use ledger::agreement::disagreements;
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::journal::{Account, Totals};
-use ledger::quota::Counter;
+use ledger::quotas::Counter;
 use ledger::*;
 use test_ledger::names::EVENT;
 

@@ -1,7 +1,7 @@
 //! Interference with the old order of an exchange between its two phases. A commit that failed would stop the shard.
 
 use ledger::command::*;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::payments::{DisputeStatus, RecordDispute};
 use ledger::*;
 use test_ledger::World;

@@ -9,7 +9,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use ledger::agreement::disagreements;
 use ledger::command::RepairStep;
-use ledger::event::Sale as SaleState;
+use ledger::events::Sale as SaleState;
 use ledger::outcome::OrderPhase;
 use ledger::payments::{AttemptState, PaymentKind};
 use ledger::repair::{Finding, next_round};

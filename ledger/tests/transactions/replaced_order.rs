@@ -2,7 +2,7 @@
 //! the code had released the earlier order from that limit, although the order belonged to the first buyer.
 
 use ledger::command::*;
-use ledger::quota::{Claimant, Counter};
+use ledger::quotas::{Claimant, Counter};
 use ledger::*;
 use test_ledger::Scenario;
 use test_ledger::commands::{CODE, new_order};

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::agreement::disagreements;
-use ledger::event::{EventPlan, ReturnTerms};
-use ledger::message::Message;
+use ledger::events::{EventPlan, ReturnTerms};
+use ledger::messages::Message;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::quota::{Claimant, Counter};
+use ledger::quotas::{Claimant, Counter};
 use ledger::repair::ProviderPayment;
 use ledger::seats::{Ticket, TicketState};
 use ledger::step::Step;
@@ -97,7 +97,7 @@ impl Scenario for Sale {
                     holder: Some(holder),
                     ..
                 },
-                Ok(Receipt::Payment { .. }),
+                Ok(Acceptance::Payment { .. }),
             ) = decision
             {
                 self.returned.extend(
@@ -193,7 +193,7 @@ impl Sale {
             );
             assert_eq!(
                 claimed,
-                Ok(Receipt::HomesClaimed { homes: vec![home] }),
+                Ok(Acceptance::HomesClaimed { homes: vec![home] }),
                 "the first claim holds"
             );
         }

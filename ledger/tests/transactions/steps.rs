@@ -1,6 +1,6 @@
 //! Random actions of buyers, holders, clerks and the provider. Most begin before the earlier ones have ended.
 
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::repair::ProviderPayment;
 use ledger::*;
 use test_ledger::actions::{events, orders, payments, tickets};

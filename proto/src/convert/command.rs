@@ -3,7 +3,7 @@ use ledger::credit::{Account, Credit};
 use ledger::exchanges::{CarriedLoss, TicketValue};
 use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::payments::DisputeStatus;
 use ledger::scan::ScanAction;
 

@@ -1,4 +1,4 @@
-use ledger::event::*;
+use ledger::events::*;
 use ledger::queue::beacon::Beacon;
 use ledger::vouchers::*;
 

@@ -1,4 +1,4 @@
-use ledger::message::Message;
+use ledger::messages::Message;
 
 use crate::oneof;
 use crate::wire::unless_default;

@@ -75,7 +75,7 @@ numbered! { OrderPhase = Phase {
     AwaitingBuyer = 10,
 }}
 
-oneof! { Receipt = outcome::Kind {
+oneof! { Acceptance = outcome::Kind {
     EventInstalled {},
     QueueJoined { indexes },
     OrderOpened(until),
@@ -107,7 +107,7 @@ oneof! { Receipt = outcome::Kind {
 impl Wire<v1::Outcome> for Outcome {
     fn encode(&self) -> v1::Outcome {
         let kind = match self {
-            Ok(receipt) => receipt.encode(),
+            Ok(acceptance) => acceptance.encode(),
             Err(rejection) => Some(Kind::Rejection(rejection.encode())),
         };
         v1::Outcome { kind }
@@ -116,7 +116,7 @@ impl Wire<v1::Outcome> for Outcome {
     fn decode(wire: v1::Outcome, field: &'static str) -> Result<Self, DecodeError> {
         match wire.kind {
             Some(Kind::Rejection(rejection)) => Wire::decode(rejection, field).map(Err),
-            receipt => Wire::decode(receipt, field).map(Ok),
+            acceptance => Wire::decode(acceptance, field).map(Ok),
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Transactions across shards, homes and counters.
 
-use ledger::quota::{Claimant, Counter};
+use ledger::quotas::{Claimant, Counter};
 use ledger::seats::SeatMask;
 use ledger::step::{Answer, Grant, HeldTicket, ResaleRefund, Step, TicketChange};
-use ledger::transaction::{AskedStep, Decided, Pending, Prepared};
+use ledger::transactions::{AskedStep, Decided, Pending, Prepared};
 use ledger::{EventId, Generation, LegKey, Outcome, ShardId};
 
 use crate::{messages, oneof, patterns, required};

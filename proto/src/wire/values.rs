@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use ledger::mail::MailNumber;
 use ledger::orders::OpenedAt;
-use ledger::payment::ActionUrl;
+use ledger::payments::ActionUrl;
 use ledger::scan::{DoorNo, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatMask;

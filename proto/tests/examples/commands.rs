@@ -2,15 +2,15 @@
 
 use ledger::command::*;
 use ledger::credit::{Account, Credit};
-use ledger::event::*;
+use ledger::events::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::office::OfficeWay;
 use ledger::outcome::*;
-use ledger::payment::*;
+use ledger::payments::*;
 use ledger::payments::DisputeStatus;
 use ledger::queue::beacon::Beacon;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::{FirstOrders, SeatMask};
@@ -261,7 +261,7 @@ fn record_scans() -> Command {
     }))
 }
 
-fn scans_recorded() -> Receipt {
+fn scans_recorded() -> Acceptance {
     let first = || FirstEntry {
         door: "Door 3".into(),
         at: Timestamp(1_700_000_000_313),
@@ -277,7 +277,7 @@ fn scans_recorded() -> Receipt {
         ScanResult::Unknown,
         ScanResult::NotInside,
     ];
-    Receipt::ScansRecorded { results }
+    Acceptance::ScansRecorded { results }
 }
 
 /// A plan with everything that plans of the first release did not have.
@@ -629,35 +629,35 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
     let until = Timestamp(1_700_000_600_005);
     let phase = OrderPhase::InDoubt;
     vec![
-        ("event_installed", Ok(Receipt::EventInstalled)),
+        ("event_installed", Ok(Acceptance::EventInstalled)),
         (
             "queue_joined",
-            Ok(Receipt::QueueJoined {
+            Ok(Acceptance::QueueJoined {
                 indexes: vec![9, 1 << 40],
             }),
         ),
-        ("order_opened", Ok(Receipt::OrderOpened { until })),
+        ("order_opened", Ok(Acceptance::OrderOpened { until })),
         (
             "order_held",
-            Ok(Receipt::OrderHeld {
+            Ok(Acceptance::OrderHeld {
                 until,
                 legs: vec![held_seats(), held_standing()],
             }),
         ),
-        ("leg_held", Ok(Receipt::LegHeld(held_standing()))),
-        ("order_closed", Ok(Receipt::OrderClosed)),
+        ("leg_held", Ok(Acceptance::LegHeld(held_standing()))),
+        ("order_closed", Ok(Acceptance::OrderClosed)),
         (
             "order_refused",
-            Ok(Receipt::OrderRefused(Rejection::NotEnoughSeats { left: 6 })),
+            Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats { left: 6 })),
         ),
-        ("clock_reset", Ok(Receipt::ClockReset)),
-        ("version_set", Ok(Receipt::VersionSet { version: 3 })),
-        ("event_removed", Ok(Receipt::EventRemoved)),
-        ("queue_drawn", Ok(Receipt::QueueDrawn)),
+        ("clock_reset", Ok(Acceptance::ClockReset)),
+        ("version_set", Ok(Acceptance::VersionSet { version: 3 })),
+        ("event_removed", Ok(Acceptance::EventRemoved)),
+        ("queue_drawn", Ok(Acceptance::QueueDrawn)),
         ("scans_recorded", Ok(scans_recorded())),
         (
             "ticket_renewed",
-            Ok(Receipt::TicketRenewed { revision: 314 }),
+            Ok(Acceptance::TicketRenewed { revision: 314 }),
         ),
         ("doors_max", Err(Rejection::DoorsMax)),
         ("imported_tickets_max", Err(Rejection::ImportedTicketsMax)),
@@ -681,25 +681,25 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ),
         ("refunds_max", Err(Rejection::RefundsMax)),
         ("payment_disputed", Err(Rejection::PaymentDisputed)),
-        ("event_sealed", Ok(Receipt::EventSealed)),
-        ("event_unsealed", Ok(Receipt::EventUnsealed)),
-        ("event_dropped", Ok(Receipt::EventDropped)),
+        ("event_sealed", Ok(Acceptance::EventSealed)),
+        ("event_unsealed", Ok(Acceptance::EventUnsealed)),
+        ("event_dropped", Ok(Acceptance::EventDropped)),
         (
             "event_restoring",
-            Ok(Receipt::EventRestoring { received: 20 }),
+            Ok(Acceptance::EventRestoring { received: 20 }),
         ),
         ("refused_while_sealed", Err(Rejection::EventSealed)),
         ("seal_stale", Err(Rejection::SealStale)),
         ("order_may_be_archived", Err(Rejection::OrderMayBeArchived)),
         ("nothing_owed", Err(Rejection::NothingOwed)),
         ("voucher_needed", Err(Rejection::VoucherNeeded)),
-        ("payment", Ok(Receipt::Payment { phase })),
-        ("delivered", Ok(Receipt::Delivered { through: 52 })),
-        ("acknowledged", Ok(Receipt::Acknowledged)),
-        ("ticked", Ok(Receipt::Ticked { swept: 31 })),
+        ("payment", Ok(Acceptance::Payment { phase })),
+        ("delivered", Ok(Acceptance::Delivered { through: 52 })),
+        ("acknowledged", Ok(Acceptance::Acknowledged)),
+        ("ticked", Ok(Acceptance::Ticked { swept: 31 })),
         (
             "holds_extended",
-            Ok(Receipt::HoldsExtended {
+            Ok(Acceptance::HoldsExtended {
                 holds: 17,
                 by_ms: 4_321,
             }),
@@ -733,7 +733,7 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ),
         (
             "leg_refused",
-            Ok(Receipt::LegRefused(Rejection::OrderSeatsMax { max: 9 })),
+            Ok(Acceptance::LegRefused(Rejection::OrderSeatsMax { max: 9 })),
         ),
         ("payment_opening", payment(OrderPhase::Opening)),
         ("payment_held", payment(OrderPhase::Held)),
@@ -755,7 +755,7 @@ fn repair(step: RepairStep) -> Command {
 }
 
 fn payment(phase: OrderPhase) -> Outcome {
-    Ok(Receipt::Payment { phase })
+    Ok(Acceptance::Payment { phase })
 }
 
 const ACCOUNT: Account = Account {

@@ -8,7 +8,7 @@ use ledger::office::OfficeWay;
 use ledger::payments::{RareFields, RefundDetails};
 use ledger::snapshot::Part;
 use ledger::step::Step;
-use ledger::transaction::{AskedStep, Pending};
+use ledger::transactions::{AskedStep, Pending};
 use ledger::*;
 
 #[rustfmt::skip] // one value a line

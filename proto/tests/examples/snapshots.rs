@@ -5,7 +5,7 @@
 use ledger::buyers::{Buyer, BuyerKey, Session, Unpaid};
 use ledger::command::{CloseReason, VoucherCode};
 use ledger::credit::{Account, OrderCredit};
-use ledger::event::{DrawRules, Layout};
+use ledger::events::{DrawRules, Layout};
 use ledger::gate::{Door, EventDoors, ImportedRecord};
 use ledger::invoices::{Correction, Invoice, Issued};
 use ledger::mail::{MailNumber, MailReason, OrderMail};
@@ -14,7 +14,7 @@ use ledger::orders::{
     SavedWant, SeatPrice,
 };
 use ledger::outcome::LegSeats;
-use ledger::payment::{ActionUrl, BuyerAction};
+use ledger::payments::{ActionUrl, BuyerAction};
 use ledger::payments::{Attempt, AttemptState, Paid, RareFields, RefundDetails};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::{ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom};

@@ -1,13 +1,13 @@
 //! The content of the golden snapshot with homes, counts and transactions. It contains every step and every message about them.
 
 use ledger::command::{HoldLeg, Want};
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::outcome::{HeldLeg, LegSeats};
-use ledger::quota::{Claimant, Counter};
+use ledger::quotas::{Claimant, Counter};
 use ledger::seats::SeatMask;
 use ledger::snapshot::{OutboxPart, Part};
 use ledger::step::{Grant, HeldTicket, ResaleRefund, Step, TicketChange};
-use ledger::transaction::{AskedStep, Decided, Pending, Prepared};
+use ledger::transactions::{AskedStep, Decided, Pending, Prepared};
 use ledger::*;
 
 #[rustfmt::skip] // one value a line
@@ -38,7 +38,7 @@ pub fn parts_with_transactions() -> Vec<Part> {
     let steps = steps.into_iter().zip(answers).map(|(step, answer)| AskedStep { shard, step, answer }).collect();
     let command = Command::ClaimHomes { event, claims: vec![(person, shard), (card, shard)] };
     let (transaction, index, step) = (24, 25, Step::BuyListed { leg });
-    let decided = |number, receipt| Decided { number, at: Timestamp(26), outcome: Ok(receipt), shards: [shard].into() };
+    let decided = |number, acceptance| Decided { number, at: Timestamp(26), outcome: Ok(acceptance), shards: [shard].into() };
     let messages = vec![
         Message::Prepare { transaction, index, step: Box::new(step.clone()) },
         Message::Prepared { transaction, index, answer: Box::new(Err(Rejection::Busy)) },
@@ -54,7 +54,7 @@ pub fn parts_with_transactions() -> Vec<Part> {
         Part::LastTransaction(29),
         Part::Pending(vec![Pending { number: 29, command, deadline: Timestamp(30), steps }]),
         Part::Prepared(vec![Prepared { coordinator: shard, transaction, index, step, grant }]),
-        Part::Decided(vec![decided(1, Receipt::HomesClaimed { homes: vec![shard] }), decided(2, Receipt::Deferred { transaction })]),
+        Part::Decided(vec![decided(1, Acceptance::HomesClaimed { homes: vec![shard] }), decided(2, Acceptance::Deferred { transaction })]),
         Part::Outbox(OutboxPart { to: shard, first: 31, messages }),
     ]
 }

@@ -3,7 +3,7 @@
 use ledger::archive::{ArchiveMark, MarkState, RestoreEvent};
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::snapshot::Part;
 use ledger::*;
 use test_ledger::actions::{self, payments};
@@ -117,7 +117,7 @@ fn drop_event(sequence: &mut Sequence, shard: ShardId, event: EventId, seal: u64
         entropy: [0; 32],
     };
     let drop = Command::DropEvent { event, seal };
-    assert_eq!(copy.apply(stamp, &drop), Ok(Receipt::EventDropped));
+    assert_eq!(copy.apply(stamp, &drop), Ok(Acceptance::EventDropped));
     let sizes = |ledger: &Ledger| {
         let sizes = ledger.sizes();
         [
@@ -142,7 +142,7 @@ fn drop_event(sequence: &mut Sequence, shard: ShardId, event: EventId, seal: u64
     }
     assert_eq!(lasting_parts(&copy), lasting_parts(ledger));
 
-    assert_eq!(sequence.send(shard, drop), Ok(Receipt::EventDropped));
+    assert_eq!(sequence.send(shard, drop), Ok(Acceptance::EventDropped));
     assert_eq!(sequence.shard(shard).event_parts(event), None);
     slice
 }
@@ -169,7 +169,7 @@ fn answers(ledger: &Ledger, event: EventId) -> String {
     let ids = tickets.iter().flatten().map(|listed| listed.ticket.id);
     let codes: Vec<_> = ids.map(|id| ledger.last_old_revision(id)).collect();
     let uses =
-        [1, 2, 3].map(|voucher| ledger.count(event, ledger::quota::Counter::Voucher(voucher)));
+        [1, 2, 3].map(|voucher| ledger.count(event, ledger::quotas::Counter::Voucher(voucher)));
     let refused: Vec<_> = ledger.mails_refused(event).collect();
     let sums = (
         ledger.counts(event),
@@ -246,7 +246,7 @@ fn restore(sequence: &mut Sequence, slice: &Ledger, event: EventId, seal: u64) {
             parts,
         };
         let outcome = sequence.send(shard, Command::RestoreEvent(Box::new(piece)));
-        assert_eq!(outcome, Ok(Receipt::EventRestoring { received }));
+        assert_eq!(outcome, Ok(Acceptance::EventRestoring { received }));
     }
     let ledger = sequence.shard(shard);
     let restored = ledger.event_parts(event).expect("the event is back");

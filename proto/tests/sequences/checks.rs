@@ -91,7 +91,7 @@ impl Replica {
         {
             for voucher in &plan.rules.vouchers {
                 let used = |of: &Ledger| {
-                    of.count(plan.event, ledger::quota::Counter::Voucher(voucher.number))
+                    of.count(plan.event, ledger::quotas::Counter::Voucher(voucher.number))
                 };
                 let allowed = voucher.tickets_max.max(used(&self.replica));
                 assert!(used(ledger) <= allowed, "{voucher:?} is overused");

@@ -15,8 +15,7 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::MethodRouter;
 use catalogue::{Actor, AuditEntry};
-use services::auth::Role;
-use services::auth::key;
+use base::identity::{Role, key};
 
 /// Ordered: a greater permission includes the smaller one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,8 +6,8 @@ use api_types::events::ArchiveView;
 use api_types::problem::Problem;
 use axum::extract::{Path, State};
 use axum::{Extension, Json};
-use services::events::archive::{Action, carry_out};
-use services::events::parse_event_id;
+use back_office::events::archive::{Action, carry_out};
+use base::events::parse_event_id;
 
 use super::Admin;
 use super::access::Identity;

@@ -8,7 +8,7 @@ use axum::Extension;
 use axum::extract::State;
 use catalogue::text;
 use serde::{Deserialize, Serialize};
-use services::gate;
+use after_sale::gate;
 
 use super::Admin;
 use super::access::Identity;

@@ -59,7 +59,7 @@ pub(super) async fn list(State(admin): State<Arc<Admin>>) -> Json<Vec<KeyView>> 
         let keys = catalogue.keys();
         let view = keys.map(|(id, record)| KeyView {
             id: id.to_string(),
-            role: services::auth::key::role(record.role).name().to_owned(),
+            role: base::identity::key::role(record.role).name().to_owned(),
             name: record.name.clone(),
             event: record.event.map(|event| catalogue::text::id(event.0)),
             created_at: catalogue::text::time(record.created_at),
@@ -92,7 +92,7 @@ pub(super) async fn create(
     let Some(hash) = crate::root_secret::parse_hex(&request.hash) else {
         return invalid("hash", "must be 64 hex digits");
     };
-    let Some(role) = services::auth::key::role_named(&request.role) else {
+    let Some(role) = base::identity::key::role_named(&request.role) else {
         return invalid("role", "must be organizer, operator, gate or read-only");
     };
     let event = match request.event.as_deref().map(catalogue::text::parse_event) {
@@ -141,7 +141,7 @@ pub(super) async fn revoke(
 
 /// For the audit log.
 fn describe(key: KeyId, record: &KeyRecord, event: Option<EventId>) -> String {
-    let role = services::auth::key::role(record.role).name();
+    let role = base::identity::key::role(record.role).name();
     let event = event.map_or(String::new(), |event| {
         format!(" for event {}", catalogue::text::id(event.0))
     });

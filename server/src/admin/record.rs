@@ -12,7 +12,8 @@ use axum::routing::get;
 use catalogue::text;
 use ledger::ShardId;
 use serde::{Deserialize, Serialize};
-use services::{Context, record};
+use back_office::record;
+use base::Context;
 
 use super::Admin;
 use super::access::{self, Route, read, write};
@@ -134,7 +135,7 @@ async fn buckets(
     Query(query): Query<RecordQuery>,
 ) -> Result<Response, Problem> {
     state.context_for(&query).await?;
-    let buckets = record::people::buckets(&state.reader).await?;
+    let buckets = back_office::record::people::buckets(&state.reader).await?;
     state.respond(buckets).await
 }
 
@@ -149,6 +150,6 @@ async fn people(
         let detail = format!("must be at most {most} numbers below {count}");
         return Err(Problem::field("numbers", detail));
     }
-    let rows = record::people::rows(&state.reader, numbers).await?;
+    let rows = back_office::record::people::rows(&state.reader, numbers).await?;
     state.respond(rows).await
 }

@@ -12,8 +12,8 @@ use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, PeopleRejection, Roles, StaffRole};
 use serde::{Deserialize, Serialize};
-use services::accounts::Profile;
-use services::auth::Role;
+use base::identity::Role;
+use base::people::profile::Profile;
 
 use super::access::Identity;
 use super::commit::COMMIT_TIMEOUT;

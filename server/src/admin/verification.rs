@@ -13,7 +13,7 @@ use catalogue::blobs::BlobKey;
 use ledger::ShardId;
 use raft_node::blobs::{BlobError, BlobKind};
 use serde::{Deserialize, Serialize};
-use services::history::feed::ShardPage;
+use after_sale::history::feed::ShardPage;
 use tokio::sync::Semaphore;
 
 use super::{Admin, problem};

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use raft_node::Node;
 use raft_node::blobs::BlobKey;
-use services::Context;
+use base::Context;
 use tokio::task::JoinHandle;
 
 pub(crate) use self::port::NodeBlobs;

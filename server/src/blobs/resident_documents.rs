@@ -9,8 +9,8 @@ use catalogue::blobs::BlobKey;
 use cluster::SYSTEM_GROUP;
 use futures::stream::{FuturesUnordered, StreamExt};
 use raft_node::{Applied, Node, watch};
-use services::Context;
-use services::halls::DocumentPin;
+use base::Context;
+use base::caches::documents::DocumentPin;
 use tokio::time::Instant;
 
 use super::node_key;

@@ -7,7 +7,7 @@ use futures::future::BoxFuture;
 use ledger::Timestamp;
 use payments::{
     Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    WebhookError, WebhookRequest,
+    NoticeError, NoticeRequest,
 };
 
 const REASON: &str = "a front has no payment provider";
@@ -39,8 +39,8 @@ impl PaymentGateway for AbsentGateway {
         Box::pin(ready(LookUp::Unknown))
     }
 
-    fn read_webhook(&self, _: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
-        Err(WebhookError::invalid(None, REASON))
+    fn read_notice(&self, _: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
+        Err(NoticeError::invalid(None, REASON))
     }
 
     fn list<'a>(

@@ -22,7 +22,7 @@ use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
 use prost::Message;
 use proto::v1;
 use raft_node::front::{FrontClient, Pieces};
-use services::clients::AddressBlock;
+use base::address_block::AddressBlock;
 
 use super::cores::Cores;
 use super::wire;

@@ -43,7 +43,7 @@ use self::views::Views;
 use crate::config::Config;
 use crate::node_config::{Instruments, node_config};
 use crate::providers::Providers;
-use crate::public_api::{self, context};
+use crate::public_api::{self, front_context};
 use crate::routes::Routes;
 use crate::run::RunError;
 
@@ -122,7 +122,7 @@ impl Front {
             draining: watch::channel(false).0,
         });
         let state = AppState::of_front(
-            context(&config, backend.clone(), &providers)?,
+            front_context(&config, backend.clone(), &providers)?,
             forwarder.clone(),
         );
         let (measured, role) = (backend.clone(), config.role);

@@ -14,7 +14,7 @@ use api::AppState;
 use api::clients::limit::Slot;
 use api_types::problem::Code;
 use api_types::problem::Problem;
-use services::metrics::Kind;
+use base::metrics::Kind;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::AbortHandle;
 

@@ -11,7 +11,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Sleep, sleep};
 
 /// Limits of what is read and discarded after the last response. Twice the largest accepted body.
-const DISCARDED_BYTES_MAX: usize = 2 * services::input::FILE_BYTES_MAX;
+const DISCARDED_BYTES_MAX: usize = 2 * base::input::FILE_BYTES_MAX;
 const DISCARDING_TIME_MAX: Duration = Duration::from_secs(10);
 
 /// A connection to a client.

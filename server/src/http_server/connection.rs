@@ -12,7 +12,7 @@ use hyper::server::conn::http1::Builder;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
 use raft_node::watch::Receiver;
-use services::input::BODY_BYTES_MAX;
+use base::input::BODY_BYTES_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::client_stream::ClientStream;

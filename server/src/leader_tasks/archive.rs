@@ -2,8 +2,8 @@
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
-use services::archive::run_archive;
+use back_office::archive::worker::run_archive;
+use base::Context;
 
 pub struct ArchiveTask {
     pub context: Context,

@@ -13,7 +13,8 @@ use ledger::Command;
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
+use back_office::office::cancelled::record_cancelled_reservation;
+use base::Context;
 
 use super::{ledger_shard, propose};
 
@@ -59,7 +60,7 @@ impl LeaderTask for CancelledEvents {
                     let command = match phase {
                         OrderPhase::Paid => Command::StartRefund { order },
                         _ => {
-                            if let Err(problem) = context.record_cancelled_reservation(order).await
+                            if let Err(problem) = record_cancelled_reservation(context, order).await
                             {
                                 let why = problem.code();
                                 tracing::debug!(?why, "a cancelled reservation is ended later");

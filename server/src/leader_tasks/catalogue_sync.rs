@@ -10,7 +10,7 @@ use catalogue::{CatalogueCommand, EventRecord};
 use cluster::SYSTEM_GROUP;
 use futures::future::{BoxFuture, join, join_all};
 use ledger::events::EventState;
-use ledger::{Command, EventId, Receipt, Rejection, ShardId, version};
+use ledger::{Command, EventId, Acceptance, Rejection, ShardId, version};
 use raft_node::{Client, LeaderTask, Leadership};
 
 use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard, propose};
@@ -117,7 +117,7 @@ impl LeaderTask for CatalogueSync {
 async fn supply(client: &Client, shard: ShardId, missing: Missing) -> bool {
     if let Some(version) = missing.version {
         let outcome = propose(client, shard, &Command::SetVersion { version }).await;
-        if !matches!(outcome, Some(Ok(Receipt::VersionSet { .. }))) {
+        if !matches!(outcome, Some(Ok(Acceptance::VersionSet { .. }))) {
             return false;
         }
     }
@@ -142,7 +142,7 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
     };
     let outcome = propose(client, shard, &command).await;
     match outcome {
-        Some(Ok(Receipt::EventInstalled) | Err(Rejection::VersionOld)) => {
+        Some(Ok(Acceptance::EventInstalled) | Err(Rejection::VersionOld)) => {
             let installed = CatalogueCommand::RecordInstalled {
                 event,
                 shard,
@@ -164,7 +164,7 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
 
 async fn remove(client: &Client, shard: ShardId, event: EventId) -> bool {
     match propose(client, shard, &Command::RemoveEvent { event }).await {
-        Some(Ok(Receipt::EventRemoved)) => true,
+        Some(Ok(Acceptance::EventRemoved)) => true,
         Some(Err(Rejection::EventSealed | Rejection::Repairing)) => false,
         Some(outcome) => {
             tracing::error!(%shard, ?event, ?outcome, "a shard kept a deleted event");

@@ -13,10 +13,10 @@ use futures::future::BoxFuture;
 use ledger::ShardId;
 use mail::{Gate, MailSource, MailTransport, PeopleMails, serve_mails};
 use raft_node::{Client, LeaderTask, Leadership};
-use services::Context;
-use services::letters::LetterMails;
-use services::mails::{HolderMails, OrderMails};
-use services::office::ReminderMails;
+use back_office::letters::LetterMails;
+use back_office::office::ReminderMails;
+use base::Context;
+use sale::mails::{HolderMails, OrderMails};
 
 use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard};
 use crate::background_task::BackgroundTask;

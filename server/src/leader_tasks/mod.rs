@@ -13,7 +13,7 @@ mod payments;
 mod placement_reconciler;
 mod reconciliation;
 mod retention;
-mod waitlists;
+mod standby;
 mod webhooks;
 
 use std::time::Duration;
@@ -31,7 +31,7 @@ pub use placement_reconciler::PlacementReconciler;
 use raft_node::{Client, ProposeError};
 pub use reconciliation::ReconciliationTask;
 pub use retention::RetentionTask;
-pub use waitlists::WaitlistTask;
+pub use standby::StandbyTask;
 pub use webhooks::WebhookTask;
 
 pub use self::payments::PaymentTask;

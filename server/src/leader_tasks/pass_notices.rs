@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
-use services::wallet::{PassPushes, serve_notices};
+use after_sale::wallet::{PassPushes, serve_notices};
+use base::Context;
 
 pub struct PassNoticeTask {
     pub pushes: Arc<dyn PassPushes>,

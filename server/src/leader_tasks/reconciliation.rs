@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
+use base::Context;
 
 use crate::config::Config;
 use crate::machines::Replicas;
@@ -43,13 +43,13 @@ impl LeaderTask for ReconciliationTask {
                 let index = applied.borrow().index;
                 if is_repairing() {
                     pause = PAUSE_MIN;
-                    if let Err(problem) = services::restore::repair_shards(&context).await {
+                    if let Err(problem) = after_sale::restore::repair_shards(&context).await {
                         tracing::warn!(?problem, "the repair of a shard has to wait");
                         tokio::time::sleep(REPAIR_PAUSE).await;
                     }
                 } else if !context.backend.awaits_reconciliation() {
                     applied.eventually(|now| now.index > index).await;
-                } else if let Err(problem) = services::restore::reconcile(&context).await {
+                } else if let Err(problem) = after_sale::restore::reconcile(&context).await {
                     tracing::warn!(
                         ?problem,
                         "refunds wait until the restored state is reconciled with the provider; see `usher backup skip-reconciliation --help`"

@@ -2,8 +2,8 @@
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
-use services::retention::{RetentionPeriods, run_retention};
+use back_office::retention::{RetentionPeriods, run_retention};
+use base::Context;
 
 pub struct RetentionTask {
     pub context: Context,

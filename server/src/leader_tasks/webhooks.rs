@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
-use services::subscriptions::{WebhookTransport, send_webhooks};
+use after_sale::subscriptions::{WebhookTransport, send_webhooks};
+use base::Context;
 
 pub struct WebhookTask {
     pub transport: Arc<dyn WebhookTransport>,

@@ -165,7 +165,7 @@ mod tests {
         let rates = ApiRates::between(&pairs(&before, &now), 2.0);
         assert_eq!((rates.reserves_per_s, rates.granted_per_s), (4.0, 3.0));
         assert_eq!((rates.pays_per_s, rates.reserve_p50_s), (2.0, None));
-        let metrics = services::metrics::Metrics::new();
+        let metrics = base::metrics::Metrics::new();
         metrics.payments.count_call("authorize", "refused");
         metrics.payments.count_call("look_up", "unknown");
         let duration = std::time::Duration::from_millis(150);

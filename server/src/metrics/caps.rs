@@ -13,7 +13,7 @@ use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
-use services::gate::imported::ImportedBytes;
+use back_office::imported_tickets::ImportedBytes;
 use tokio::time::Instant;
 
 use super::gauge;

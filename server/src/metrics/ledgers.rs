@@ -141,7 +141,7 @@ pub(super) fn ledger_metrics(ledgers: &BTreeMap<ShardId, LedgerStatus>, registry
 
 #[cfg(test)]
 mod tests {
-    use ledger::event::{DrawRules, QueueRules, Sale};
+    use ledger::events::{DrawRules, QueueRules, Sale};
     use ledger::queue::beacon::Beacon;
     use ledger::{BuyerId, Command, EventId, Stamp, examples};
 

@@ -11,7 +11,7 @@ use ledger::{
     BuyerId, Change, EventId, OrderId, SeatNo, SectionKey, SectionNo, TicketId, Timestamp,
 };
 use proto::facts::{self, Reader};
-use services::history::OrderLine;
+use base::read_model::OrderLine;
 
 pub fn numbers(numbers: impl IntoIterator<Item = u64>) -> Vec<u8> {
     numbers.into_iter().flat_map(u64::to_be_bytes).collect()

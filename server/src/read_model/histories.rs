@@ -5,7 +5,7 @@
 use catalogue::feed::{Fact, FeedLine};
 use catalogue::{AuditRecord, text};
 use ledger::ShardId;
-use services::history::{IndexedChanges, subject_of};
+use base::read_model::{IndexedChanges, subject_of};
 
 use super::progress::Progress;
 use super::store::{Store, StoreError};

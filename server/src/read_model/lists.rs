@@ -9,7 +9,7 @@ use ledger::change::{Change, SeatChange};
 use ledger::outcome::LegSeats;
 use ledger::seats::{Ticket, TicketState, ticket_id};
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
-use services::history::{OrderLine, PageRequest};
+use base::read_model::{OrderLine, PageRequest};
 
 use super::store::{Store, StoreError};
 use super::{codec, keys};

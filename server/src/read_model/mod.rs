@@ -43,7 +43,7 @@ use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use raft_node::Node;
 use raft_node::feed::Feed;
 use raft_node::platform::Platform;
-use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use tokio::sync::Semaphore;
 use tokio::task::JoinHandle;
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use catalogue::text::parse_order;
 use ledger::change::Change;
-use ledger::{Command, OrderId, Receipt};
+use ledger::{Command, OrderId, Acceptance};
 
 use super::RunRecord;
 use super::run_record::order_in;
@@ -133,7 +133,7 @@ fn orders(record: &RunRecord) -> BTreeMap<OrderId, OrderTimes> {
         }
     }
     for applied in record.entries.iter().flat_map(|entry| &entry.commands) {
-        if let (Command::OpenOrder(open), Ok(Receipt::OrderHeld { .. })) =
+        if let (Command::OpenOrder(open), Ok(Acceptance::OrderHeld { .. })) =
             (&applied.command, &applied.outcome)
             && open.instead_of.is_some()
             && !applied.changes.is_empty()

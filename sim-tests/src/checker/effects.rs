@@ -1,7 +1,7 @@
 //! The effects of a replayed command. A deferred command appears where it was decided, so checkers need no case for transactions.
 
-use ledger::message::Message;
-use ledger::{Change, Command, Ledger, Outcome, Receipt, Rejection, Stamp};
+use ledger::messages::Message;
+use ledger::{Change, Command, Ledger, Outcome, Acceptance, Rejection, Stamp};
 
 use super::run_record::AppliedCommand;
 
@@ -21,7 +21,7 @@ pub(super) fn of(ledger: &mut Ledger, command: Command, outcome: Outcome) -> App
         }
     }
     let outcome = match outcome {
-        Ok(Receipt::Deferred { .. }) => Err(Rejection::Busy),
+        Ok(Acceptance::Deferred { .. }) => Err(Rejection::Busy),
         outcome => outcome,
     };
     AppliedCommand {

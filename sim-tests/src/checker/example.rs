@@ -8,7 +8,7 @@ use ledger::journal::{Account, Posting, PostingKind};
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::{
-    BuyerId, Command, EventId, LegKey, OrderId, Receipt, SeatNo, SectionKey, SectionNo, ShardId,
+    BuyerId, Command, EventId, LegKey, OrderId, Acceptance, SeatNo, SectionKey, SectionNo, ShardId,
     Timestamp,
 };
 use serde_json::Value;
@@ -30,7 +30,7 @@ pub fn entry(shard: u16, index: u64, ms: u64, changes: Vec<Change>) -> Entry {
         applied_at: Duration::from_millis(ms),
         commands: vec![AppliedCommand {
             command: Command::Tick,
-            outcome: Ok(Receipt::Ticked { swept: 0 }),
+            outcome: Ok(Acceptance::Ticked { swept: 0 }),
             changes,
             holds: Vec::new(),
             pins: Vec::new(),

@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::change::{Change, SeatChange};
-use ledger::event::Layout;
-use ledger::message::Message;
+use ledger::events::Layout;
+use ledger::messages::Message;
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use catalogue::text::{parse_event, parse_order};
 use ledger::change::Change;
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 use ledger::{Command, EventId, OrderId, SectionNo, ShardId};
 use serde_json::Value;
 
@@ -241,7 +241,7 @@ fn overtaken(record: &RunRecord, event: EventId, line: &Line<'_>) -> Vec<String>
 #[cfg(test)]
 mod tests {
     use ledger::command::{OfficeOrder, OpenOrder};
-    use ledger::{Receipt, Timestamp, examples};
+    use ledger::{Acceptance, Timestamp, examples};
     use serde_json::json;
 
     use super::*;
@@ -260,7 +260,7 @@ mod tests {
                 ..examples::rules()
             }),
         };
-        rules.commands[0].outcome = Ok(Receipt::EventInstalled);
+        rules.commands[0].outcome = Ok(Acceptance::EventInstalled);
         rules
     }
 

@@ -15,8 +15,8 @@ use catalogue::text::parse_order;
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::limits::{CLOCK_INTERVAL_MS_MAX, HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS};
-use ledger::message::Message;
-use ledger::{Command, OrderId, Receipt, ShardId, Timestamp};
+use ledger::messages::Message;
+use ledger::{Command, OrderId, Acceptance, ShardId, Timestamp};
 
 use super::RunRecord;
 use super::run_record::{AppliedCommand, Entry};
@@ -242,7 +242,7 @@ fn starts_to_pay(
     let Command::StartPayment { order, .. } = &applied.command else {
         return None;
     };
-    let started = matches!(applied.outcome, Ok(Receipt::Payment { .. }));
+    let started = matches!(applied.outcome, Ok(Acceptance::Payment { .. }));
     let hold = live.get(order).filter(|_| started)?;
     Some((*order, entry.clock >= hold.until))
 }
@@ -475,7 +475,7 @@ mod tests {
                 instrument: None,
                 price: None,
             };
-            pays.commands[0].outcome = Ok(Receipt::Payment {
+            pays.commands[0].outcome = Ok(Acceptance::Payment {
                 phase: ledger::outcome::OrderPhase::Paying,
             });
             let entries = vec![
@@ -500,7 +500,7 @@ mod tests {
                 instrument: None,
                 price: None,
             };
-            pays.commands[0].outcome = Ok(Receipt::Payment {
+            pays.commands[0].outcome = Ok(Acceptance::Payment {
                 phase: ledger::outcome::OrderPhase::Paying,
             });
             pays

@@ -7,7 +7,7 @@ use catalogue::feed::{Fact, FeedLine};
 use catalogue::text;
 use ledger::ShardId;
 use serde_json::{Value, json};
-use services::feed::{Cursor, fact_type};
+use after_sale::feed::{Cursor, fact_type};
 
 use super::RunRecord;
 use crate::client::Reply;

@@ -116,7 +116,7 @@ fn misused(
 #[cfg(test)]
 mod tests {
     use ledger::command::{OpenOrder, VoucherCode};
-    use ledger::event::EventRules;
+    use ledger::events::EventRules;
     use ledger::vouchers::{Discount, Voucher, VoucherCodes};
 
     use super::*;

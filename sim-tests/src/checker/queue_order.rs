@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::change::Change;
 use ledger::{BuyerId, EventId};
-use services::config::OWN_ISSUER;
+use base::config::OWN_ISSUER;
 
 use super::RunRecord;
 use crate::client::Reply;
@@ -42,7 +42,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 continue;
             }
             let (who, event) = (
-                services::auth::person_id(OWN_ISSUER, &op.who),
+                base::identity::person_id(OWN_ISSUER, &op.who),
                 EventId(event.as_u128()),
             );
             let room = record.rooms.iter().find(|room| room.event == event);
@@ -206,7 +206,7 @@ mod tests {
 
     #[test]
     fn reported_positions_are_those_of_the_draw() {
-        let who = |name| services::auth::person_id(OWN_ISSUER, name);
+        let who = |name| base::identity::person_id(OWN_ISSUER, name);
         let admitted = Change::QueueAdmitted {
             event: EVENT,
             cursor: 1,

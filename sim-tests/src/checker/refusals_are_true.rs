@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, OrderId};
 
 use super::RunRecord;
@@ -50,7 +50,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use ledger::outcome::OrderPhase;
-    use ledger::{BuyerId, Receipt};
+    use ledger::{BuyerId, Acceptance};
 
     use super::*;
     use crate::checker::example::{entry, order, with};
@@ -78,7 +78,7 @@ mod tests {
             let applied = |(index, command)| {
                 let mut entry = entry(1, index, index, Vec::new());
                 entry.commands[0].command = command;
-                entry.commands[0].outcome = Ok(Receipt::Payment {
+                entry.commands[0].outcome = Ok(Acceptance::Payment {
                     phase: OrderPhase::Held,
                 });
                 entry

@@ -7,7 +7,7 @@ use catalogue::backend::SYSTEM;
 use catalogue::feed::{Fact, FeedLine, decode_facts};
 use ledger::change::Change;
 use ledger::command::CloseReason;
-use ledger::event::DrawRules;
+use ledger::events::DrawRules;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{Counts, SeatStatus, TicketState};
 use ledger::{Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId, Timestamp};

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use ledger::{Command, Receipt};
+use ledger::{Command, Acceptance};
 
 use super::RunRecord;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let (mut first, mut wrong) = (BTreeMap::new(), record.shard_disagreements.clone());
     for applied in record.entries.iter().flat_map(|entry| &entry.commands) {
-        if let (Command::ClaimHomes { event, claims }, Ok(Receipt::HomesClaimed { homes })) =
+        if let (Command::ClaimHomes { event, claims }, Ok(Acceptance::HomesClaimed { homes })) =
             (&applied.command, &applied.outcome)
         {
             for ((claimant, _), home) in claims.iter().zip(homes) {
@@ -26,7 +26,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use ledger::quota::Claimant;
+    use ledger::quotas::Claimant;
     use ledger::{BuyerId, EventId, ShardId};
 
     use super::*;
@@ -39,7 +39,7 @@ mod tests {
             let claims = vec![(Claimant::Person(BuyerId(1)), ShardId(home))];
             let (event, homes) = (EventId(1), vec![ShardId(home)]);
             entry.commands[0].command = Command::ClaimHomes { event, claims };
-            entry.commands[0].outcome = Ok(Receipt::HomesClaimed { homes });
+            entry.commands[0].outcome = Ok(Acceptance::HomesClaimed { homes });
             entry
         };
         with((1..).zip(homes).map(claim).collect())

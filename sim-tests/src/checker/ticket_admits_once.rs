@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::TicketId;
 use ledger::change::Change;
 use ledger::scan::{Movement, ScanId};
-use services::tickets::scans::scan_id;
+use sale::tickets::scans::scan_id;
 
 use super::RunRecord;
 use crate::client::Reply;

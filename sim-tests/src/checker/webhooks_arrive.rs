@@ -1,7 +1,7 @@
 //! P12: every fact that matches a subscription reaches its receiver at least once, whether nodes or the receiver fail. Only a notice
 //! that facts are no longer kept takes their place.
 
-use services::feed::Cursor;
+use after_sale::feed::Cursor;
 
 use super::RunRecord;
 use super::pages_follow_the_log::facts_between;

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use ledger::Timestamp;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use payments::model::payment_id;
 use payments::{
     Checkout, DisputeNotice, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway,
-    PaymentPage, WebhookError, WebhookRequest, read_sandbox_webhook,
+    PaymentPage, NoticeError, NoticeRequest, read_sandbox_webhook,
 };
 use tokio::sync::oneshot;
 
@@ -119,7 +119,7 @@ impl PaymentGateway for SimGateway {
         })
     }
 
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+    fn read_notice(&self, request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
         read_sandbox_webhook(&[WEBHOOK_SECRET.as_bytes().to_vec()], request)
     }
 

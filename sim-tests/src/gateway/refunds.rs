@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use payments::model::{self, payment_id};
 use payments::{GatewayAnswer, PaymentCall, ProviderState};
 

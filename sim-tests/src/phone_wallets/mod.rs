@@ -6,9 +6,8 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use serde_json::json;
-use services::wallet::PassPushes;
-use services::wallet::PushAnswer;
-use services::wallet::WalletKeys;
+use after_sale::wallet::{PassPushes, PushAnswer};
+use base::config::wallet_keys::WalletKeys;
 use wallets::apple::PassCertificate;
 use wallets::google::ServiceAccount;
 

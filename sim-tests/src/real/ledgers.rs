@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 
 use catalogue::text;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::{EventId, Ledger, ShardId};
 use ops::backup::chain::Chain;
 use ops::backup::create::create;

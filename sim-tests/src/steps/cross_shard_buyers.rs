@@ -9,10 +9,10 @@ use std::time::Duration;
 use cluster::route::{fixed_home, registrar};
 use http::Request;
 use ledger::command::{LegWant, OpenOrder, Want};
-use ledger::event::Layout;
-use ledger::quota::Claimant;
+use ledger::events::Layout;
+use ledger::quotas::Claimant;
 use ledger::seat_list::SeatList;
-use ledger::{BuyerId, Command, EventId, OrderId, Outcome, Receipt, SectionNo, ShardId};
+use ledger::{BuyerId, Command, EventId, OrderId, Outcome, Acceptance, SectionNo, ShardId};
 use serde_json::{Value, json};
 
 use super::planned_crash::{Behaviour, Plan};
@@ -118,7 +118,7 @@ pub async fn buyer(
         "buyer",
     )
     .await;
-    let person = services::auth::person_id(services::config::OWN_ISSUER, &name);
+    let person = base::identity::person_id(base::config::OWN_ISSUER, &name);
     let random = Stream::new(world.scenario.seed, &format!("plans of {name}"));
     client.pause(5_000, 8_000).await;
     for round in 0..world.scenario.cross_shard_orders {
@@ -255,7 +255,7 @@ impl OrderInProgress<'_> {
                     "{} opened by an API server that stopped: {outcome:?}",
                     self.key
                 ));
-                let refused = matches!(outcome, Ok(Receipt::OrderRefused(_)) | Err(_));
+                let refused = matches!(outcome, Ok(Acceptance::OrderRefused(_)) | Err(_));
                 return (!refused).then(|| Success {
                     kind: SuccessKind::Held,
                     order: uuid::Uuid::from_u128(order.0).to_string(),
@@ -293,7 +293,7 @@ impl OrderInProgress<'_> {
             claims: vec![(person, wanted)],
         };
         for _ in 0..20 {
-            if let Some(Ok(Receipt::HomesClaimed { homes })) =
+            if let Some(Ok(Acceptance::HomesClaimed { homes })) =
                 propose(self.client, registrar(&record.plan, person), &claim).await
             {
                 return homes.first().copied();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use ledger::OrderId;
-use ledger::message::Message;
+use ledger::messages::Message;
 
 use super::step::MessageKind;
 

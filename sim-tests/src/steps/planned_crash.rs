@@ -131,7 +131,7 @@ impl Plan {
                 crashes.push(home_dies_expiring(random));
                 Abandon
             }
-            Step::StartPayment | Step::Commit | Step::Capture | Step::Exchange(..) => Pay,
+            Step::StartPayment | Step::Commit | Step::Capture | Step::Message(..) => Pay,
             Step::Decline => Decline,
             Step::Doubt => Doubt,
             Step::Deliver(kind) | Step::Acknowledge(kind) => match kind {

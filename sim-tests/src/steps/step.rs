@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use ledger::message::Message;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::messages::Message;
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, OrderId};
 
 /// One entry's effect on an order. It determines the shard.
@@ -40,7 +40,7 @@ pub enum Step {
     /// The sender removes an acknowledged message.
     Acknowledge(MessageKind),
     /// An entry of a claim, a report or a transaction: what it is about, and its phase (`exchanges.rs`).
-    Exchange(&'static str, &'static str),
+    Message(&'static str, &'static str),
 }
 
 /// Kinds of messages about one order.
@@ -192,7 +192,7 @@ impl fmt::Display for Step {
         match self {
             Self::Deliver(kind) => write!(f, "Deliver.{kind:?}"),
             Self::Acknowledge(kind) => write!(f, "Acknowledge.{kind:?}"),
-            Self::Exchange(about, phase) => write!(f, "{about}.{phase}"),
+            Self::Message(about, phase) => write!(f, "{about}.{phase}"),
             step => write!(f, "{step:?}"),
         }
     }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use ledger::OrderId;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::mail::OrderMail;
 use ledger::orders::OrderState;
 use people::SignInId;

@@ -11,7 +11,7 @@ use catalogue::archive::ArchiveCommand;
 use catalogue::backend::SYSTEM;
 use catalogue::text::parse_order;
 use futures::future::join;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, OrderId};
 
 use super::{RunningNode, World};

@@ -10,7 +10,7 @@ use catalogue::version::REPLICA_CHECKS;
 use cluster::SYSTEM_GROUP;
 use ledger::command::{HoldLeg, Want};
 use ledger::{
-    BuyerId, Command, Ledger, LegKey, OrderId, Receipt, SectionNo, ShardId, Stamp, Timestamp,
+    BuyerId, Command, Ledger, LegKey, OrderId, Acceptance, SectionNo, ShardId, Stamp, Timestamp,
 };
 use people::PeopleCommand;
 use raft_node::feed::Facts;
@@ -131,7 +131,7 @@ fn stray_commands(core: &RunningNode) -> Vec<(&'static str, u32, Bytes)> {
             let mut commands = candidates(&ledger).into_iter();
             let command = commands.find(|command| {
                 let outcome = ledger.apply(stamp, command);
-                outcome.is_ok_and(|it| !matches!(it, Receipt::LegRefused(_)))
+                outcome.is_ok_and(|it| !matches!(it, Acceptance::LegRefused(_)))
             })?;
             Some((what, shard.0.into(), proto::encode_command(&command)))
         }));

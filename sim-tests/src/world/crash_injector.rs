@@ -360,7 +360,7 @@ impl CrashInjector {
         let is_deferred = |it: &Bytes| {
             matches!(
                 proto::decode_outcome(it),
-                Ok(Ok(ledger::Receipt::Deferred { .. }))
+                Ok(Ok(ledger::Acceptance::Deferred { .. }))
             )
         };
         let commands = commands

@@ -13,7 +13,7 @@ use std::time::Duration;
 use catalogue::{CatalogueCommand, EventRecord, version};
 use cluster::SYSTEM_GROUP;
 use cluster::members::GroupPlacement;
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::{EventId, ShardId, examples};
 use serde_json::{Value, json};
 use tokio::time::sleep;

@@ -21,7 +21,7 @@ use server::config::{
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, RunError, WrapMachine};
-use services::queue::challenge::ChallengeMode;
+use base::config::ChallengeMode;
 use test_disks::sim_disk::{CrashMode, SimDisk};
 use tokio::sync::mpsc;
 

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
 use serde_json::{Value, json};
-use services::auth::key::ApiKey;
+use base::identity::key::ApiKey;
 use tokio::sync::oneshot;
 
 use super::{RunningNode, World};

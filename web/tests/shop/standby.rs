@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use catalogue::text;
 use serde_json::{Value, json};
-use services::standby::process_waitlist;
+use services::standby::process_standby_list;
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;
@@ -73,7 +73,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
     let id = text::parse_event(&event).expect("an id");
     let mut tries = 0;
     let offered = loop {
-        process_waitlist(&server.state, id)
+        process_standby_list(&server.state, id)
             .await
             .expect("the cluster works");
         let page = bob.open(&format!("/e/{event}/standby")).await;

@@ -10,7 +10,7 @@ use futures::future::BoxFuture;
 use serde_json::json;
 use services::Context;
 use services::subscriptions::{
-    WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks,
+    WebhookAnswer, NoticeError, NoticeRequest, WebhookTransport, send_webhooks,
 };
 
 use crate::browser::{Browser, Page};
@@ -37,8 +37,8 @@ impl Receiver {
 impl WebhookTransport for Receiver {
     fn post<'a>(
         &'a self,
-        request: &'a WebhookRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
+        request: &'a NoticeRequest,
+    ) -> BoxFuture<'a, Result<WebhookAnswer, NoticeError>> {
         let status = self.status.load(Ordering::SeqCst);
         if status == 200 {
             let mut accepted = self.accepted.lock().expect("no panic");

@@ -6,14 +6,16 @@ use api_types::orders::{AnswersRequest, AnswersView, RefundQuery, RefundRequest}
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
-use services::auth::{AuditContext, Caller, Role};
-use services::idempotency::RequestKey;
-use services::orders::{answers, refund};
+use after_sale::holders::answers;
+use back_office::office::refund;
+use base::auth::AuditContext;
+use base::idempotency::RequestKey;
+use base::identity::{Caller, Role};
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn order_refund(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     key: RequestKey,
@@ -31,14 +33,14 @@ pub async fn order_refund(
 }
 
 pub async fn order_answers_change(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     audit: AuditContext,
     id: &str,
     request: AnswersRequest,
 ) -> Result<AnswersView, Problem> {
     match caller.role {
-        Role::Buyer => answers::by_holder::change(state, caller, id, request).await,
-        _ => answers::by_staff::change(state, caller, audit, id, request).await,
+        Role::Buyer => answers::change(state, caller, id, request).await,
+        _ => back_office::office::answers::change(state, caller, audit, id, request).await,
     }
 }

@@ -4,13 +4,13 @@ use api_types::orders::{PayAnswer, PayRequest, ResumeRequest};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
-use services::auth::Caller;
-use services::orders::pay::{self, PayOutcome};
+use base::identity::Caller;
+use sale::checkout::pay::{PayOutcome, self};
 
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn order_pay(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
     request: PayRequest,
@@ -19,7 +19,7 @@ pub async fn order_pay(
 }
 
 pub async fn order_pay_resume(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
     request: ResumeRequest,
@@ -28,7 +28,7 @@ pub async fn order_pay_resume(
 }
 
 pub async fn order_pay_abandon(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
 ) -> Result<Response, Problem> {

@@ -5,28 +5,28 @@ pub mod updates;
 use api_types::problem::Problem;
 use api_types::wallet::BundleQuery;
 use axum::response::{IntoResponse, Response};
-use services::auth::Caller;
-use services::wallet::files::{self, ApplePasses};
+use after_sale::wallet::files::{ApplePasses, self};
+use base::identity::Caller;
 use wallets::apple::{PASS_TYPE, PASSES_TYPE};
 
-use crate::{AppState, download};
+use crate::{CoreState, download};
 
 pub async fn ticket_apple_wallet(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
 ) -> Result<Response, Problem> {
-    let pass = files::apple_pass(state, &state.wallet_pictures, &caller, id).await?;
+    let pass = files::apple_pass(state, &state.app.wallet_pictures, &caller, id).await?;
     Ok(pass_file(pass))
 }
 
 pub async fn order_apple_wallet(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
     query: BundleQuery,
 ) -> Result<Response, Problem> {
-    let passes = files::apple_passes(state, &state.wallet_pictures, &caller, id, query).await?;
+    let passes = files::apple_passes(state, &state.app.wallet_pictures, &caller, id, query).await?;
     Ok(match passes {
         ApplePasses::Single(pass) => pass_file(pass),
         ApplePasses::Bundle(bundle) => {
@@ -36,7 +36,7 @@ pub async fn order_apple_wallet(
 }
 
 pub async fn ticket_google_wallet(
-    state: &AppState,
+    state: &CoreState,
     caller: Caller,
     id: &str,
 ) -> Result<Response, Problem> {

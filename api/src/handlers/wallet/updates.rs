@@ -4,13 +4,13 @@ use api_types::problem::Problem;
 use api_types::wallet::{DeviceLog, DevicePushToken, UpdatedSince};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
-use services::wallet::updates::{self, PassCredentials, Registration};
+use after_sale::wallet::updates::{PassCredentials, Registration, self};
 
 use super::pass_file;
-use crate::AppState;
+use crate::CoreState;
 
 pub async fn wallet_device_add(
-    state: &AppState,
+    state: &CoreState,
     device: &str,
     pass_type: &str,
     id: &str,
@@ -27,7 +27,7 @@ pub async fn wallet_device_add(
 }
 
 pub async fn wallet_device_remove(
-    state: &AppState,
+    state: &CoreState,
     device: &str,
     pass_type: &str,
     id: &str,
@@ -37,7 +37,7 @@ pub async fn wallet_device_remove(
 }
 
 pub async fn wallet_passes_updated(
-    state: &AppState,
+    state: &CoreState,
     device: &str,
     pass_type: &str,
     query: UpdatedSince,
@@ -51,7 +51,7 @@ pub async fn wallet_passes_updated(
 }
 
 pub async fn wallet_pass_show(
-    state: &AppState,
+    state: &CoreState,
     pass_type: &str,
     id: &str,
     headers: &HeaderMap,
@@ -61,8 +61,8 @@ pub async fn wallet_pass_show(
     let since = since.and_then(|value| value.to_str().ok());
     let latest = updates::latest_pass(
         state,
-        &state.wallet_pictures,
-        &state.pass_versions,
+        &state.app.wallet_pictures,
+        &state.app.pass_versions,
         pass,
         since,
     )
@@ -77,7 +77,7 @@ pub async fn wallet_pass_show(
     })
 }
 
-pub async fn wallet_device_log(_: &AppState, body: DeviceLog) -> Result<(), Problem> {
+pub async fn wallet_device_log(_: &CoreState, body: DeviceLog) -> Result<(), Problem> {
     updates::log(&body);
     Ok(())
 }

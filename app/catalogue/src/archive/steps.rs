@@ -7,7 +7,7 @@ use ledger::{EventId, Timestamp};
 
 use super::{ArchiveCommand, ArchiveStatus, ArchivedEvent, Contents};
 use crate::events::{is_valid, numbered_seats};
-use crate::{Catalogue, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, EventRecord};
+use crate::{Catalogue, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, EventRecord};
 
 /// Restored events may exceed each cap by this part of it, so that a full cluster can still refund an order.
 const HEADROOM_PARTS: u64 = 4;
@@ -36,7 +36,7 @@ impl Catalogue {
                 self.finish_restore(*seal, record, *at)?
             }
         };
-        Ok(CatalogueReceipt::ArchiveUpdated { seal })
+        Ok(CatalogueAcceptance::ArchiveUpdated { seal })
     }
 
     /// Checks that an event's record can be changed.

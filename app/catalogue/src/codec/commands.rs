@@ -6,7 +6,7 @@ use proto::wire::{Wire, cluster_version};
 use proto::{DecodeError, numbered, oneof, v1};
 
 use super::nodes::{decode_change, encode_change};
-use crate::{AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use crate::{AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
 
 oneof! { CatalogueCommand = catalogue_command::Kind {
     FixShards(shards),
@@ -115,7 +115,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     }
 }}
 
-oneof! { CatalogueReceipt = catalogue_outcome::Kind {
+oneof! { CatalogueAcceptance = catalogue_outcome::Kind {
     ShardsFixed(shards),
     EventSaved(version),
     InstallRecorded {},
@@ -233,7 +233,7 @@ pub fn decode_audited(bytes: &[u8]) -> Result<(Option<AuditEntry>, CatalogueComm
 
 pub fn encode_outcome(outcome: &CatalogueOutcome) -> Bytes {
     let kind = match outcome {
-        Ok(receipt) => receipt.encode(),
+        Ok(acceptance) => acceptance.encode(),
         Err(rejection) => Some(catalogue_outcome::Kind::Rejection(rejection.encode())),
     };
     v1::CatalogueOutcome { kind }.encode_to_vec().into()
@@ -244,6 +244,6 @@ pub fn decode_outcome(bytes: &[u8]) -> Result<CatalogueOutcome, DecodeError> {
         Some(catalogue_outcome::Kind::Rejection(rejection)) => {
             Wire::decode(rejection, "outcome").map(Err)
         }
-        receipt => Wire::decode(receipt, "outcome").map(Ok),
+        acceptance => Wire::decode(acceptance, "outcome").map(Ok),
     }
 }

@@ -10,7 +10,7 @@ use catalogue::{
     KeyRole, Piece, Question, QuestionKind,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
-use ledger::event::{EventRules, Layout, Sale};
+use ledger::events::{EventRules, Layout, Sale};
 use ledger::outcome::LegSeats;
 use ledger::repair::Measure;
 use ledger::seat_list::SeatList;

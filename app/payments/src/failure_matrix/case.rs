@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use futures::FutureExt;
 use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
-use ledger::event::{EventPlan, Sale};
+use ledger::events::{EventPlan, Sale};
 use ledger::outcome::OrderPhase;
 use ledger::seat_list::SeatList;
 use ledger::{

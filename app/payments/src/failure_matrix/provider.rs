@@ -7,7 +7,7 @@ use std::sync::{Mutex, MutexGuard};
 
 use catalogue::text;
 use futures::future::{BoxFuture, pending, ready};
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::{Command, Ledger, Timestamp};
 use test_stripe::Account;
 
@@ -15,7 +15,7 @@ use super::stripe;
 use crate::model::{Payment, payment_id};
 use crate::{
     AttemptName, Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    ProviderPayment, ProviderState, WebhookError, WebhookRequest, attempt_of_key,
+    ProviderPayment, ProviderState, NoticeError, NoticeRequest, attempt_of_key,
 };
 
 pub(super) const CLUSTER: &str = "a cluster";
@@ -335,7 +335,7 @@ impl PaymentGateway for Provider {
         Box::pin(ready(found.map_or(LookUp::Absent, LookUp::Found)))
     }
 
-    fn read_webhook(&self, _: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+    fn read_notice(&self, _: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
         Ok(Notice::Irrelevant)
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use futures::future::{BoxFuture, pending, ready};
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use serde_json::{Value, json};
 use service_client::Request;
 

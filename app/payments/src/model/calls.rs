@@ -1,6 +1,6 @@
 //! The model's answers to calls of the port, for providers that run in the caller's process. A repeated call changes nothing.
 
-use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentStep};
 
 use super::{Payment, RefundRefusal};
 use crate::{GatewayAnswer, PaymentCall, ProviderPayment, ProviderState};

@@ -1,7 +1,7 @@
 //! Stripe's objects, as far as Usher reads them.
 
 use ledger::Timestamp;
-use ledger::payment::ActionUrl;
+use ledger::payments::ActionUrl;
 use serde_json::Value;
 
 use super::amounts::from_stripe;

@@ -37,7 +37,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use serde_json::Value;
 use service_client::{Client, FORM, Header, Request, system_trust};
 
@@ -52,7 +52,7 @@ use crate::transport::Transport;
 use crate::{
     Checkout, Dispute, DisputeNotice, Finding, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
     PaymentCall, PaymentForm, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment,
-    ProviderState, Purchase, WebhookError, WebhookRequest,
+    ProviderState, Purchase, NoticeError, NoticeRequest,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -376,7 +376,7 @@ impl PaymentGateway for Stripe {
         self.transport.probe()
     }
 
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+    fn read_notice(&self, request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
         webhook::read(&self.webhook_secrets, self.is_live, request)
     }
 

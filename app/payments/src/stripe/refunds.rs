@@ -4,7 +4,7 @@
 //! Usher's names its key. A refund that has failed keeps that status for ever, so it is refused here, and the worker tries again
 //! with another key.
 
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use serde_json::Value;
 
 use super::amounts::{from_stripe, to_stripe};

@@ -11,7 +11,7 @@ use service_client::Request;
 use test_stripe::{Account, Call, Event, WebhookEndpoint, signature};
 
 use crate::transport::Transport;
-use crate::{Notice, PaymentGateway, ProviderSettings, WebhookRequest};
+use crate::{Notice, PaymentGateway, ProviderSettings, NoticeRequest};
 
 #[derive(Clone)]
 pub(crate) struct StandIn(Arc<Mutex<Account>>);
@@ -58,7 +58,7 @@ pub(crate) fn read_event(gateway: &dyn PaymentGateway, account: &Account, event:
     let body = account.webhook_body(event, &endpoint);
     let signed = signature(WEBHOOK_SECRET, event.created, &body);
     let signed = HeaderValue::from_str(&signed).expect("a header's value");
-    let notice = gateway.read_webhook(WebhookRequest {
+    let notice = gateway.read_notice(NoticeRequest {
         headers: &HeaderMap::from_iter([(HeaderName::from_static("stripe-signature"), signed)]),
         body: body.as_bytes(),
         now: Timestamp(event.created * 1_000),

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 
 use http::{HeaderMap, HeaderValue};
 use ledger::Timestamp;
-use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentStep};
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
@@ -16,7 +16,7 @@ use tokio::net::TcpListener;
 use super::{KEY, ORDER, PROVIDER, VERSION};
 use crate::{
     GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, ProviderSettings, ProviderState,
-    WebhookRequest, webhook_signature,
+    NoticeRequest, webhook_signature,
 };
 
 const THIS_ORDER: &str = "018f0000-0000-7000-8000-000000000001";
@@ -337,7 +337,7 @@ fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -
     let mut headers = HeaderMap::new();
     let signature = HeaderValue::from_str(&signature).unwrap();
     headers.insert("stripe-signature", signature);
-    let notice = gateway("http://127.0.0.1:9").read_webhook(WebhookRequest {
+    let notice = gateway("http://127.0.0.1:9").read_notice(NoticeRequest {
         headers: &headers,
         body: body.as_bytes(),
         now: Timestamp(NOW_S * 1_000),

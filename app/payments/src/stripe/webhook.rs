@@ -10,7 +10,7 @@ use super::refunds::has_failed;
 use super::{KEY, ORDER};
 use crate::{
     DisputeNotice, FailedDashboardRefund, FailedRefund, Notice, PaymentNotice, ProviderPayment,
-    ProviderState, WebhookError, WebhookRequest, verify_webhook,
+    ProviderState, NoticeError, NoticeRequest, verify_webhook,
 };
 
 const SIGNATURE_HEADER: &str = "stripe-signature";
@@ -18,21 +18,21 @@ const SIGNATURE_HEADER: &str = "stripe-signature";
 pub(super) fn read(
     secrets: &[Vec<u8>],
     is_live: bool,
-    request: WebhookRequest<'_>,
-) -> Result<Notice, WebhookError> {
+    request: NoticeRequest<'_>,
+) -> Result<Notice, NoticeError> {
     let signature = request.headers.get(SIGNATURE_HEADER);
     let signature = signature.and_then(|value| value.to_str().ok());
     let signature = signature.unwrap_or_default();
     verify_webhook(secrets, signature, request.body, request.now)
-        .map_err(|reason| WebhookError::invalid(None, reason))?;
+        .map_err(|reason| NoticeError::invalid(None, reason))?;
     let event: Value = serde_json::from_slice(request.body)
-        .map_err(|error| WebhookError::invalid(None, error.to_string()))?;
+        .map_err(|error| NoticeError::invalid(None, error.to_string()))?;
     let (kind, object) = (&event["type"], &event["data"]["object"]);
     let Some(kind) = kind.as_str().filter(|_| object.is_object()) else {
-        return Err(WebhookError::invalid("type", "this is not an event"));
+        return Err(NoticeError::invalid("type", "this is not an event"));
     };
     if event["livemode"].as_bool() == Some(!is_live) {
-        return Err(WebhookError::invalid(
+        return Err(NoticeError::invalid(
             "livemode",
             "is not that of the configured keys",
         ));
@@ -128,12 +128,12 @@ fn reference_of(object: &Value) -> String {
     intent.unwrap_or("a payment without an id").to_owned()
 }
 
-fn notice(object: &Value, payment: Option<ProviderPayment>) -> Result<Notice, WebhookError> {
+fn notice(object: &Value, payment: Option<ProviderPayment>) -> Result<Notice, NoticeError> {
     let metadata = |name: &str| object["metadata"][name].as_str().map(str::to_owned);
     let (Some(order), Some(key)) = (metadata(ORDER), metadata(KEY)) else {
         return Ok(Notice::Irrelevant);
     };
-    let payment = payment.ok_or_else(|| WebhookError::invalid("status", "not understood"))?;
+    let payment = payment.ok_or_else(|| NoticeError::invalid("status", "not understood"))?;
     let currency = object["currency"].as_str().map(str::to_ascii_uppercase);
     let amount = |field: &str| {
         let currency = currency.as_deref()?;

@@ -7,7 +7,7 @@ use proto::{DecodeError, messages, numbered, oneof, v1};
 use super::session_role;
 use crate::{
     AccountPeriods, Invitation, LetterPart, LetterResult, NewSession, PassNotice, PeopleCommand,
-    PeopleOutcome, PeopleReceipt, PeopleRejection, StandbyEnd,
+    PeopleOutcome, PeopleAcceptance, PeopleRejection, StandbyEnd,
 };
 
 oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
@@ -93,7 +93,7 @@ messages! {
     }
 }
 
-oneof! { PeopleReceipt = people_outcome::Kind {
+oneof! { PeopleAcceptance = people_outcome::Kind {
     CodeRequested(until),
     SessionStarted { person, profile, until: until_ms },
     SessionsEnded {},
@@ -154,7 +154,7 @@ pub fn decode_command(bytes: &[u8]) -> Result<PeopleCommand, DecodeError> {
 
 pub fn encode_outcome(outcome: &PeopleOutcome) -> Bytes {
     let kind = match outcome {
-        Ok(receipt) => receipt.encode(),
+        Ok(acceptance) => acceptance.encode(),
         Err(rejection) => Some(Kind::Rejection(rejection.encode())),
     };
     v1::PeopleOutcome { kind }.encode_to_vec().into()
@@ -163,6 +163,6 @@ pub fn encode_outcome(outcome: &PeopleOutcome) -> Bytes {
 pub fn decode_outcome(bytes: &[u8]) -> Result<PeopleOutcome, DecodeError> {
     match v1::PeopleOutcome::decode(bytes)?.kind {
         Some(Kind::Rejection(rejection)) => Wire::decode(rejection, "outcome").map(Err),
-        receipt => Wire::decode(receipt, "outcome").map(Ok),
+        acceptance => Wire::decode(acceptance, "outcome").map(Ok),
     }
 }

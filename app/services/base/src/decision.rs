@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use catalogue::backend::{BackendError, Committed, NoReplica, Shards, read};
-use ledger::{Ledger, Outcome, Receipt, Rejection, ShardId};
+use ledger::{Ledger, Outcome, Acceptance, Rejection, ShardId};
 use tokio::time::{Instant, sleep, timeout};
 
 type Proposed = Result<Committed<Outcome>, BackendError>;
@@ -29,7 +29,7 @@ pub async fn wait_for<F: Future<Output = Proposed>>(
     let first = propose(deadline).await?;
     if !matches!(
         first.outcome,
-        Ok(Receipt::Deferred { .. }) | Err(Rejection::Busy)
+        Ok(Acceptance::Deferred { .. }) | Err(Rejection::Busy)
     ) {
         return Ok(first);
     }
@@ -48,7 +48,7 @@ async fn repeat<F: Future<Output = Proposed>>(
     let mut pause_ms = FIRST_PAUSE_MS;
     loop {
         committed = match committed.outcome {
-            Ok(Receipt::Deferred { transaction }) => {
+            Ok(Acceptance::Deferred { transaction }) => {
                 outcome(shards, shard, transaction, left()).await?
             }
             Err(Rejection::Busy) => {

@@ -3,7 +3,7 @@
 //! The HTTP layer binds a key to its first request. Services derive the ids of what they create from it, so that they can be repeated.
 
 use api_types::problem::Problem;
-use catalogue::{CatalogueCommand, CatalogueReceipt, CatalogueRejection, KeyBinding, text};
+use catalogue::{CatalogueCommand, CatalogueAcceptance, CatalogueRejection, KeyBinding, text};
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
@@ -49,7 +49,7 @@ pub fn reused() -> Problem {
 /// `IDEMPOTENCY_KEY_REUSED` if it is bound to other content.
 pub async fn bind(context: &Context, binding: KeyBinding) -> Result<bool, Problem> {
     let bound = propose(context, CatalogueCommand::BindIdempotencyKey(binding)).await?;
-    Ok(bound == CatalogueReceipt::IdempotencyKeyBound { is_new: true })
+    Ok(bound == CatalogueAcceptance::IdempotencyKeyBound { is_new: true })
 }
 
 /// Releases the key of a refused request, so that the corrected request can use it.
@@ -66,7 +66,7 @@ pub async fn release(context: &Context, binding: KeyBinding) {
 async fn propose(
     context: &Context,
     command: CatalogueCommand,
-) -> Result<CatalogueReceipt, Problem> {
+) -> Result<CatalogueAcceptance, Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context
         .backend

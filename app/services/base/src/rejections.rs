@@ -196,7 +196,7 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
 }
 
 /// The state machine accepted a command with a receipt of another command.
-pub fn unexpected_receipt() -> Problem {
+pub fn unexpected_acceptance() -> Problem {
     Problem::new(Code::INTERNAL, "unexpected receipt of a command")
 }
 

@@ -9,7 +9,7 @@ use ledger::{BuyerId, Timestamp};
 use people::secrets::{PeopleSecrets, Purpose};
 use people::{HouseId, HouseRole, People};
 use serde::Deserialize;
-use services::auth::{Role, key};
+use base::identity::{Role, key};
 
 use super::cluster_state::ClusterState;
 

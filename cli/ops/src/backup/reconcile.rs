@@ -20,7 +20,7 @@ use std::time::Duration;
 
 use ledger::journal::{Account, Totals};
 use ledger::orders::Order;
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use ledger::payments::{AttemptKey, AttemptState, ReturnedSum};
 use ledger::{BuyerId, Ledger, OrderId, ShardId, Timestamp, version};
 use payments::{
@@ -37,8 +37,8 @@ use server::ledgers::Ledgers;
 use server::machines::{LedgerMachine, Replicas, SystemMachine};
 use server::origin_cluster;
 use server::providers::payment_provider;
-use services::accounts::Profile;
-use services::config::ApiConfig;
+use base::config::ApiConfig;
+use base::people::profile::Profile;
 use tokio::net::TcpStream;
 
 use super::BackupError;

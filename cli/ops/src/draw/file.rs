@@ -4,8 +4,7 @@ use catalogue::text;
 use ledger::EventId;
 use ledger::queue::draw::Permutation;
 use ledger::queue::merkle::{Merkle, leaf};
-use services::queue::published::DRAW_FILE_FORMAT;
-use services::queue::published::DrawFileHead;
+use sale::queue::published::{DRAW_FILE_FORMAT, DrawFileHead};
 
 use super::{Flaw, Published};
 

@@ -4,12 +4,11 @@
 use api_types::queue::DrawView;
 use api_types::queue::ProofAnswer;
 use catalogue::text;
-use ledger::event::{DrawRules, EventPlan, Layout, QueueRules, Sale};
+use ledger::events::{DrawRules, EventPlan, Layout, QueueRules, Sale};
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::queue::{WaitingRoom, pseudonym};
 use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
-use services::queue::published::DRAW_FILE_FORMAT;
-use services::queue::published::DrawFileHead;
+use sale::queue::published::{DRAW_FILE_FORMAT, DrawFileHead};
 
 use super::*;
 

@@ -13,19 +13,10 @@ use ledger::outcome::ScanResult;
 use ledger::scan::{DoorNo, FirstEntry, Movement, RecordedScan, ScanAction, ScanId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use services::tickets::code::ShortCode;
-use services::tickets::code::event_half;
-use services::tickets::one_time::CodeKey;
-use services::tickets::one_time::digits_behind;
-use services::tickets::one_time::typed_with_digits;
-use services::tickets::reader::Code;
-use services::tickets::reader::CodeReader;
-use services::tickets::scans::COPIED;
-use services::tickets::scans::change_by;
-use services::tickets::scans::refusal_of;
-use services::tickets::scans::result_name;
-use services::tickets::scans::scan_id;
-use services::tickets::scans::use_of;
+use base::keys::code::{ShortCode, event_half};
+use base::keys::code_reader::{Code, CodeReader};
+use base::keys::one_time::{CodeKey, digits_behind, typed_with_digits};
+use sale::tickets::scans::{COPIED, change_by, refusal_of, result_name, scan_id, use_of};
 
 use super::details::{self, Details};
 use super::doors::Doors;
@@ -642,16 +633,16 @@ mod tests {
 
     #[test]
     fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
-        let key = services::config::TicketKey {
+        let key = base::config::TicketKey {
             key_id: "k".to_owned(),
             seed: [1; 32],
         };
-        let keys = services::tickets::TicketKeys::new(&[key]).expect("a key");
+        let keys = base::keys::TicketKeys::new(&[key]).expect("a key");
         let mut doors = Doors::open();
         let event = json!({"event_id": text::id(1), "keys": keys.published().keys});
         doors.book.set_event(event).expect("an event");
         let ticket = TicketId::new(ShardId(1), 7);
-        let token = keys.sign(&services::tickets::TicketFacts {
+        let token = keys.sign(&base::keys::TicketFacts {
             ticket,
             order: ledger::OrderId(2),
             event: ledger::EventId(1),

@@ -26,7 +26,7 @@ impl Doors {
             .map_or(&[][..], Vec::as_slice);
         let rules = doors.iter().flatten().map(|door| {
             let invalid = |(field, detail)| format!("{field} of {}: {detail}", door.name);
-            let rules = services::events::doors::read_door_rules(door).map_err(invalid);
+            let rules = after_sale::gate::door_rules::read_door_rules(door).map_err(invalid);
             rules.map(|rules| catalogue::DoorRules {
                 is_exclusive: exclusive.iter().any(|name| *name == rules.name),
                 ..rules
@@ -51,7 +51,7 @@ impl Doors {
 #[cfg(test)]
 mod tests {
     use serde_json::json;
-    use services::tickets::scans::refusal_of;
+use sale::tickets::scans::refusal_of;
 
     use super::*;
 

@@ -1,4 +1,4 @@
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::seats::{FirstOrders, SavedEventSeats, Stock};
 use ledger::snapshot::EventPart;
 

@@ -7,7 +7,7 @@ use ledger::orders::{
     ClosedOrder, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant,
     SeatPrice,
 };
-use ledger::payment::BuyerAction;
+use ledger::payments::BuyerAction;
 use ledger::vouchers::VoucherUse;
 
 use crate::error::{DecodeError, required};

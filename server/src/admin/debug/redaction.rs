@@ -2,7 +2,7 @@
 //! format. Secrets are not logged in the first place; this is the second line of defence.
 
 use mail::ServerAddress;
-use services::auth::key;
+use base::identity::key;
 use toml::Table;
 
 use crate::config::Config;

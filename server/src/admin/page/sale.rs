@@ -8,7 +8,7 @@ use api_types::events::SaleRequest;
 use api_types::problem::Problem;
 use axum::Extension;
 use axum::extract::{Path, State};
-use services::events::change_sale;
+use back_office::events::sale::change_sale;
 
 use super::Page;
 use crate::admin::access::Identity;

@@ -12,7 +12,7 @@ use catalogue::EventRecord;
 use cluster::plan::{GroupObservation, dry_run};
 use ledger::ShardId;
 use serde::Serialize;
-use services::events::summaries;
+use sale::events::browse::summaries;
 use tokio::time::Instant;
 
 use crate::admin::{Admin, GroupView, MembersView, StatusView};

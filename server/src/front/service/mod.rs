@@ -15,7 +15,7 @@ use proto::v1;
 use proto::v1::front_query::Kind;
 use raft_node::Node;
 use raft_node::front::{FrontService, Pieces};
-use services::Context;
+use base::Context;
 
 pub(crate) use self::forwarded::ForwardedRequests;
 pub(super) use self::views::house_revision;

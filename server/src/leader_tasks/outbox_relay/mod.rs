@@ -12,9 +12,9 @@ use std::sync::Arc;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::messages::Outbox;
-use ledger::{Command, Ledger, Receipt, Rejection, ShardId};
+use ledger::{Command, Ledger, Acceptance, Rejection, ShardId};
 use probes::planted;
 use raft_node::{Client, LeaderTask, Leadership, ProposeError};
 use tokio::time::{Instant, sleep_until};
@@ -170,7 +170,7 @@ async fn deliver(
     match try_propose(&client, to, &deliver).await {
         // Also when this view of the outbox is stale: the receiver then skips messages and names the last it
         // has.
-        Ok(Ok(Receipt::Delivered { through })) => {
+        Ok(Ok(Acceptance::Delivered { through })) => {
             return (to, Finished::Delivery(Some(through)));
         }
         Ok(Err(Rejection::Repairing)) => {}
@@ -200,7 +200,7 @@ async fn acknowledge(
 ) -> (ShardId, Finished) {
     // If it is lost, this leader repeats it, or the next one does after a delivery that changes nothing.
     let outcome = propose(&client, from, &Command::Acknowledge { to, through }).await;
-    if !matches!(outcome, Some(Ok(Receipt::Acknowledged))) {
+    if !matches!(outcome, Some(Ok(Acceptance::Acknowledged))) {
         probes::reached(probes::Mark::AcknowledgementLost);
         tokio::time::sleep(RETRY_PAUSE).await;
     }

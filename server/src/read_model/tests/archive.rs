@@ -4,7 +4,7 @@ use catalogue::archive::{ArchiveCommand, Contents};
 use catalogue::blobs::BlobId;
 use catalogue::{CatalogueCommand, EventDetails, EventRecord, version};
 use ledger::{Command, Ledger, Timestamp, examples};
-use services::history::{History, PageRequest};
+use base::read_model::{History, PageRequest};
 
 use super::replica::*;
 

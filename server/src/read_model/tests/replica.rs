@@ -16,7 +16,7 @@ use ledger::*;
 use raft_node::feed::{Facts, Feed};
 use raft_node::platform::Platform;
 use raft_node::{InitializeError, Node, NodeConfig};
-use services::history::{History, PageRequest};
+use base::read_model::{History, PageRequest};
 use tempfile::TempDir;
 
 use crate::machines::{self, Replicas};

@@ -11,7 +11,7 @@ use ledger::command::{HoldLeg, LegWant, MoveTickets, MovedPrice, OpenOrder, Want
 use ledger::outcome::OrderPhase;
 use ledger::seat_list::SeatList;
 use ledger::seats::ticket_id;
-use ledger::{BuyerId, Command, EventId, LegKey, OrderId, Receipt, SeatNo, SectionNo, ShardId};
+use ledger::{BuyerId, Command, EventId, LegKey, OrderId, Acceptance, SeatNo, SectionNo, ShardId};
 use tokio::task::JoinHandle;
 use tokio::time::sleep;
 
@@ -149,7 +149,7 @@ impl Shared {
     }
 
     /// `None` after a rejection, and if the outcome is unknown.
-    async fn propose(&self, shard: ShardId, command: Command) -> Option<Receipt> {
+    async fn propose(&self, shard: ShardId, command: Command) -> Option<Acceptance> {
         let (client, bytes) = (self.node.node.client(), proto::encode_command(&command));
         let propose = async move { client.propose(shard.0.into(), bytes, PROPOSE_WITHIN).await };
         let committed = self.node.run_inside(propose).await?.ok()?;
@@ -169,7 +169,7 @@ impl Shared {
             voucher: None,
             office: None,
         };
-        if let Receipt::OrderOpened { until } = self
+        if let Acceptance::OrderOpened { until } = self
             .propose(home, Command::OpenOrder(Box::new(open)))
             .await?
         {
@@ -182,7 +182,7 @@ impl Shared {
                     want,
                     until,
                 };
-                let Receipt::LegHeld(held) = self
+                let Acceptance::LegHeld(held) = self
                     .propose(shard, Command::HoldLeg(Box::new(hold)))
                     .await?
                 else {
@@ -203,7 +203,7 @@ impl Shared {
         };
         for _ in 0..20 {
             let phase = OrderPhase::Paid;
-            if self.propose(home, pay.clone()).await? == (Receipt::Payment { phase }) {
+            if self.propose(home, pay.clone()).await? == (Acceptance::Payment { phase }) {
                 self.told().insert(order, legs);
                 return Some(order);
             }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use catalogue::text;
 use ledger::agreement::disagreements;
 use ledger::command::Want;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::orders::OrderState;
 use ledger::seats::SeatStatus;
 use ledger::{Ledger, SectionKey, ShardId, shard_generation};

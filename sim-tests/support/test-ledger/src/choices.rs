@@ -1,10 +1,10 @@
 //! Random choices of buyers, events, seats, orders and tickets.
 
 use ledger::command::{LegWant, Want};
-use ledger::event::{EventPlan, Layout};
+use ledger::events::{EventPlan, Layout};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payment::PaymentDue;
+use ledger::payments::PaymentDue;
 use ledger::seat_list::SeatList;
 use ledger::seats::{SeatStatus, Ticket, TicketState};
 use ledger::*;

@@ -2,8 +2,8 @@
 
 use ledger::command::*;
 use ledger::credit::Account;
-use ledger::event::EventPlan;
-use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
+use ledger::events::EventPlan;
+use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::scan::{ScanAction, ScanId};
 use ledger::*;
 

@@ -1,6 +1,6 @@
 //! Events for tests.
 
-use ledger::event::{EventPlan, Layout, SectionPlan};
+use ledger::events::{EventPlan, Layout, SectionPlan};
 use ledger::{ShardId, examples};
 
 use crate::names::EVENT;

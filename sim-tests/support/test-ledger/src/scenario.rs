@@ -2,7 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::*;
 
 use crate::World;
@@ -25,7 +25,7 @@ pub trait Scenario: 'static {
 
     /// Sends a command for which every outcome is allowed. `None` if it is rejected.
     fn attempt(&mut self, shard: ShardId, command: Command) -> Option<()> {
-        if let Receipt::Deferred { .. } = self.send(shard, command).ok()?
+        if let Acceptance::Deferred { .. } = self.send(shard, command).ok()?
             && self.world().mix.has_focus
             && !self.world().rng.one_in(3)
         {
@@ -44,7 +44,7 @@ pub trait Scenario: 'static {
     fn deliver(&mut self, from: ShardId, to: ShardId, limit: usize) -> Option<Command> {
         let (command, ..) = self.world().delivery(from, to, limit)?;
         match self.send(to, command) {
-            Ok(Receipt::Delivered { through }) => Some(Command::Acknowledge { to, through }),
+            Ok(Acceptance::Delivered { through }) => Some(Command::Acknowledge { to, through }),
             other => panic!("messages are delivered without gaps: {other:?}"),
         }
     }

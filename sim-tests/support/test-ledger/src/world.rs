@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::snapshot::Part;
 use ledger::*;
 
@@ -140,7 +140,7 @@ impl World {
         let Some((command, first, through)) = self.delivery(from, to, limit) else {
             return 0;
         };
-        assert_eq!(self.apply(to, &command), Ok(Receipt::Delivered { through }));
+        assert_eq!(self.apply(to, &command), Ok(Acceptance::Delivered { through }));
         self.apply(from, &Command::Acknowledge { to, through })
             .expect("delivered messages were sent");
         (through - first) as usize + 1

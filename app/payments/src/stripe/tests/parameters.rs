@@ -1,6 +1,6 @@
 //! What Stripe is told about a payment, and what the checkout page gives to its form.
 
-use ledger::payment::PaymentStep;
+use ledger::payments::PaymentStep;
 use serde_json::json;
 
 use super::*;

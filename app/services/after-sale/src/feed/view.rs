@@ -14,7 +14,7 @@ use base::halls::seat_ids::seat_id;
 use catalogue::feed::{EventFact, EventFactKind, Fact, FeedLine};
 use catalogue::{EventRecord, text};
 use ledger::change::{Change, SeatChange};
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::scan::Movement;
 use ledger::seats::ticket_id;

@@ -6,7 +6,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::{EventRecord, text};
 use charts::formats::words;
-use ledger::event::Sale;
+use ledger::events::Sale;
 
 use super::setups::end_of_evening;
 

@@ -10,7 +10,7 @@ use base::{Context, rejections};
 use catalogue::text;
 use futures::future::join_all;
 use ledger::command::{Command, RecordScans, Scan};
-use ledger::outcome::{Receipt, ScanResult};
+use ledger::outcome::{Acceptance, ScanResult};
 use ledger::scan::{ScanAction, ScanId};
 use ledger::{ShardId, Timestamp, version};
 use sale::tickets::scans::{COPIED, refusal_of, result_name, scan_id};
@@ -190,8 +190,8 @@ impl Batch {
             let deadline = context.config.limits.deadline;
             let committed = context.backend.propose(shard, command, deadline).await?;
             match committed.outcome.map_err(rejections::problem)? {
-                Receipt::ScansRecorded { results } => Ok((places, results)),
-                _ => Err(rejections::unexpected_receipt()),
+                Acceptance::ScansRecorded { results } => Ok((places, results)),
+                _ => Err(rejections::unexpected_acceptance()),
             }
         });
         for decided in join_all(proposals).await {

@@ -15,7 +15,7 @@ use base::text_fields::is_line;
 use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::{Command, TicketOffer};
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::seats::{Ownership, Ticket, TicketState};
 use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
 use locale::Language;

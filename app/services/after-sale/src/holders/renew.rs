@@ -5,7 +5,7 @@ use api_types::tickets::{RenewRequest, TicketView};
 use base::auth::Task;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
-use ledger::{Command, Receipt, version};
+use ledger::{Command, Acceptance, version};
 use sale::tickets::show::{self, REVISIONS_MAX};
 
 /// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.
@@ -51,8 +51,8 @@ pub async fn renew(
     let command = Command::RenewTicket { ticket, from };
     let committed = context.backend.propose(ticket.shard(), command, deadline);
     match committed.await?.outcome.map_err(rejections::problem)? {
-        Receipt::TicketRenewed { .. } => {}
-        _ => return Err(rejections::unexpected_receipt()),
+        Acceptance::TicketRenewed { .. } => {}
+        _ => return Err(rejections::unexpected_acceptance()),
     }
     context.backend.catch_up(ticket.shard(), deadline).await?;
     Ok(show::find(context, &caller, id).await?.view)

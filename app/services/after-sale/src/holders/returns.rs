@@ -89,8 +89,8 @@ pub async fn create(
     // The lists that people look at next are read from this node.
     context.backend.catch_up(order.home(), deadline).await?;
     let phase = match returned.outcome.map_err(rejections::problem)? {
-        ledger::Receipt::Payment { phase } => phase,
-        _ => return Err(rejections::unexpected_receipt()),
+        ledger::Acceptance::Payment { phase } => phase,
+        _ => return Err(rejections::unexpected_acceptance()),
     };
     let answer = OrderStatusAnswer {
         status: status(phase).into(),

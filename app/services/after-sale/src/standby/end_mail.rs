@@ -5,7 +5,7 @@ use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
 use ledger::BuyerId;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use locale::Language;
 use locale::format::fill;
 use mail::Message;

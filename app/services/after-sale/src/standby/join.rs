@@ -13,7 +13,7 @@ use base::halls::Places;
 use base::identity::Caller;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::{BuyerId, EventId, SectionNo, version};
 use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};

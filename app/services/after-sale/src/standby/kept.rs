@@ -8,7 +8,7 @@ use base::{Context, rejections};
 use catalogue::backend::read_people;
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
 use ledger::SectionNo;
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 use people::StandbyWish;
 
 use super::{fitting, terms};

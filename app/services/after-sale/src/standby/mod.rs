@@ -12,4 +12,4 @@ mod offers;
 mod terms;
 mod waiting;
 
-pub use offers::{process_waitlist, serve_waitlists};
+pub use offers::{process_standby_list, serve_standby_lists};

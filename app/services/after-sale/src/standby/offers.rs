@@ -14,11 +14,11 @@ use catalogue::backend::{SYSTEM, read_catalogue, read_people};
 use catalogue::{Catalogue, EventRecord};
 use futures::future::BoxFuture;
 use ledger::command::{CloseReason, Command, OfficeOrder, OpenOrder};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, OrderPhase};
-use ledger::quota::Claimant;
-use ledger::{BuyerId, EventId, OrderId, Receipt, Rejection, ShardId};
+use ledger::quotas::Claimant;
+use ledger::{BuyerId, EventId, OrderId, Acceptance, Rejection, ShardId};
 use people::{PeopleCommand, StandbyEnd, StandbyEntry, StandbyOffer, StandbyResult, StandbyWish};
 
 use super::{end_mail, fitting, kept, offer_mail, terms};
@@ -39,7 +39,7 @@ const END_MAIL_MS: u64 = 24 * 3_600_000;
 const LATE_SALES_MS: u64 = 24 * 3_600_000;
 
 /// Processes all lists, for the leader of the system group. Never returns.
-pub fn serve_waitlists(context: Context) -> BoxFuture<'static, ()> {
+pub fn serve_standby_lists(context: Context) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let (mut watched, mut revision) = (BTreeSet::new(), None);
         loop {
@@ -53,7 +53,7 @@ pub fn serve_waitlists(context: Context) -> BoxFuture<'static, ()> {
             watched.retain(|event| needs_work(&context, *event));
             for &event in &watched {
                 // The next pass retries any step that has failed.
-                if let Err(problem) = process_waitlist(&context, event).await {
+                if let Err(problem) = process_standby_list(&context, event).await {
                     tracing::debug!(?event, ?problem, "a standby list has to wait");
                 }
             }
@@ -84,7 +84,7 @@ fn needs_work(context: &Context, event: EventId) -> bool {
 ///
 /// # Errors
 /// A group has no leader, or its answer is not known. Everything can be repeated.
-pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), Problem> {
+pub async fn process_standby_list(context: &Context, event: EventId) -> Result<(), Problem> {
     let Some(record) = context.backend.event(event) else {
         return forget(context, event).await;
     };
@@ -367,7 +367,7 @@ impl List<'_> {
             .propose(shard, command, deadline)
             .await?;
         match opened.outcome {
-            Ok(Receipt::OrderHeld { .. })
+            Ok(Acceptance::OrderHeld { .. })
             | Err(Rejection::OrderExistsWithDifferentContent | Rejection::OrderClosed { .. }) => {
                 self.find(offer.order, wish).await
             }

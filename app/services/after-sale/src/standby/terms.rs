@@ -2,7 +2,7 @@
 
 use catalogue::EventRecord;
 use ledger::Timestamp;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use people::StandbyRules;
 
 /// The shortest time in which people can answer an offer.
@@ -69,7 +69,7 @@ pub(crate) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
 #[cfg(test)]
 mod tests {
     use catalogue::EventDetails;
-    use ledger::event::Layout;
+    use ledger::events::Layout;
     use ledger::{EventId, ShardId, examples};
 
     use super::*;

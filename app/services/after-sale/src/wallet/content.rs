@@ -8,7 +8,7 @@ use base::houses::public::{legal_links, public_house};
 use base::legal::LegalPage;
 use base::people::profile::Profile;
 use catalogue::{EventRecord, House, text};
-use ledger::event::Sale;
+use ledger::events::Sale;
 use locale::Language;
 use locale::format::{LocalTime, chair_name};
 use sale::events::about::place_line;

@@ -6,7 +6,7 @@ mod content;
 pub mod files;
 mod notices;
 mod pictures;
-mod signing;
+pub mod signing;
 mod texts;
 pub mod updates;
 mod versions;

@@ -14,7 +14,7 @@ use catalogue::backend::read_people;
 use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use ledger::TicketId;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use people::secrets::Purpose;
 use people::{PassNotice, PeopleCommand, WalletDeviceId};
 use sha2::{Digest, Sha256};

@@ -10,7 +10,7 @@ use base::{Context, rejections};
 use catalogue::archive::{ArchiveCommand, ArchivedEvent};
 use catalogue::text;
 use futures::future::try_join_all;
-use ledger::{Command, Receipt, Rejection, ShardId};
+use ledger::{Command, Acceptance, Rejection, ShardId};
 
 use super::seal::{DEADLINE, change_catalogue};
 
@@ -58,7 +58,7 @@ async fn restore_slice(
         last = Some(committed.outcome.map_err(rejections::problem)?);
     }
     match last {
-        Some(Receipt::EventRestoring { received }) if received as usize == count => Ok(()),
-        _ => Err(rejections::unexpected_receipt()),
+        Some(Acceptance::EventRestoring { received }) if received as usize == count => Ok(()),
+        _ => Err(rejections::unexpected_acceptance()),
     }
 }

@@ -16,7 +16,7 @@ use catalogue::archive::file::EventFile;
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
-use catalogue::{CatalogueCommand, CatalogueReceipt, EventRecord, text, version};
+use catalogue::{CatalogueCommand, CatalogueAcceptance, EventRecord, text, version};
 use futures::future::try_join_all;
 use ledger::archive::{ArchiveMark, MarkState};
 use ledger::{Command, EventId, Ledger, Outcome, Rejection};
@@ -204,7 +204,7 @@ pub(super) async fn change_catalogue(
     let command = CatalogueCommand::Archive(command);
     let committed = context.backend.propose_own_change(command, DEADLINE);
     match committed.await?.outcome.map_err(rejections::catalogue)? {
-        CatalogueReceipt::ArchiveUpdated { seal } => Ok(seal),
-        _ => Err(rejections::unexpected_receipt()),
+        CatalogueAcceptance::ArchiveUpdated { seal } => Ok(seal),
+        _ => Err(rejections::unexpected_acceptance()),
     }
 }

@@ -18,7 +18,7 @@ use base::input::id_of_key;
 use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueReceipt, DRAFT_BYTES_MAX, Draft, DraftId, text,
+    AuditEntry, CatalogueCommand, CatalogueAcceptance, DRAFT_BYTES_MAX, Draft, DraftId, text,
 };
 use ledger::EventId;
 use people::HouseId;
@@ -232,8 +232,8 @@ async fn save_draft(
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose_catalogue(entry, command, deadline);
     match committed.await?.outcome.map_err(rejections::catalogue)? {
-        CatalogueReceipt::DraftSaved { .. } => draft_view(id, &draft),
-        _ => Err(rejections::unexpected_receipt()),
+        CatalogueAcceptance::DraftSaved { .. } => draft_view(id, &draft),
+        _ => Err(rejections::unexpected_acceptance()),
     }
 }
 

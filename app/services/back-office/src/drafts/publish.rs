@@ -53,7 +53,7 @@ pub async fn publish(
     );
     let created = create(context, &caller, house, &audit, Some(&key), event, false);
     let Creation::Created(created) = created.await? else {
-        return Err(rejections::unexpected_receipt());
+        return Err(rejections::unexpected_acceptance());
     };
     let revision = Some(revision);
     match super::delete(context, caller, audit, id, DeleteQuery { revision }).await {

@@ -5,7 +5,7 @@ use api_types::events::About;
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use catalogue::{DocumentId, EventDetails, text};
-use ledger::event::AfterSale;
+use ledger::events::AfterSale;
 use ledger::{ShardId, Timestamp, version};
 
 use super::holder_rules::apply_rules;

@@ -16,7 +16,7 @@ use base::identity::Caller;
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::{AuditEntry, text};
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::{EventId, Timestamp};
 use locale::format::known;
 use people::HouseId;

@@ -10,7 +10,7 @@ use base::auth::{AuditContext, Task};
 use base::events::parse_event_id;
 use base::identity::Caller;
 use catalogue::{CatalogueCommand, EventRecord, text};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use sale::reserve::named_seat;
 
 use super::change::{no_correction, save};

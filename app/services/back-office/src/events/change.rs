@@ -11,7 +11,7 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::version::{PREVIOUS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, ChangeDetails,
+    AuditEntry, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord, ProductionId, text,
 };
 use ledger::{EventId, Timestamp};
@@ -101,11 +101,11 @@ pub(crate) async fn save(
             .backend
             .propose_catalogue(audit_entry.clone(), command, deadline);
         match committed.await?.outcome {
-            Ok(CatalogueReceipt::EventSaved { version }) => {
+            Ok(CatalogueAcceptance::EventSaved { version }) => {
                 base::events::wait_until_installed(context, event, version).await;
                 return Ok(version);
             }
-            Ok(_) => return Err(rejections::unexpected_receipt()),
+            Ok(_) => return Err(rejections::unexpected_acceptance()),
             // The next attempt starts from the version that won.
             Err(CatalogueRejection::VersionConflict { version }) => {
                 base::events::wait_until_installed(context, event, version).await;

@@ -10,7 +10,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::{EventRecord, TicketType, seat_ids, text};
 use charts::Hall;
-use ledger::event::{DrawRules, Grid, Layout, SectionPlan};
+use ledger::events::{DrawRules, Grid, Layout, SectionPlan};
 use ledger::{SeatNo, Timestamp};
 use sale::events::about::about_view;
 

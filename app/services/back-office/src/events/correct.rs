@@ -10,7 +10,7 @@ use base::input::at_most;
 use catalogue::{EventDetails, EventRecord, text};
 use charts::Hall;
 use ledger::Timestamp;
-use ledger::event::{EventRules, Grid, Layout, Sale, SectionPlan};
+use ledger::events::{EventRules, Grid, Layout, Sale, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 
 use super::copy::request_like;

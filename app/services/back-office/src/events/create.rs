@@ -16,7 +16,7 @@ use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
 use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
 use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
-use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
+use ledger::events::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
 use ledger::{EventId, ShardId, version};

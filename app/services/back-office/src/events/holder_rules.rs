@@ -5,7 +5,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::{EventDetails, text};
 use ledger::after_sale::WHOLE;
-use ledger::event::{AfterSale, EventPlan};
+use ledger::events::{AfterSale, EventPlan};
 
 use super::resale_laws;
 

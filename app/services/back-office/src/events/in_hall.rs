@@ -7,7 +7,7 @@ use api_types::problem::{FieldCause, Problem};
 use base::input::at_most;
 use charts::{Chair, Hall, Places, Section};
 use ledger::SeatNo;
-use ledger::event::{Grid, Layout};
+use ledger::events::{Grid, Layout};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 
 use super::request::ValidSection;

@@ -3,7 +3,7 @@
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use ledger::EventId;
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 
 /// Most people buy within this time after the opening.
 const RUSH_MS: u64 = 3_600_000;

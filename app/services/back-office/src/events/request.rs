@@ -8,7 +8,7 @@ use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::{seat_ids, text};
 use charts::Hall;
 use cluster::route::SHARDS_MAX;
-use ledger::event::{AfterSale, DrawRules, EventRules, Grid, Layout, QueueRules, Sale};
+use ledger::events::{AfterSale, DrawRules, EventRules, Grid, Layout, QueueRules, Sale};
 use ledger::limits::{
     HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX,
     SEATS_PER_ORDER_MAX, SEATS_PER_SECTION_MAX, SECTIONS_PER_EVENT_MAX, STANDING_CAPACITY_MAX,

@@ -5,7 +5,7 @@
 use api_types::problem::Problem;
 use catalogue::EventDetails;
 use ledger::Timestamp;
-use ledger::event::Law;
+use ledger::events::Law;
 
 /// The day on which the checks below were compared with their sources.
 pub const LAWS_CHECKED_ON: &str = "2026-12-25";

@@ -8,10 +8,10 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::read_catalogue;
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord, text,
+    AuditEntry, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventRecord, text,
 };
 use ledger::Timestamp;
-use ledger::event::{EventRules, Sale};
+use ledger::events::{EventRules, Sale};
 use sale::events::sale_state::state;
 
 use super::request::ADMIT_PER_MINUTE_MAX;
@@ -70,11 +70,11 @@ pub async fn change_sale(
             .propose_catalogue(audit_entry.clone(), command, context.config.limits.deadline)
             .await?;
         match committed.outcome {
-            Ok(CatalogueReceipt::EventSaved { version }) => {
+            Ok(CatalogueAcceptance::EventSaved { version }) => {
                 base::events::wait_until_installed(context, event, version).await;
                 return Ok(answer(&rules, version, now));
             }
-            Ok(_) => return Err(rejections::unexpected_receipt()),
+            Ok(_) => return Err(rejections::unexpected_acceptance()),
             // The next attempt starts from the version that won.
             Err(CatalogueRejection::VersionConflict { version }) => {
                 base::events::wait_until_installed(context, event, version).await

@@ -8,7 +8,7 @@ use api_types::problem::Problem;
 use base::halls::Places;
 use base::input::at_most;
 use catalogue::{EventDetails, EventRecord, TicketType};
-use ledger::event::SectionPlan;
+use ledger::events::SectionPlan;
 use ledger::limits::{SECTIONS_PER_EVENT_MAX, TICKET_TYPES_MAX};
 
 use super::request::{SECTION_NAME_CHARS_MAX, require_printable};

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobKind, Copies};
 use catalogue::version::{DOCUMENT_FILES, DOCUMENT_OWNERS};
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueAcceptance, DocumentId, Piece};
 use people::HouseId;
 
 use super::files::describe;
@@ -99,8 +99,8 @@ async fn store_pieces(
             .backend
             .propose_catalogue(audit_entry.clone(), command, deadline);
         let stored = committed.await?.outcome.map_err(rejections::catalogue)?;
-        let CatalogueReceipt::PieceStored { through } = stored else {
-            return Err(rejections::unexpected_receipt());
+        let CatalogueAcceptance::PieceStored { through } = stored else {
+            return Err(rejections::unexpected_acceptance());
         };
         let following = pieces.iter().position(|piece| piece.offset >= through);
         let following = following.unwrap_or(pieces.len());

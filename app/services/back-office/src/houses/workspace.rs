@@ -7,7 +7,7 @@ use base::Context;
 use base::archive::AnyEvent;
 use base::auth::{ChosenHouse, Rights, Task};
 use base::identity::Caller;
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::{EventId, Timestamp};
 use people::HouseId;
 use sale::orders::contact::{Contact, contact};

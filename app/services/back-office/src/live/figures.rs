@@ -9,7 +9,7 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, text};
-use ledger::event::{Layout, SectionPlan};
+use ledger::events::{Layout, SectionPlan};
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::reports::Sold;
 use ledger::{Ledger, SectionNo, Timestamp};

@@ -13,7 +13,7 @@ use ledger::command::Command;
 use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
-use ledger::outcome::Receipt;
+use ledger::outcome::Acceptance;
 use ledger::{Ledger, OrderId};
 use sale::orders::status;
 
@@ -64,8 +64,8 @@ pub(crate) async fn book(
 ) -> Result<RefundAnswer, Problem> {
     let (home, deadline) = (id.home(), context.config.limits.deadline);
     let committed = context.backend.propose(home, command, deadline).await?;
-    let Receipt::Payment { phase } = committed.outcome.map_err(rejections::problem)? else {
-        return Err(rejections::unexpected_receipt());
+    let Acceptance::Payment { phase } = committed.outcome.map_err(rejections::problem)? else {
+        return Err(rejections::unexpected_acceptance());
     };
     // The command is applied, so no error may claim that nothing has changed.
     let unknown = || Problem::new(Code::OUTCOME_UNKNOWN, "the result cannot be read yet");

@@ -30,7 +30,7 @@ use base::text_fields::is_line;
 use bytes::Bytes;
 use catalogue::version::IDEMPOTENCY_KEYS;
 use catalogue::{EventRecord, KeyBinding, text};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::limits::{SEATS_PER_LEG_MAX, SECTIONS_PER_EVENT_MAX};
 use ledger::{SectionNo, version};
 use people::address::Address;

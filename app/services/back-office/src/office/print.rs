@@ -11,7 +11,7 @@ use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::OrderPhase;
-use ledger::{Command, Receipt, TicketId, version};
+use ledger::{Command, Acceptance, TicketId, version};
 use people::{PeopleCommand, PrintedTicket};
 use sale::orders::held_tickets::find_to_hand_out;
 use sale::orders::{FoundOrder, answers_kept_until};
@@ -96,10 +96,10 @@ async fn renew(
     let command = Command::RenewTicket { ticket, from };
     let committed = context.backend.propose(shard, command, deadline).await?;
     match committed.outcome.map_err(rejections::problem)? {
-        Receipt::TicketRenewed { revision, .. } => {
+        Acceptance::TicketRenewed { revision, .. } => {
             context.backend.catch_up(shard, deadline).await?;
             Ok(Some(PrintedTicket { ticket, revision }))
         }
-        _ => Err(rejections::unexpected_receipt()),
+        _ => Err(rejections::unexpected_acceptance()),
     }
 }

@@ -11,7 +11,7 @@ use catalogue::{EventRecord, text};
 use ledger::command::{Command, OfficeRefund, RefundScope};
 use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
-use ledger::outcome::{OrderPhase, Receipt};
+use ledger::outcome::{OrderPhase, Acceptance};
 use ledger::{Rejection, TicketId, version};
 use sale::checkout::credit::gather_granted;
 use sale::orders::{FoundOrder, find_visible, status};
@@ -162,7 +162,7 @@ async fn without_till(
         .propose(order.home(), command, context.config.limits.deadline)
         .await?;
     let phase = match committed.outcome.map_err(rejections::problem)? {
-        Receipt::Payment { phase } => phase,
+        Acceptance::Payment { phase } => phase,
         _ => OrderPhase::Refunding,
     };
     // The order was paid after it was read.

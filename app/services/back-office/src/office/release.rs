@@ -8,7 +8,7 @@ use base::{Context, rejections};
 use catalogue::text;
 use ledger::Rejection;
 use ledger::command::{CloseReason, Command};
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::outcome::OrderPhase;
 use sale::orders::{FoundOrder, find_visible};
 

@@ -14,7 +14,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::mail::MailReason;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;

@@ -20,7 +20,7 @@ use catalogue::{EventRecord, text};
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::scan::Movement;
 use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
 use people::PeopleCommand;

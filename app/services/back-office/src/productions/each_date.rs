@@ -8,7 +8,7 @@ use api_types::productions::DateChange;
 use base::Context;
 use base::events::parse_event_id;
 use catalogue::{EventRecord, text};
-use ledger::event::Sale;
+use ledger::events::Sale;
 
 use crate::batch::TimeBudget;
 use crate::events::production;

@@ -12,7 +12,7 @@ use api_types::record::{CopyView, StartView};
 use base::Context;
 use base::archive::OpenEvent;
 use catalogue::backend::{SYSTEM, read_catalogue};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::{EventId, OrderId, ShardId, TicketId};
 use sale::orders::every::orders_of_event;
 

@@ -8,7 +8,7 @@ use base::Context;
 use base::archive::OpenEvent;
 use base::halls::Places;
 use catalogue::{EventRecord, seat_ids, text};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::seats::SeatStatus;
 use ledger::table::fingerprint_of;
 use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};

@@ -8,7 +8,7 @@ use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
 use catalogue::{EventRecord, text};
 use ledger::command::LegWant;
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::{Ledger, Rejection, SeatNo, SectionNo, ShardId, TicketId};

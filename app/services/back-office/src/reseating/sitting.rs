@@ -7,7 +7,7 @@ use base::Context;
 use base::halls::Places;
 use catalogue::seat_ids::row_and_number;
 use charts::Point;
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{LegState, SeatStatus};
 use ledger::{BuyerId, Ledger, OrderId, SeatNo, SectionKey, SectionNo, ShardId, TicketId};

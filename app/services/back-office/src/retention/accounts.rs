@@ -6,11 +6,11 @@ use std::time::Duration;
 use after_sale::account::corrected_addresses;
 use api_types::problem::Problem;
 use base::Context;
-use base::rejections::unexpected_receipt;
+use base::rejections::unexpected_acceptance;
 use catalogue::backend::read_people;
 use ledger::BuyerId;
 use people::limits::ERASED_PER_COMMAND_MAX;
-use people::{AccountPeriods, PeopleCommand, PeopleReceipt};
+use people::{AccountPeriods, PeopleCommand, PeopleAcceptance};
 
 use super::{Erased, claims};
 
@@ -80,12 +80,12 @@ async fn propose(
 ) -> Result<(), Problem> {
     let persons = persons.to_vec();
     let command = PeopleCommand::EraseExpired { persons, periods };
-    let PeopleReceipt::ExpiredErased {
+    let PeopleAcceptance::ExpiredErased {
         inactive,
         unclaimed,
     } = context.propose_people(command).await?
     else {
-        return Err(unexpected_receipt());
+        return Err(unexpected_acceptance());
     };
     erased.inactive_accounts += u64::from(inactive);
     erased.unclaimed_accounts += u64::from(unclaimed);

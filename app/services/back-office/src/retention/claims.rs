@@ -8,7 +8,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
 use catalogue::backend::catch_up_all;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::seats::TicketState;

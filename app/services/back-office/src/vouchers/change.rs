@@ -7,8 +7,8 @@ use base::auth::Task;
 use base::events::wait_until_installed;
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord};
-use ledger::event::EventRules;
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventRecord};
+use ledger::events::EventRules;
 use ledger::vouchers::Voucher;
 use ledger::{EventId, version};
 
@@ -48,11 +48,11 @@ pub(crate) async fn change_vouchers<R>(
             .backend
             .propose_catalogue(audit_entry.clone(), command, deadline);
         match committed.await?.outcome {
-            Ok(CatalogueReceipt::EventSaved { version }) => {
+            Ok(CatalogueAcceptance::EventSaved { version }) => {
                 wait_until_installed(context, event, version).await;
                 return Ok((context.event(event)?, result));
             }
-            Ok(_) => return Err(rejections::unexpected_receipt()),
+            Ok(_) => return Err(rejections::unexpected_acceptance()),
             // The next attempt starts from the version that won.
             Err(CatalogueRejection::VersionConflict { version }) => {
                 wait_until_installed(context, event, version).await;

@@ -2,7 +2,7 @@
 
 use catalogue::EventRecord;
 use ledger::Timestamp;
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::vouchers::{KeptSeats, Voucher, VoucherCodes};
 
 /// Single codes are not copied, because each could then be used once for every date.

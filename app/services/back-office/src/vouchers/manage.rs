@@ -11,11 +11,11 @@ use base::identity::Caller;
 use base::input::at_most;
 use base::text_fields::is_line;
 use catalogue::{EventRecord, seat_ids, text};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::limits::{
     SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX,
 };
-use ledger::quota::Counter;
+use ledger::quotas::Counter;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::{SectionNo, Timestamp};
 use sale::vouchers::text::letters;

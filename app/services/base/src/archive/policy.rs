@@ -5,7 +5,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use catalogue::archive::Archive;
 use ledger::archive::Obstacle;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::{EventId, Timestamp};
 
 use crate::Context;
@@ -64,7 +64,7 @@ fn in_use(obstacle: ArchiveObstacle, detail: &str) -> Problem {
 
 fn view(obstacle: Obstacle) -> ArchiveObstacle {
     match obstacle {
-        Obstacle::Reservation => ArchiveObstacle::Reservation,
+        Obstacle::Hold => ArchiveObstacle::Reservation,
         Obstacle::Payment => ArchiveObstacle::Payment,
         Obstacle::Refund | Obstacle::CancelledOrders => ArchiveObstacle::Refund,
         Obstacle::Debt => ArchiveObstacle::Debt,

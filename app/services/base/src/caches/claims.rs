@@ -5,7 +5,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use api_types::problem::{Code, Problem};
 use ledger::limits::CLAIMS_PER_COMMAND_MAX;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{EventId, ShardId};
 use tokio::sync::oneshot;
 

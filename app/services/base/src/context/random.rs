@@ -1,8 +1,8 @@
 //! Random bytes and ids.
 
-use crate::Context;
+use crate::SaleContext;
 
-impl Context {
+impl SaleContext {
     /// 128 random bits: an id that is unique without coordination.
     pub fn random_id(&self) -> u128 {
         let mut bytes = [0; 16];

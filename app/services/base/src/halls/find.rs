@@ -36,9 +36,7 @@ impl SaleContext {
         let plan = plan.ok_or_else(|| Problem::new(Code::NOT_READY, detail))?;
         Ok(self.halls.calculate(chart, &plan))
     }
-}
 
-impl Context {
     /// A hall whose plan is in memory: that of an event which was just read, or one that the caller has pinned.
     pub fn hall(&self, chart: DocumentId) -> Option<Arc<LoadedHall>> {
         let known = self.halls.use_again(chart);

@@ -7,7 +7,7 @@ use api_types::halls::PlaceView;
 use api_types::problem::Problem;
 use catalogue::{EventRecord, seat_ids};
 use charts::{Chair, Feature, GridRow, Hall, Point, Section};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::{SeatNo, SectionNo};
 
 use crate::SaleContext;

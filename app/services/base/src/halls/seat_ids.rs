@@ -1,7 +1,7 @@
 //! Seat ids as the API writes them.
 
 use catalogue::{EventRecord, seat_ids};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::{SeatNo, SectionNo};
 
 /// `<section>-<row>-<number>`; `None` in a standing section.

@@ -6,9 +6,9 @@ use api_types::problem::{Code, Problem};
 use catalogue::Lookup;
 use catalogue::backend::{BackendError, read};
 use cluster::route::{fixed_home, registrar};
-use ledger::event::EventPlan;
-use ledger::quota::{Claimant, Counter};
-use ledger::{BuyerId, Command, EventId, Receipt, Rejection, ShardId, version};
+use ledger::events::EventPlan;
+use ledger::quotas::{Claimant, Counter};
+use ledger::{BuyerId, Command, EventId, Acceptance, Rejection, ShardId, version};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout};
 
@@ -207,8 +207,8 @@ impl SaleContext {
             error => error,
         })?;
         match committed.outcome {
-            Ok(Receipt::HomesClaimed { homes }) if homes.len() == count => Ok(homes),
-            Ok(_) => Err(rejections::unexpected_receipt()),
+            Ok(Acceptance::HomesClaimed { homes }) if homes.len() == count => Ok(homes),
+            Ok(_) => Err(rejections::unexpected_acceptance()),
             Err(Rejection::EventUnknown | Rejection::VersionOld) => Err(Problem::new(
                 Code::NOT_READY,
                 "the event is being installed",

@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use catalogue::backend::{BackendError, read_catalogue, take_turns};
 use catalogue::{AuditEntry, version};
 use ledger::{BuyerId, EventId, OrderId};
-use people::{HouseId, PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use people::{HouseId, PeopleCommand, PeopleOutcome, PeopleAcceptance, PeopleRejection};
 
 use crate::auth::ChosenHouse;
 use crate::identity::{Caller, Role};
@@ -94,7 +94,7 @@ impl Context {
         event: EventId,
         entry: Option<AuditEntry>,
         command: PeopleCommand,
-    ) -> Result<PeopleReceipt, Problem> {
+    ) -> Result<PeopleAcceptance, Problem> {
         let outcome = Box::pin(self.propose_for(self.house_id_of(event), entry, command)).await?;
         outcome.map_err(|why| rejections::people(why, self.backend.now()))
     }

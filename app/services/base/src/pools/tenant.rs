@@ -25,6 +25,12 @@ pub enum Member {
 }
 
 impl Tenant {
+    /// A buyer belongs to no house.
+    pub fn of_buyer(buyer: BuyerId) -> Self {
+        let member = Member::Person(buyer);
+        Self { house: None, member }
+    }
+
     /// Tells unknown callers apart by their address.
     #[must_use]
     pub fn or_client(self, client: Option<AddressBlock>) -> Self {

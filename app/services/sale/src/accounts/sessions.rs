@@ -7,7 +7,7 @@ use base::context::replicas::CURRENT_MS_MAX;
 use base::identity::{Role, SessionClaims};
 use base::metrics::Kind;
 use base::people::profile::Profile;
-use base::rejections::{self, unexpected_receipt};
+use base::rejections::{self, unexpected_acceptance};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::{SYSTEM, read_people};
@@ -15,7 +15,7 @@ use catalogue::text;
 use ledger::{BuyerId, Timestamp};
 use people::secrets::session_id;
 use people::{
-    NewSession, PeopleCommand, PeopleReceipt, PeopleRejection, SessionId, SignIn, SignInId,
+    NewSession, PeopleCommand, PeopleAcceptance, PeopleRejection, SessionId, SignIn, SignInId,
     StaffRole,
 };
 use subtle::ConstantTimeEq;
@@ -159,17 +159,17 @@ async fn sign_in_to_finish(context: &Context, id: SignInId) -> Result<SignIn, Pr
 /// The answer for a session that the people's store has started.
 pub fn started_session(
     context: &Context,
-    receipt: PeopleReceipt,
+    acceptance: PeopleAcceptance,
     role: Option<StaffRole>,
     secret: [u8; 32],
 ) -> Result<StartedSession, Problem> {
-    let PeopleReceipt::SessionStarted {
+    let PeopleAcceptance::SessionStarted {
         person,
         profile,
         until,
-    } = receipt
+    } = acceptance
     else {
-        return Err(unexpected_receipt());
+        return Err(unexpected_acceptance());
     };
     let session = IssuedSession {
         id: session_id(&secret),

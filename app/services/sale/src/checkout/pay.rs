@@ -17,7 +17,7 @@ use ledger::office::is_office_method;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{Instrument, Ledger, OrderId, Rejection, version};
 use tokio::time::{Instant, sleep_until, timeout};
 

@@ -12,7 +12,7 @@ use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;
 use catalogue::{EventRecord, House, TicketType, seat_ids, text};
-use ledger::event::{Layout, SectionPlan};
+use ledger::events::{Layout, SectionPlan};
 use ledger::{EventId, SectionNo, ShardId, Timestamp};
 use locale::format::known;
 

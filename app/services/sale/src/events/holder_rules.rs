@@ -4,7 +4,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::{EventDetails, EventRecord};
 use ledger::after_sale::Returned;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
 /// Resales end before the doors open, so that stewards without a connection know every ticket.

@@ -3,7 +3,7 @@
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use ledger::Timestamp;
-use ledger::event::{EventRules, Sale};
+use ledger::events::{EventRules, Sale};
 
 /// Whether the time in which tickets are sold online has passed.
 pub(super) fn is_over(record: &EventRecord, now: Timestamp) -> bool {

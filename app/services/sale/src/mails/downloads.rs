@@ -6,7 +6,7 @@ use base::identity::{Caller, Role};
 use base::people::profile::Profile;
 use base::{Context, blocking};
 use catalogue::EventRecord;
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use locale::Language;

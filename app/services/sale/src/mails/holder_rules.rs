@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use base::Context;
 use ledger::Timestamp;
 use ledger::after_sale::WHOLE;
-use ledger::event::ReturnTerms;
+use ledger::events::ReturnTerms;
 use locale::format::{LocalTime, fill, known, percent};
 
 use crate::events::holder_rules::end_of_resale;

@@ -3,7 +3,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{OrderId, SeatNo, SectionNo, TicketId};

@@ -22,10 +22,10 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::text;
 use http::HeaderMap;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;
 use ledger::{Command, OrderId, Outcome, Rejection};
-use payments::{AttemptName, Notice, PaymentNotice, PaymentOrigin, WebhookRequest, attempt_of_key};
+use payments::{AttemptName, Notice, PaymentNotice, PaymentOrigin, NoticeRequest, attempt_of_key};
 
 use location::Location;
 
@@ -45,7 +45,7 @@ const REFERENCE_BYTES_MAX: usize = ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
 /// # Errors
 /// `WEBHOOK_INVALID` for a wrong signature or content. After any other error the provider has to send it again.
 pub async fn receive(context: &Context, headers: &HeaderMap, body: &[u8]) -> Result<(), Problem> {
-    let notice = context.gateway.read_webhook(WebhookRequest {
+    let notice = context.gateway.read_notice(NoticeRequest {
         headers,
         body,
         now: context.backend.now(),

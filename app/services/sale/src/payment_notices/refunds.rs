@@ -6,7 +6,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::exchanges::CarriedMoney;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptState, ReturnedSum};
 use ledger::{Command, OrderId, Rejection, version};
 use payments::{

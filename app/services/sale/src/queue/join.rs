@@ -11,10 +11,10 @@ use api_types::queue::JoinAnswer;
 use base::SaleContext;
 use base::identity::Caller;
 use base::keys::queue_token::QueueTicket;
-use base::rejections::{self, unexpected_receipt};
+use base::rejections::{self, unexpected_acceptance};
 use catalogue::{EventRecord, Lookup, text};
 use ledger::command::Command;
-use ledger::outcome::Receipt;
+use ledger::outcome::Acceptance;
 use ledger::{BuyerId, EventId, Rejection};
 
 use super::challenge::{ChallengeResponse, Challenges, Subject};
@@ -134,8 +134,8 @@ async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<Ev
             .await;
         context.metrics.join_batches.inc();
         let indexes = match committed.map(|committed| committed.outcome) {
-            Ok(Ok(Receipt::QueueJoined { indexes })) => Ok(indexes),
-            Ok(Ok(_)) => Err(unexpected_receipt()),
+            Ok(Ok(Acceptance::QueueJoined { indexes })) => Ok(indexes),
+            Ok(Ok(_)) => Err(unexpected_acceptance()),
             Ok(Err(Rejection::EventUnknown)) => Err(Problem::new(
                 Code::NOT_READY,
                 "the event is being installed",
@@ -149,7 +149,7 @@ async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<Ev
         for (number, join) in batch.into_iter().enumerate() {
             let index = indexes.as_ref().map_err(Clone::clone).and_then(|indexes| {
                 let index = indexes.get(number).copied();
-                index.ok_or_else(unexpected_receipt)
+                index.ok_or_else(unexpected_acceptance)
             });
             // Fails when the request has timed out. The buyer has joined all the same.
             let _ = join.result.send(index);

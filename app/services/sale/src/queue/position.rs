@@ -2,7 +2,7 @@
 //! determines them.
 
 use ledger::Timestamp;
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 use ledger::limits::PASS_DURATION_MS;
 use ledger::queue::{BUYERS_PER_SEAT, ClosedRoster, RoomView, WaitingRoomState};
 

@@ -3,7 +3,7 @@
 
 use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use catalogue::text;
-use ledger::event::{DrawRules, EventRules};
+use ledger::events::{DrawRules, EventRules};
 use ledger::queue::RoomView;
 use ledger::queue::draw::commitment;
 use serde::{Deserialize, Serialize};

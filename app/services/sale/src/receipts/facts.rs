@@ -5,7 +5,7 @@ use base::Context;
 use base::context::replicas::CURRENT_MS_MAX;
 use catalogue::version::DOCUMENTS_FIXED;
 use catalogue::{EventDetails, EventRecord, InvoiceFacts};
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::invoices::Invoice;
 
 use crate::events::about::place_line;

@@ -11,10 +11,10 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::{EventRecord, text};
 use ledger::command::{ChangeBuyer, Command};
-use ledger::event::Layout;
+use ledger::events::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, LegSeats, OrderPhase};
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{BuyerId, OrderId, Rejection, ShardId, Timestamp, version};
 use tokio::time::Instant;
 

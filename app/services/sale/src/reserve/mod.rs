@@ -30,9 +30,9 @@ use api_types::problem::Problem;
 use base::SaleContext;
 use catalogue::backend::SaleBackend;
 use catalogue::text;
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::orders::Order;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use sha2::{Digest, Sha256};
 

@@ -12,7 +12,7 @@ use cluster::route::registrar;
 use ledger::command::OfficeOrder;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{BuyerId, OrderId, Rejection, version};
 use people::PeopleCommand;
 use tokio::time::Instant;

@@ -13,7 +13,7 @@ use cluster::route::registrar;
 use ledger::command::{Pass, VoucherCode};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
 use probes::planted;
 use tokio::time::Instant;
@@ -66,7 +66,7 @@ pub async fn reserve(
         Some(id) => Box::pin(replace::replaced(&context.core()?, event, buyer, id)).await?,
         None => None,
     };
-    let mut reservation = Reservation {
+    let mut hold = HoldRequest {
         context,
         record: &record,
         request,
@@ -77,22 +77,22 @@ pub async fn reserve(
     };
     let places = Places::of(context, &record)?;
     if depends_on_state(&record, request)
-        && let Some(order) = Box::pin(reservation.find_repeated()).await?
+        && let Some(order) = Box::pin(hold.find_repeated()).await?
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
-    let mut plan = reservation.plan()?;
-    let pass = reservation.pass()?;
+    let mut plan = hold.plan()?;
+    let pass = hold.pass()?;
     if home.is_none() {
-        let claim = reservation
+        let claim = hold
             .seed
             .claim_home(context, &record.plan, person, &plan);
         if Box::pin(claim).await? && plan.best_available {
-            plan = reservation.plan()?;
+            plan = hold.plan()?;
         }
     }
-    let opened = reservation.hold(&plan, pass).await?;
-    if reservation.voucher.is_some()
+    let opened = hold.hold(&plan, pass).await?;
+    if hold.voucher.is_some()
         && let FoundOrder::Open(order) =
             Box::pin(wait_until_held(&context.core()?, opened.id, buyer)).await?
     {
@@ -117,7 +117,7 @@ fn home_owner(mut buyer: BuyerId, key: Option<&str>) -> Claimant {
 }
 
 /// A request whose event, voucher and replaced order have been looked up.
-struct Reservation<'a> {
+struct HoldRequest<'a> {
     context: &'a SaleContext,
     record: &'a EventRecord,
     request: &'a ReserveRequest,
@@ -128,7 +128,7 @@ struct Reservation<'a> {
     voucher: Option<VoucherCode>,
 }
 
-impl Reservation<'_> {
+impl HoldRequest<'_> {
     /// The open order of an earlier request with the same key.
     async fn find_repeated(&self) -> Result<Option<Box<Order>>, Problem> {
         let Some(id) = self
@@ -194,7 +194,7 @@ impl Reservation<'_> {
             deadline: Instant::now() + self.context.config.limits.deadline,
         };
         match self.replaced {
-            Some(replaced) => Box::pin(replace::exchange(&attempts, replaced)).await,
+            Some(replaced) => Box::pin(replace::open_instead(&attempts, replaced)).await,
             None => attempts.run().await.map_err(|refused| refused.problem),
         }
     }

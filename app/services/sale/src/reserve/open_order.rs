@@ -2,7 +2,7 @@
 
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
-use base::rejections::unexpected_receipt;
+use base::rejections::unexpected_acceptance;
 use catalogue::backend::BackendError;
 use catalogue::text;
 use futures::future::join_all;
@@ -10,7 +10,7 @@ use ledger::command::{
     CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, VoucherCode,
 };
 use ledger::orders::Order;
-use ledger::outcome::{HeldLeg, Receipt};
+use ledger::outcome::{HeldLeg, Acceptance};
 use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, Timestamp};
 use tokio::time::Instant;
 
@@ -81,10 +81,10 @@ pub(crate) async fn open_order(
         })
     })?;
     let until = match opened.outcome {
-        Ok(Receipt::OrderHeld { until, legs }) => return Ok(HeldOrder { until, legs }),
-        Ok(Receipt::OrderOpened { until }) => until,
-        Ok(Receipt::OrderRefused(why)) | Err(why) => return Err(Failure::Refused(why)),
-        Ok(_) => return Err(Failure::Problem(unexpected_receipt())),
+        Ok(Acceptance::OrderHeld { until, legs }) => return Ok(HeldOrder { until, legs }),
+        Ok(Acceptance::OrderOpened { until }) => until,
+        Ok(Acceptance::OrderRefused(why)) | Err(why) => return Err(Failure::Refused(why)),
+        Ok(_) => return Err(Failure::Problem(unexpected_acceptance())),
     };
     Box::pin(hold_legs(context, order, until, keyed, deadline)).await
 }
@@ -117,9 +117,9 @@ async fn hold_legs(
     let (mut refused, mut failed) = (None, None);
     for answer in join_all(holds).await {
         match answer.map(|committed| committed.outcome) {
-            Ok(Ok(Receipt::LegHeld(held))) => legs.push(held),
-            Ok(Ok(Receipt::LegRefused(why)) | Err(why)) => refused = refused.or(Some(why)),
-            Ok(Ok(_)) => return Err(Failure::Problem(unexpected_receipt())),
+            Ok(Ok(Acceptance::LegHeld(held))) => legs.push(held),
+            Ok(Ok(Acceptance::LegRefused(why)) | Err(why)) => refused = refused.or(Some(why)),
+            Ok(Ok(_)) => return Err(Failure::Problem(unexpected_acceptance())),
             Err(error) => failed = Some(error),
         }
     }

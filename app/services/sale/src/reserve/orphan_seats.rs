@@ -10,7 +10,7 @@ use base::SaleContext;
 use base::halls::seat_ids::seat_id;
 use catalogue::{EventRecord, seat_ids};
 use ledger::command::Want;
-use ledger::event::{Grid, Layout};
+use ledger::events::{Grid, Layout};
 use ledger::orders::Order;
 use ledger::seats::{SeatStatus, Section};
 use ledger::{SeatNo, SectionNo};

@@ -11,7 +11,7 @@ use base::SaleContext;
 use catalogue::EventRecord;
 use ledger::command::{HoldLeg, LegWant, Want};
 use ledger::due::DueIndex;
-use ledger::event::{EventPlan, Grid, Layout, SectionPlan};
+use ledger::events::{EventPlan, Grid, Layout, SectionPlan};
 use ledger::outcome::LegSeats;
 use ledger::seats::{SeatStatus, SeatTable};
 use ledger::{

@@ -17,7 +17,7 @@ use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
 use catalogue::version::BEST_SEATS_BY_PRICE;
 use ledger::command::{LegWant, Want};
-use ledger::event::{Grid, Layout, SectionPlan};
+use ledger::events::{Grid, Layout, SectionPlan};
 use ledger::limits::{
     LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX,
 };

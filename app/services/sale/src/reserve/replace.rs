@@ -1,6 +1,6 @@
 //! A hold that replaces an unpaid order of the same person, so that people who change their mind have one order.
 //!
-//! One command opens the new order and ends the earlier one (`ledger/src/orders/exchange.rs`), or does neither. That is not possible
+//! One command opens the new order and ends the earlier one (`ledger/src/orders/replace.rs`), or does neither. That is not possible
 //! across shards below cluster version 5, nor for an order that another account has left in another shard. Then the new order is opened
 //! first. The earlier order has to end first only if the new one contains some of its seats, if it has a promo code,
 //! or if the person may not have both:
@@ -71,7 +71,7 @@ pub(crate) fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool 
 }
 
 /// Holds the seats in a new order that replaces `earlier`.
-pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
+pub(crate) async fn open_instead(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
     let legs = attempts
         .plan
         .attempts

@@ -6,7 +6,7 @@ use base::identity::Caller;
 use base::{SaleContext, rejections};
 use catalogue::EventRecord;
 use ledger::command::{LegWant, VoucherCode, Want};
-use ledger::event::{Layout, Sale};
+use ledger::events::{Layout, Sale};
 use ledger::orders::Order;
 use ledger::seat_list::SeatList;
 use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};

@@ -5,7 +5,7 @@ use base::Context;
 use base::halls::Places;
 use base::people::profile::Profile;
 use catalogue::{EventRecord, text};
-use ledger::event::Sale;
+use ledger::events::Sale;
 use ledger::orders::Order;
 use ledger::{BuyerId, OrderId};
 use locale::Language;

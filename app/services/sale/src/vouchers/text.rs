@@ -4,7 +4,7 @@
 //! twelve letters and digits without those that people confuse. They stand for the number, which is masked, and a check value of 40
 //! bits, too many to guess.
 
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 use ledger::vouchers::{Voucher, VoucherCode, VoucherCodes};
 use sha2::{Digest, Sha256};
 

@@ -5,7 +5,7 @@ use base::SaleContext;
 use base::clients::Sender;
 use base::clients::request_rates::sender_of;
 use base::identity::Caller;
-use ledger::event::EventRules;
+use ledger::events::EventRules;
 use ledger::vouchers::VoucherCode;
 
 use super::text::find_code;

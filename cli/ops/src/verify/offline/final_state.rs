@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use cluster::SYSTEM_GROUP;
-use ledger::event::DrawRules;
+use ledger::events::DrawRules;
 use ledger::outcome::OrderPhase;
 use ledger::queue::draw::{secret_seed, seed};
 use ledger::queue::merkle::{self, Merkle};
@@ -174,7 +174,7 @@ fn check_draw(ledger: &Ledger, event: EventId, report: &mut VerificationReport) 
 
 #[cfg(test)]
 mod tests {
-    use ledger::message::Message;
+    use ledger::messages::Message;
     use ledger::{Command, LegKey, OrderId, Stamp, Timestamp};
     use server::machines::SystemMachine;
 

@@ -2,7 +2,7 @@
 
 use ledger::command::{LegWant, OpenOrder, Want};
 use ledger::mail::MailResult;
-use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
 use ledger::{BuyerId, Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId};
 

@@ -15,7 +15,7 @@ const CODE: &str = "STADIUM";
 const DISCOUNT: u64 = 1_000;
 const PEOPLE_PER_TICKET: u32 = 10;
 
-struct Reservation {
+struct HeldOrder {
     /// Id of the discounted order; `None` if the code was used up.
     order: Option<String>,
     retries: u32,
@@ -70,7 +70,7 @@ pub(super) async fn rush(sale: &Sale) -> Result<PromoCode, Error> {
 }
 
 /// So many requests at once can overload a node, which then asks for a retry with the same idempotency key.
-async fn reserve(sale: &Sale, number: u32) -> Result<Reservation, Error> {
+async fn reserve(sale: &Sale, number: u32) -> Result<HeldOrder, Error> {
     let call = calls::reserve(&ReserveRequest {
         voucher: Some(CODE.to_owned()),
         ..sale.seats(number, 1)
@@ -88,5 +88,5 @@ async fn reserve(sale: &Sale, number: u32) -> Result<Reservation, Error> {
         Some(order) if order.price.amount == PRICE => None,
         _ => return Err(Error::refused("a reservation with a promo code", &answer)),
     };
-    Ok(Reservation { order, retries })
+    Ok(HeldOrder { order, retries })
 }

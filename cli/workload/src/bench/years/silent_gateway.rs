@@ -7,7 +7,7 @@ use futures::future::BoxFuture;
 use ledger::Timestamp;
 use payments::{
     Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    WebhookError, WebhookRequest,
+    NoticeError, NoticeRequest,
 };
 
 /// Everything else is left to the configured provider.
@@ -38,8 +38,8 @@ impl PaymentGateway for SilentGateway {
         Box::pin(pending())
     }
 
-    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
-        self.0.read_webhook(request)
+    fn read_notice(&self, request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
+        self.0.read_notice(request)
     }
 
     fn list<'a>(

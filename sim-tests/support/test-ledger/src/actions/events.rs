@@ -1,6 +1,6 @@
 //! Actions of the catalogue, of leaders and of the outbox relay: events, rules, waiting rooms, time and messages.
 
-use ledger::event::*;
+use ledger::events::*;
 use ledger::limits::CLOSED_ORDER_RETENTION_MS;
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};

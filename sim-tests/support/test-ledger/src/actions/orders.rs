@@ -3,7 +3,7 @@
 use ledger::command::*;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::quota::Claimant;
+use ledger::quotas::Claimant;
 use ledger::*;
 
 use super::{payments, reservations};
@@ -130,7 +130,7 @@ fn hold_legs(world: &mut dyn Scenario, id: OrderId) -> Option<()> {
             until: order.until,
         };
         match world.send(leg.shard, Command::HoldLeg(Box::new(hold))) {
-            Ok(Receipt::LegHeld(held)) => legs.push(held),
+            Ok(Acceptance::LegHeld(held)) => legs.push(held),
             _ => return None,
         }
     }

@@ -2,7 +2,7 @@
 
 use ledger::mail::MailResult;
 use ledger::outcome::OrderPhase;
-use ledger::payment::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::{Attempt, AttemptKey};
 use ledger::*;
 

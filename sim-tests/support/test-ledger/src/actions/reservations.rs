@@ -1,7 +1,7 @@
 //! Actions on reservations of groups.
 
 use ledger::command::*;
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::outcome::OrderPhase;
 use ledger::*;
 

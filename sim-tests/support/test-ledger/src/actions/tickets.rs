@@ -2,7 +2,7 @@
 
 use ledger::command::*;
 use ledger::credit::Credit;
-use ledger::event::EventPlan;
+use ledger::events::EventPlan;
 use ledger::office::OfficeWay;
 use ledger::scan::{ScanAction, ScanId};
 use ledger::seat_list::SeatList;

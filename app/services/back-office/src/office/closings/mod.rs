@@ -24,7 +24,7 @@ use base::identity::Caller;
 use base::input::{file_kind, id_of_key};
 use base::{Context, rejections};
 use catalogue::backend::catch_up_all;
-use catalogue::{CatalogueCommand, CatalogueReceipt, Closing, text};
+use catalogue::{CatalogueCommand, CatalogueAcceptance, Closing, text};
 use people::HouseId;
 
 use content::Content;
@@ -178,8 +178,8 @@ async fn close_till(
     let deadline = context.config.limits.deadline;
     let closed = context.backend.propose_catalogue(entry, command, deadline);
     match closed.await?.outcome {
-        Ok(CatalogueReceipt::TillClosed { number }) => Ok(number),
-        Ok(_) => Err(rejections::unexpected_receipt()),
+        Ok(CatalogueAcceptance::TillClosed { number }) => Ok(number),
+        Ok(_) => Err(rejections::unexpected_acceptance()),
         Err(why) => Err(rejections::catalogue(why)),
     }
 }

@@ -7,8 +7,8 @@ use catalogue::EventRecord;
 use catalogue::backend::read_people;
 use ledger::command::{LegWant, OfficeOrder, OpenOrder, VoucherCode};
 use ledger::orders::Order;
-use ledger::quota::Claimant;
-use ledger::{BuyerId, Command, OrderId, Receipt, Rejection, ShardId, Timestamp};
+use ledger::quotas::Claimant;
+use ledger::{BuyerId, Command, OrderId, Acceptance, Rejection, ShardId, Timestamp};
 use people::PeopleCommand;
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::{answers_of, save_answers};
@@ -94,10 +94,10 @@ impl Opening<'_> {
             let id = open.order;
             let outcome = find::decide(context, id, Command::OpenOrder(Box::new(open))).await?;
             // Only this refusal is remembered, so that a concurrent repetition cannot open the order either.
-            if matches!(outcome, Ok(Receipt::OrderRefused(_))) {
+            if matches!(outcome, Ok(Acceptance::OrderRefused(_))) {
                 context.forget_orders(self.buyer, vec![id]).await;
             }
-            let (Ok(Receipt::OrderRefused(why)) | Err(why)) = outcome else {
+            let (Ok(Acceptance::OrderRefused(why)) | Err(why)) = outcome else {
                 let order = find::current(context, id).await.map_err(find::unfinished)?;
                 return order.ok_or_else(unknown_order);
             };

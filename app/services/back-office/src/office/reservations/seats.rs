@@ -6,7 +6,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::halls::seat_ids::seat_id;
 use catalogue::EventRecord;
-use ledger::event::{Layout, SectionPlan};
+use ledger::events::{Layout, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;

@@ -13,14 +13,14 @@ use crate::vouchers::Redemption;
 
 impl Ledger {
     /// Refuses a buyer's order for seats that are reserved for the waiting list.
-    pub(crate) fn check_waitlist(
+    pub(crate) fn check_standby_seats(
         &self,
         plan: &EventPlan,
         open: &OpenOrder,
         redemption: Option<&Redemption>,
     ) -> Result<(), Rejection> {
         if self.version >= version::STANDBY_LISTS
-            && needs_waitlist_seats(plan, open, redemption)
+            && needs_standby_seats(plan, open, redemption)
             && !planted!(StandbyPassedOver)
         {
             return Err(Rejection::NotEnoughSeats { left: 0 });
@@ -30,7 +30,7 @@ impl Ledger {
 }
 
 /// Whether an order requests seats of a reserved section, apart from those that its voucher unlocks.
-fn needs_waitlist_seats(
+fn needs_standby_seats(
     plan: &EventPlan,
     open: &OpenOrder,
     redemption: Option<&Redemption>,

@@ -33,7 +33,7 @@ impl CrashInjector {
             return;
         };
         // These would otherwise get most crashes.
-        let is_frequent = matches!(step, Step::Exchange(_, "Claim" | "Acknowledge"));
+        let is_frequent = matches!(step, Step::Message(_, "Claim" | "Acknowledge"));
         if inner.exchange_crashes >= CRASHES_MAX
             || !self
                 .random

@@ -2,19 +2,19 @@
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
-use services::standby::serve_waitlists;
+use after_sale::standby::serve_standby_lists;
+use base::Context;
 
-pub struct WaitlistTask {
+pub struct StandbyTask {
     pub context: Context,
 }
 
-impl LeaderTask for WaitlistTask {
+impl LeaderTask for StandbyTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
         let context = self.context.clone();
         Box::pin(async move {
             if lead.group == cluster::SYSTEM_GROUP {
-                serve_waitlists(context).await;
+                serve_standby_lists(context).await;
             }
         })
     }

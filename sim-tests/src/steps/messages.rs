@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use ledger::message::Message;
+use ledger::messages::Message;
 use ledger::{Command, ShardId};
 
 use super::step::Step;
@@ -24,10 +24,10 @@ impl Exchanges {
         is_deferred: bool,
     ) -> Vec<(Step, ShardId)> {
         match command {
-            _ if is_deferred => vec![(Step::Exchange("Transaction", "Begin"), shard)],
+            _ if is_deferred => vec![(Step::Message("Transaction", "Begin"), shard)],
             Command::ClaimHomes { claims, .. } => claims
                 .iter()
-                .map(|(_, home)| (Step::Exchange("Home", "Claim"), *home))
+                .map(|(_, home)| (Step::Message("Home", "Claim"), *home))
                 .collect(),
             Command::Acknowledge { to, through } => {
                 let has_any = self
@@ -35,7 +35,7 @@ impl Exchanges {
                     .get(&(shard, *to))
                     .is_some_and(|latest| latest >= through);
                 Vec::from_iter(
-                    has_any.then_some((Step::Exchange("Transaction", "Acknowledge"), *to)),
+                    has_any.then_some((Step::Message("Transaction", "Acknowledge"), *to)),
                 )
             }
             Command::Deliver {
@@ -67,16 +67,16 @@ impl Exchanges {
                     .entry((from, *transaction, to))
                     .or_default()
                     .insert(*index, step.kind());
-                return vec![Step::Exchange(step.kind(), "Prepare")];
+                return vec![Step::Message(step.kind(), "Prepare")];
             }
             Message::Prepared { transaction, .. } => ((to, *transaction, from), "Decide"),
             Message::Finish { transaction, .. } => ((from, *transaction, to), "Finish"),
-            Message::Count { .. } => return vec![Step::Exchange("Count", "Report")],
-            Message::LegListed { .. } => return vec![Step::Exchange("Listing", "Report")],
-            Message::EndListing { .. } => return vec![Step::Exchange("Listing", "End")],
+            Message::Count { .. } => return vec![Step::Message("Count", "Report")],
+            Message::LegListed { .. } => return vec![Step::Message("Listing", "Report")],
+            Message::EndListing { .. } => return vec![Step::Message("Listing", "End")],
             _ => return Vec::new(),
         };
         let kinds = self.kinds.get(&key).into_iter().flat_map(BTreeMap::values);
-        kinds.map(|kind| Step::Exchange(kind, phase)).collect()
+        kinds.map(|kind| Step::Message(kind, phase)).collect()
     }
 }
