@@ -4,7 +4,7 @@ routes! {
     /// Creates a draft. A copy belongs to the house of the copied event.
     draft_create(): POST "/api/v1/drafts", json drafts::NewDraft -> 201 drafts::DraftView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, key: Bound,
-        body: json(back_office::drafts::REQUEST_BYTES_MAX, AnyEvent(Task::Sale)),
+        body: json(services::back_office::drafts::REQUEST_BYTES_MAX, AnyEvent(Task::Sale)),
         answer: services::back_office::drafts::create(caller, house, audit, sent_key, json),
     }
     /// The caller's drafts, most recently changed first: those of the house in `Usher-House`, or of all their houses.
@@ -20,7 +20,7 @@ routes! {
     /// Replaces a draft's content. Refused if the draft has changed since it was read.
     draft_save(id): PATCH "/api/v1/drafts/{id}", json drafts::SavedDraft -> 200 drafts::DraftView {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: NoEvent, key: Unbound,
-        body: json(back_office::drafts::REQUEST_BYTES_MAX, AnyEvent(Task::Sale)),
+        body: json(services::back_office::drafts::REQUEST_BYTES_MAX, AnyEvent(Task::Sale)),
         answer: services::back_office::drafts::save(caller, audit, id, json),
     }
     /// Deletes a draft.

@@ -26,14 +26,14 @@ routes! {
     /// Creates an event.
     event_create(): POST "/api/v1/events" query events::CreateQuery, json events::CreateRequest -> 201 events::CreatedAnswer {
         access: ORGANIZERS "`sale`", load: Reserve, scope: NoEvent, key: Bound,
-        body: json(base::input::EVENT_BYTES_MAX, House(Task::Sale)),
+        body: json(services::base::input::EVENT_BYTES_MAX, House(Task::Sale)),
         response: handlers::events::event_create(caller, house, audit, sent_key, query, json),
         openapi: [also_with::<events::EventView>(200, "The event is valid")],
     }
     /// Changes the details of an event, or corrects its prices, limits and seats.
     event_change(id): PATCH "/api/v1/events/{id}" query events::ChangeQuery, json events::ChangeRequest -> 200 events::ChangeAnswer {
         access: ORGANIZERS "`sale`", load: NeverShed, scope: Event, key: Unbound,
-        body: json(base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
+        body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
         answer: services::back_office::productions::events::change(caller, audit, id, query, json),
     }
     /// Deletes an event. Its sale must be closed, and it must have no orders, including paid and refunded ones. Orders that ended unpaid do
@@ -72,7 +72,7 @@ routes! {
     /// Blocks or unblocks seats. Other seats are not changed.
     seats_change(id): PATCH "/api/v1/events/{id}/seats", json office::BlockingRequest -> 200 office::BlockingAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, key: Unbound,
-        body: json(back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
+        body: json(services::back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
         answer: services::back_office::events::blocking::change(caller, audit, id, json),
     }
     /// Opens, pauses, resumes or closes the sale, or changes the admission rate.

@@ -40,7 +40,7 @@ routes! {
     /// Records scans of tickets at a door.
     gate_scans(): POST "/api/v1/gate/scans", json gate::ScansRequest -> 200 gate::ScansAnswer {
         access: DOORS "`doors`", load: NeverShed, scope: Body, key: Ledger,
-        body: json(after_sale::gate::scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
+        body: json(services::after_sale::gate::scans::BATCH_BYTES_MAX, AnyEvent(Task::Doors)),
         answer: handlers::gate::gate_scans(caller, json),
     }
     /// Changes of the event's tickets. After `410 FEED_GONE`, load the ticket list again.

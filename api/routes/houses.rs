@@ -9,7 +9,7 @@ routes! {
     /// Changes the house's profile. Refused if it has changed since it was read.
     house_change(): PATCH "/api/v1/house", json houses::HouseChange -> 200 houses::HouseView {
         access: ORGANIZERS "`house`", load: NeverShed, scope: NoEvent, key: Unbound,
-        body: json(back_office::houses::own::REQUEST_BYTES_MAX, House(Task::House)),
+        body: json(services::back_office::houses::own::REQUEST_BYTES_MAX, House(Task::House)),
         answer: services::back_office::houses::own::change(caller, house, audit, json),
     }
     /// The organizer profile and legal texts of an event's house.

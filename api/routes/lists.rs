@@ -19,7 +19,7 @@ routes! {
     /// them.
     letter_create(): POST "/api/v1/organizer/letters" query letters::NewLetterQuery, json letters::NewLetter -> 202 letters::LetterView {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Live, key: Bound,
-        body: json(back_office::letters::manage::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+        body: json(services::back_office::letters::manage::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
         response: handlers::letters::letter_create(caller, audit, sent_key, query, json),
         openapi: [also(200, "The result of a dry run")],
     }

@@ -84,7 +84,7 @@ routes! {
     /// Changes the names on the tickets of a reserved or paid order. The tickets keep their holders and their codes.
     order_names(id): PATCH "/api/v1/organizer/orders/{id}/names", json orders::NamesRequest -> 204 () {
         access: ORGANIZERS "`people`", load: NeverShed, scope: Order, key: Unbound,
-        body: json(sale::orders::answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
+        body: json(services::sale::orders::answers::names::REQUEST_BYTES_MAX, AnyEvent(Task::People)),
         answer: services::sale::orders::answers::names::change(caller, audit, id, json),
     }
     /// Prepares tickets with changing codes for holders without a phone: from now on, `tickets.pdf` has static codes for them, and only
@@ -97,14 +97,14 @@ routes! {
     /// wheelchair spaces. Changes nothing.
     reseating(id): POST "/api/v1/events/{id}/reseating", json after_sale::ReseatingRequest -> 200 after_sale::ReseatingView {
         access: ORGANIZERS "`orders`", load: Browse, scope: Event, key: Unbound,
-        body: json(back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
+        body: json(services::back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),
         answer: services::back_office::reseating::propose(caller, id, json),
     }
     /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has proposed. An order whose
     /// move is refused does not stop the others. A repeated request moves no ticket twice.
     reseating_apply(id): POST "/api/v1/events/{id}/reseating/apply", json batches::ReseatingApplyRequest -> 200 batches::ReseatingApplyAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, key: Bound,
-        body: json(back_office::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+        body: json(services::back_office::reseating::apply::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
         answer: services::back_office::reseating::apply::apply(caller, audit, id, json),
     }
     /// Reads the guests from a CSV file, a workbook or plain text, and changes nothing. Errors in the list are part of the answer.
@@ -117,7 +117,7 @@ routes! {
     /// `Idempotency-Key` finishes the list, and issues no second ticket.
     guest_list_issue(id): POST "/api/v1/events/{id}/guest-list", json batches::GuestListRequest -> 200 batches::GuestListAnswer {
         access: ORGANIZERS "`orders`", load: Reserve, scope: Event, key: Bound,
-        body: json(back_office::office::guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
+        body: json(services::back_office::office::guest_list::REQUEST_BYTES_MAX, Event(&[Task::Orders])),
         answer: services::back_office::office::guest_list::issue(caller, audit, id, sent_key, json),
     }
     /// The history of an order. Notes, addresses and holders require the right `people`.
@@ -205,7 +205,7 @@ routes! {
     /// Staff can change the answers of all holders at any time, and can leave required ones empty.
     order_answers_change(id): PATCH "/api/v1/orders/{id}/answers", json orders::AnswersRequest -> 200 orders::AnswersView {
         access: ORDER_FILES "`people`, or own sale", load: NeverShed, scope: Order, key: Unbound,
-        body: json(sale::orders::answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
+        body: json(services::sale::orders::answers::REQUEST_BYTES_MAX, AnyEvent(Task::Orders)),
         answer: handlers::orders::order_answers_change(caller, audit, id, json),
     }
     /// Pays an order, or issues the tickets of a free one. A repeated request returns the outcome.

@@ -9,7 +9,7 @@ routes! {
     /// Creates a voucher: one shared promo code, or many individual ones.
     voucher_create(id): POST "/api/v1/events/{id}/vouchers", json vouchers::VoucherRequest -> 201 vouchers::VoucherView {
         access: ORGANIZERS "`sale`", load: Reserve, scope: Event, key: Bound,
-        body: json(base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
+        body: json(services::base::input::EVENT_BYTES_MAX, Event(&[Task::Sale])),
         answer: services::back_office::productions::vouchers::create(caller, audit, id, key, json),
     }
     /// Changes the usage limits and the expiry of a voucher.

@@ -2,7 +2,7 @@
 
 /// Messages that the box office's reservations use too. All others are private, so that the compiler finds unused ones.
 const SHARED_MESSAGES: &[(&str, &str)] = &[
-    ("documents/invoice", "order total"),
+    ("documents/invoice", "number order replaces total"),
     ("documents/reminder", "pay pay-online seats subject"),
     ("documents/reservation", "confirmation due invoice-subject no-tax no-ticket outdated pay-invoice pro-forma \
          replaces-earlier subject total transfer"),
