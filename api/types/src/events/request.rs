@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::events::{About, Amount, CategoryPrice, HeldBack};
+use crate::events::{About, CategoryPrice, HeldBack};
 use crate::schema::{IntoParams, ToSchema};
 
 /// The total of 64 seats at this price is still below 2^53, which JSON clients can represent exactly.
@@ -145,7 +145,7 @@ pub struct SectionRequest {
     pub tier: u16,
     /// Prices of the ticket types after the first one, which costs `price`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 7, value_type = Vec<Amount>)]
+    #[schema(max_items = 7, value_type = Vec<crate::events::Amount>)]
     pub type_prices: Vec<u64>,
     /// Ids of seats that are not for sale.
     #[serde(default)]
