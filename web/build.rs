@@ -4,8 +4,32 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
+/// Messages that the back office uses too. All others are private, so that the compiler finds unused ones.
+const SHARED_MESSAGES: &[(&str, &str)] = &[
+    ("back-office/navigation", "end"),
+    ("shop/code", "code saved use-"),
+    ("shop/holder", "choose name optional save saved ticket"),
+    (
+        "shop/page",
+        "account all-events at-most companion-only fees-included hall-plan how-many kept \
+         kept-more list many-seats map map-help my-tickets no-single-seats on-sale-from \
+         only-accessible only-full-view organizer prices refund-rules resold restricted-view \
+         row seat sign-in sign-in-next skip sold-by stays-alone take-these tap-seats \
+         to-calendar try-again wheelchair whole-hall your-seats zoom-in zoom-out",
+    ),
+    ("shop/past", "link"),
+    (
+        "shop/receipt",
+        "address company country for-programs look-again postcode reference town vat-id",
+    ),
+];
+
 fn main() {
-    text_tables::generate();
+    text_tables::generate_part(&text_tables::Part {
+        has_struct: |table| table.starts_with("shop/") || table == "back-office/navigation",
+        public_messages: SHARED_MESSAGES,
+        ..text_tables::Part::ALL
+    });
     let package = env::var("CARGO_MANIFEST_DIR").expect("Cargo sets it");
     let folder = Path::new(&package).join("assets/gate");
     println!("cargo::rerun-if-changed={}", folder.display());

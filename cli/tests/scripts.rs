@@ -10,7 +10,7 @@ const FOLDERS: [&str; 6] = [
     "app/payments/src",
     "sim-tests/support/test-stripe/src",
     "web/assets",
-    "web/src",
+    "web/back-office/src",
     "web/tests",
 ];
 const CONFIG: &str = r#"import js from "@eslint/js";

@@ -61,7 +61,7 @@ impl Routes {
         replicas: Option<Arc<Replicas>>,
     ) -> Self {
         Self {
-            router: web::router(api.clone(), shop),
+            router: web_back_office::router(api.clone(), shop),
             public: Some(Arc::new(Public {
                 direct: DirectRoutes::new(api),
                 api: api.clone(),

@@ -1,28 +1,5 @@
 //! Internal items that have unit tests in `web/tests/shop/units/`. Inline tests would compile the crate a second time.
 
-pub use crate::organizer::amounts::{read as read_amount, whole, write as write_amount};
-pub use crate::organizer::causes::event_refusal;
-pub use crate::organizer::closing_page::{cash_difference, signed};
-pub use crate::organizer::counter::cash::tenders;
-pub use crate::organizer::file::FileForm;
-pub use crate::organizer::form_state::FormState;
-pub use crate::organizer::halls::lines::read as read_hall;
-pub use crate::organizer::halls::row_names::row_names;
-pub use crate::organizer::held_back::{
-    ids as held_back_ids, names as is_named, of_ids, read as read_held_back,
-    write as write_held_back,
-};
-pub use crate::organizer::lists::filter::{query_fields, remember, remembered};
-pub use crate::organizer::live::shapes::{Bars, Curve};
-pub use crate::organizer::order_history::days;
-pub use crate::organizer::pieces::{add_up, field as piece_field, pieces};
-pub use crate::organizer::rate::suggest as suggest_rate;
-pub use crate::organizer::reservations::invoice::proposed_due;
-pub use crate::organizer::review::reasons::Line as ReasonLine;
-pub use crate::organizer::seating::reseat::{move_value, read_move};
-pub use crate::organizer::takings::midnight;
-pub use crate::organizer::times::{from_field, to_field};
-pub use crate::organizer::webhooks::fact_types::{GERMAN, filter, meaning};
 pub use crate::shop::after_sale::{sale_instead, sentences};
 pub use crate::shop::api_client::{ApiClient, Caller};
 pub use crate::shop::assets::{FILES, JS, without_comments};
@@ -41,4 +18,4 @@ pub use crate::shop::poster::{Poster, SIZE};
 pub use crate::shop::visitor::language::preferred;
 pub use crate::shop::visitor::same_origin::is_same_origin;
 pub use crate::shop::visitor::session::Area;
-pub use crate::texts::{HallTexts, PageTexts, ReviewTexts};
+pub use crate::texts::PageTexts;

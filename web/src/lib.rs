@@ -1,11 +1,9 @@
-//! Web pages and their assets.
+//! The pages that a sale waits for, and the assets and texts of all pages. The crate `back-office` has the other pages.
 //!
 //! | module | for | gets its data |
 //! |---|---|---|
 //! | [`shop`] | buyers | on the server, through the typed client of `api-types` |
-//! | `organizer` | organizers and box offices | like the shop, whose middleware and layout it uses |
 //! | [`gate`] | door staff | in the browser, from the public API |
-//! | [`operator`] | operators | in the browser, from the admin API |
 //!
 //! [`shop`] lists what pages read from the services' context instead of the API. All files are embedded in the program. Pages
 //! contact other origins only for the payment provider's form, a CAPTCHA, and the check of a public draw.
@@ -14,12 +12,10 @@
 pub mod for_tests;
 mod front;
 pub mod gate;
-pub mod operator;
-mod organizer;
-mod page_headers;
+pub mod page_headers;
 mod router;
 pub mod shop;
-mod texts;
+pub mod texts;
 
 pub use router::router;
 

@@ -10,16 +10,16 @@ use axum::routing::get;
 use axum::{Extension, Router};
 
 use crate::front::{self, FrontPages};
-use crate::organizer;
 use crate::shop::api_client::ApiClient;
 use crate::shop::visitor::{self, Failure};
 use crate::shop::{
-    Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module, poster,
+    Pages, Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module,
+    poster,
 };
 
-/// The public HTTP API and the shop's pages. Unknown paths of the API are answered with a problem document, all others
+/// The public HTTP API, the shop's pages and those of `back_office`. Unknown paths of the API are answered with a problem document, all others
 /// with a page.
-pub fn router(state: AppState, config: ShopConfig) -> Router {
+pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router {
     let api = api::router(state.clone());
     let first_segment = |path: &str| path.split('/').nth(1).unwrap_or_default().to_owned();
     let documented = api::routes().into_iter().map(|route| route.path);
@@ -61,7 +61,7 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
     let pages = Router::new()
         .merge(
             pages::routes()
-                .merge(organizer::routes())
+                .merge(back_office)
                 .into_router()
                 .layer(visitor),
         )

@@ -4,10 +4,11 @@ use crate::run::FEATURES;
 use crate::{sim, test};
 
 /// The simulator sends no request to the pages and starts no command, and the others only compute.
-const NOT_SIMULATED: [&str; 7] = [
+const NOT_SIMULATED: [&str; 8] = [
     "charts",
     "ticket-files",
     "web",
+    "back-office",
     "ops",
     "export",
     "workload",

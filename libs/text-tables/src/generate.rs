@@ -9,19 +9,51 @@ use std::{env, fs};
 
 use crate::{Definition, File, FileError, parse, read_folder};
 
+/// The share of one crate in a folder of texts that several crates use.
+pub struct Part {
+    /// Relative to the package.
+    pub folder: &'static str,
+    /// Whether the crate defines `TABLES`, with all files of the folder. Otherwise it imports them from the crate that does.
+    pub has_tables: bool,
+    /// Whether the crate defines the struct of a table, such as `shop/account`.
+    pub has_struct: fn(&str) -> bool,
+    /// Names of tables, each with the ids of the messages that other crates can read, separated by spaces.
+    pub public_messages: &'static [(&'static str, &'static str)],
+}
+
+impl Part {
+    /// The whole folder `texts` of the package.
+    pub const ALL: Self = Self {
+        folder: "texts",
+        has_tables: true,
+        has_struct: |_| true,
+        public_messages: &[],
+    };
+
+    fn is_public(&self, table: &str, id: &str) -> bool {
+        let mut tables = self.public_messages.iter();
+        tables.any(|(name, ids)| *name == table && ids.split(' ').any(|public| public == id))
+    }
+}
+
 /// Writes `texts.rs` into Cargo's `OUT_DIR`, from the package's folder `texts`. A faulty file fails the build.
-#[expect(clippy::print_stdout, reason = "Cargo reads a build script's output")]
 pub fn generate() {
+    generate_part(&Part::ALL);
+}
+
+/// Like [`generate`], for a part of a folder.
+#[expect(clippy::print_stdout, reason = "Cargo reads a build script's output")]
+pub fn generate_part(part: &Part) {
     let from_cargo = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));
-    println!("cargo::rerun-if-changed=texts");
-    match module(&from_cargo("CARGO_MANIFEST_DIR").join("texts")) {
+    println!("cargo::rerun-if-changed={}", part.folder);
+    match module(&from_cargo("CARGO_MANIFEST_DIR").join(part.folder), part) {
         Ok(code) => fs::write(from_cargo("OUT_DIR").join("texts.rs"), code)
             .expect("Cargo's folder is writable"),
         Err(error) => println!("cargo::error={error}"),
     }
 }
 
-fn module(folder: &Path) -> Result<String, FileError> {
+fn module(folder: &Path, part: &Part) -> Result<String, FileError> {
     let files = read_folder(folder)?;
     let (mut structs, mut tables) = (Vec::new(), Vec::new());
     for file in &files {
@@ -39,10 +71,15 @@ fn module(folder: &Path) -> Result<String, FileError> {
             Ok((*id, variables(definition).ok_or_else(unlisted)?))
         });
         let messages = messages.collect::<Result<Vec<_>, FileError>>()?;
-        structs.push(table_struct(&file.table, tables.len(), &messages));
+        if (part.has_struct)(&file.table) {
+            structs.push(table_struct(&file.table, tables.len(), &messages, part));
+        }
         tables.push(table(&file.table, &messages, &versions));
     }
     let (count, tables, structs) = (tables.len(), tables.join(",\n"), structs.concat());
+    if !part.has_tables {
+        return Ok(structs);
+    }
     Ok(format!(
         "/// The Fluent files of this crate.\npub static TABLES: [locale::Table; {count}] = [{tables}];\n{structs}"
     ))
@@ -68,7 +105,7 @@ fn table(name: &str, messages: &[(&str, Vec<&str>)], versions: &[&File]) -> Stri
     format!("locale::Table {{ name: {name:?}, messages: &[{messages}], files: &{files:?} }}")
 }
 
-fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)]) -> String {
+fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)], part: &Part) -> String {
     let stem = table.rsplit('/').next().unwrap_or(table);
     let capitalized = |word: &str| word[..1].to_uppercase() + &word[1..];
     let name: String = stem.split('-').map(capitalized).collect();
@@ -79,7 +116,12 @@ fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)]) -> St
             0 => ("&'static str".to_owned(), "text"),
             count => (format!("locale::Message<{count}>"), "message"),
         };
-        fields.push(format!("pub(crate) {field}: {kind},\n"));
+        let visibility = if part.is_public(table, id) {
+            "pub"
+        } else {
+            "pub(crate)"
+        };
+        fields.push(format!("{visibility} {field}: {kind},\n"));
         values.push(format!("{field}: all[{at}].{getter}(),\n"));
     }
     let (fields, values) = (fields.concat(), values.concat());

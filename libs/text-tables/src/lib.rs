@@ -8,5 +8,5 @@ mod generate;
 mod syntax;
 
 pub use folder::{File, FileError, read_folder};
-pub use generate::generate;
+pub use generate::{Part, generate, generate_part};
 pub use syntax::{Definition, SyntaxError, parse};

@@ -33,29 +33,29 @@ pub(crate) mod after_sale;
 pub(crate) mod api_client;
 pub(crate) mod assets;
 pub(crate) mod calendar;
-pub(crate) mod categories;
+pub mod categories;
 pub(crate) mod compression;
-pub(crate) mod cookies;
-pub(crate) mod embed;
-pub(crate) mod event_facts;
+pub mod cookies;
+pub mod embed;
+pub mod event_facts;
 mod extract;
-pub(crate) mod format;
-pub(crate) mod frame;
-pub(crate) mod hall_drawing;
+pub mod format;
+pub mod frame;
+pub mod hall_drawing;
 pub(crate) mod link_preview;
 pub(crate) mod navigation;
-pub(crate) mod own_path;
-pub(crate) mod pages;
+pub mod own_path;
+pub mod pages;
 pub(crate) mod payment_module;
-pub(crate) mod places;
+pub mod places;
 pub(crate) mod poster;
 mod productions;
-pub(crate) mod render;
+pub mod render;
 mod routing;
 mod seats_in_hall;
 mod structured_data;
-pub(crate) mod texts;
-pub(crate) mod visitor;
+pub mod texts;
+pub mod visitor;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -96,10 +96,10 @@ pub struct ShopConfig {
 /// State that all pages share.
 #[derive(Clone)]
 pub struct Shop {
-    pub(crate) config: Arc<ShopConfig>,
+    pub config: Arc<ShopConfig>,
     pub(crate) api: ApiClient,
     /// For the reads that the module's documentation lists.
-    pub(crate) state: Context,
+    pub state: Context,
     /// For the admission of forms.
     pub(crate) http: api::AppState,
     pub(crate) is_front: bool,
@@ -109,12 +109,12 @@ pub struct Shop {
 }
 
 impl Shop {
-    pub(crate) fn now(&self) -> Timestamp {
+    pub fn now(&self) -> Timestamp {
         self.state.backend.now()
     }
 
     /// The address that buyers use, without a slash at the end; empty if it is not configured.
-    pub(crate) fn address(&self) -> &str {
+    pub fn address(&self) -> &str {
         // A development node links to itself.
         let own = self.state.config.shop.public_url.as_deref();
         self.config
@@ -125,12 +125,12 @@ impl Shop {
     }
 
     /// The hall of an event with a hall plan.
-    pub(crate) fn hall(&self, event: &EventView) -> Option<Arc<LoadedHall>> {
+    pub fn hall(&self, event: &EventView) -> Option<Arc<LoadedHall>> {
         let chart = event.chart_id.as_deref().and_then(text::parse_id)?;
         self.state.hall(DocumentId(chart))
     }
 
-    pub(crate) fn cookies(&self) -> Cookies {
+    pub fn cookies(&self) -> Cookies {
         let url = self.config.public_url.as_deref().unwrap_or_default();
         let has_prefix = url.starts_with("https://");
         Cookies {
@@ -141,7 +141,7 @@ impl Shop {
     }
 
     /// A new idempotency key for a form.
-    pub(crate) fn new_key(&self) -> String {
+    pub fn new_key(&self) -> String {
         let mut random = [0; 16];
         self.state.backend.entropy(&mut random);
         text::hex(&random)

@@ -1,6 +1,6 @@
 //! Goal: pages name routes only through the typed client, so that a changed route or answer is a compile error.
 //!
-//! Method: the crate's Rust sources are searched for the prefix of the API's paths.
+//! Method: the Rust sources of both crates of pages are searched for the prefix of the API's paths.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,9 +20,12 @@ fn rust_files(folder: &Path) -> Vec<PathBuf> {
 
 #[test]
 fn rust_code_has_no_literal_api_path() {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let mut files = rust_files(&sources);
-    assert!(files.contains(&sources.join("shop/pages/order.rs")));
+    let web = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let mut files = ["src", "back-office/src"]
+        .map(|folder| rust_files(&web.join(folder)))
+        .concat();
+    assert!(files.contains(&web.join("src/shop/pages/order.rs")));
+    assert!(files.contains(&web.join("back-office/src/organizer/order.rs")));
     files.retain(|file| {
         let code = fs::read_to_string(file).expect("a source file");
         code.contains("/api/v1")

@@ -70,7 +70,7 @@ pub fn shop(server: &TestServer, public_url: Option<&str>) -> Router {
         name: "Old <Theatre>".into(),
         dev_mailbox: false,
     };
-    web::router(server.state.clone(), config)
+    web_back_office::router(server.state.clone(), config)
 }
 
 /// A browser in which this person is signed in.

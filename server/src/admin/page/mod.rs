@@ -23,8 +23,8 @@ pub struct Page {
 }
 
 pub(super) const ROUTES: &[Route<Arc<Page>>] = &[
-    read("/", || get(web::operator::page)),
-    read("/page/{name}", || get(web::operator::asset)),
+    read("/", || get(web_back_office::operator::page)),
+    read("/page/{name}", || get(web_back_office::operator::asset)),
     read("/admin/live", || get(live::stream)),
     write(Method::PATCH, "/admin/events/{id}/sale", || {
         patch(sale::change)

@@ -4,19 +4,19 @@
 //! first comes back to the right page. The seats' form has a path of its own: a POST makes browsers forget the page with the
 //! same address, and then the back button would not show the form with its idempotency key again.
 
-pub(crate) mod account;
+pub mod account;
 mod buyer_name;
 mod challenge;
 mod changed_reservation;
 mod changing_codes;
 mod checkout;
 mod code;
-pub(crate) mod credit;
+pub mod credit;
 mod current_order;
 mod draw;
-pub(crate) mod event;
+pub mod event;
 mod events;
-pub(crate) mod files;
+pub mod files;
 mod found;
 mod give_back;
 mod hand_over;
@@ -35,16 +35,16 @@ mod pass_on;
 #[cfg(not(madsim))]
 mod provider;
 mod queue;
-pub(crate) mod receipts;
+pub mod receipts;
 mod refunds;
 mod resell;
 mod resume;
-pub(crate) mod seats;
+pub mod seats;
 mod signin;
 mod standby;
 mod ticket_card;
 mod ticket_code;
-pub(crate) mod ticket_past;
+pub mod ticket_past;
 mod tickets;
 mod unpaid;
 mod wallets;
@@ -140,10 +140,7 @@ pub fn foreign_forms() -> Router<Shop> {
 ///
 /// # Errors
 /// It is temporary, or a fault.
-pub(crate) fn explained(
-    language: Language,
-    refusal: Refusal,
-) -> Result<(StatusCode, String), Failure> {
+pub fn explained(language: Language, refusal: Refusal) -> Result<(StatusCode, String), Failure> {
     if !refusal.is_final() {
         return Err(refusal.into());
     }

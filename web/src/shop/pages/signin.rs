@@ -253,7 +253,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
     };
     let pending = Pending {
         id: sent.sign_in_id,
-        email: Address::input(email).map_or(email.to_owned(), |address| address.shown()),
+        email: Address::typed(email).map_or(email.to_owned(), |address| address.shown()),
         return_to: return_to.to_owned(),
         key: shop.new_key(),
     };
@@ -265,7 +265,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
 /// Why the API refuses an address.
 pub fn wrong_address(language: Language, email: &str) -> ProblemText {
     let text = |problem: PageProblem| problem.text(language);
-    match Address::input(email) {
+    match Address::typed(email) {
         Err(NotAnAddress::Several) => text(PageProblem::EmailSeveral),
         Err(NotAnAddress::Space) => text(PageProblem::EmailSpace),
         Err(NotAnAddress::Letter(letter)) => text(PageProblem::EmailLetter(letter)),

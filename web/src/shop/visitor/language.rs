@@ -2,19 +2,22 @@
 
 use catalogue::version;
 use http::{HeaderMap, header};
+use locale::Table;
 
 use super::session::Area;
 use crate::shop::Shop;
 use crate::shop::cookies::Cookies;
 use crate::shop::texts::Language;
-use crate::texts::OrganizerTexts;
+use crate::texts::TABLES;
 
 /// Name of the cookie with the chosen language.
 pub const COOKIE: &str = "language";
 
 /// Whether an area's pages exist in a language. The back office is translated less often than the shop.
 pub fn is_offered(language: Language, area: Area) -> bool {
-    area == Area::Shop || OrganizerTexts::TABLE.is_translated(language)
+    let is_main = |table: &&Table| table.name == "back-office/organizer";
+    let mut main = TABLES.iter().filter(is_main);
+    area == Area::Shop || main.any(|table| table.is_translated(language))
 }
 
 /// The language that the visitor has chosen, or else the one that the browser prefers.

@@ -1,6 +1,6 @@
 //! Unit tests of the charts of a running sale.
 
-use web::for_tests::{Bars, Curve};
+use web_back_office::for_tests::{Bars, Curve};
 
 #[test]
 fn the_curve_begins_with_the_sale_and_ends_with_the_forecast() {

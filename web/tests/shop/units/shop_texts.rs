@@ -1,7 +1,7 @@
 //! Unit tests of sentences of the shop.
 
 use api_types::after_sale::{AfterSaleRules, ReturnRules};
-use api_types::orders::PlaceView;
+use api_types::halls::PlaceView;
 use catalogue::text;
 use locale::Language;
 use web::for_tests::{PageTexts, Show, TicketPast, Time, amounts, names, sale_instead, sentences};

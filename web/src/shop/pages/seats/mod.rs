@@ -2,14 +2,13 @@
 //!
 //! The chosen seats become an order. Choosing again changes that order, as long as it is not paid ([`current_order`]).
 
-mod choice;
+pub mod choice;
 pub(crate) mod companions;
-pub mod for_office;
-mod list;
-mod page;
+pub mod list;
+pub mod page;
 mod promo;
 pub(crate) mod taken;
-mod wish;
+pub mod wish;
 
 use api_types::client::calls;
 use api_types::events::EventView;

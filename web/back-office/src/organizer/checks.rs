@@ -1,0 +1,107 @@
+//! Warnings about likely mistakes in an event before it is published. The API accepts such an event.
+
+use api_types::events::{EventView, SectionView};
+use catalogue::text;
+use ledger::Timestamp;
+use locale::format::{fill, price};
+use web::shop::Language;
+
+use crate::texts::OrganizerTexts;
+
+/// A price below this part of the usual one may lack digits.
+const LOW: u64 = 10;
+const HOUR_MS: u64 = 3_600_000;
+const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
+
+/// Parts of the names that organizers give a ticket type for companions, in lower case.
+const COMPANION_WORDS: [&str; 3] = ["companion", "carer", "begleit"];
+
+/// Sentences about what should be looked at again.
+pub fn warnings(language: Language, event: &EventView, now: Timestamp) -> Vec<String> {
+    let o = OrganizerTexts::of(language);
+    let mut found = prices(language, event);
+    found.extend(ticket_types(o, event));
+    let time = |at: &Option<String>| at.as_deref().and_then(text::parse_time);
+    let about = &event.about;
+    let opens_at = text::parse_time(&event.opens_at);
+    match time(&about.starts_at) {
+        None => found.push(o.no_date.to_owned()),
+        Some(starts) => {
+            let doors = time(&about.doors_at);
+            let checks = [
+                (opens_at >= Some(starts), o.opens_late),
+                (time(&about.sale_ends_at) > Some(starts), o.sold_after_start),
+                (
+                    doors.is_some_and(|doors| starts.since_ms(doors) > 6 * HOUR_MS),
+                    o.doors_early,
+                ),
+                (starts.since_ms(now) > 2 * YEAR_MS, o.far_away),
+            ];
+            let checks = checks.into_iter().filter(|(is_strange, _)| *is_strange);
+            found.extend(checks.map(|(_, text)| text.to_owned()));
+        }
+    }
+    found
+}
+
+fn prices(language: Language, event: &EventView) -> Vec<String> {
+    let o = OrganizerTexts::of(language);
+    let currency = &*event.currency;
+    let shown = |amount| price(language, amount, currency);
+    let unit = 10u64.pow(locale::format::decimals(currency));
+    let mut all: Vec<u64> = event.sections.iter().map(|section| section.price).collect();
+    all.sort_unstable();
+    let usual = all.get(all.len() / 2).copied().unwrap_or(0);
+    let mut found = Vec::new();
+    for section in &event.sections {
+        let name = section.category_name.as_ref().unwrap_or(&section.name);
+        let full = section.price;
+        if full > 0 && full < usual / LOW {
+            found.push(fill(o.price_low, &[name, &shown(full), &shown(usual)]));
+        } else if (1..unit).contains(&full) {
+            found.push(fill(o.price_tiny, &[name, &shown(full)]));
+        }
+        found.extend(higher_than_full(event, section).map(|(kind, reduced)| {
+            fill(
+                o.reduced_higher,
+                &[name, kind, &shown(reduced), &shown(full)],
+            )
+        }));
+    }
+    // Sections of one category have the same prices.
+    found.dedup();
+    found
+}
+
+/// Ticket types that more buyers can choose than the organizer may think, or none.
+fn ticket_types(o: &OrganizerTexts, event: &EventView) -> Vec<String> {
+    let sections = &event.sections;
+    let has_wheelchair_spaces = sections.iter().any(|section| section.accessible > 0);
+    let types = event.ticket_types.iter().skip(1).enumerate();
+    let warnings = types.filter_map(|(at, kind)| {
+        let is_free =
+            |section: &SectionView| section.price > 0 && section.type_prices.get(at) == Some(&0);
+        let name = kind.name.to_lowercase();
+        let warning = if kind.companion {
+            (!has_wheelchair_spaces).then_some(o.companion_impossible)
+        } else if sections.iter().any(is_free) {
+            Some(o.type_free)
+        } else {
+            let is_named_so = COMPANION_WORDS.iter().any(|word| name.contains(word));
+            is_named_so.then_some(o.companion_for_all)
+        };
+        Some(fill(warning?, &[&kind.name]))
+    });
+    warnings.collect()
+}
+
+fn higher_than_full<'a>(
+    event: &'a EventView,
+    section: &'a SectionView,
+) -> impl Iterator<Item = (&'a str, u64)> {
+    let types = event.ticket_types.iter().skip(1);
+    let reduced = types.zip(&section.type_prices);
+    reduced
+        .filter(|(_, price)| **price > section.price)
+        .map(|(kind, price)| (&*kind.name, *price))
+}

@@ -1,0 +1,143 @@
+//! `/organizer/closings/{number}`: one closing, also on paper.
+
+use api_types::client::calls;
+use api_types::office::{ClosingSum, ClosingView, ClosingsQuery};
+use askama::Template;
+use axum::extract::Path;
+use catalogue::text;
+use locale::format::{LocalTime, fill, number, price};
+use serde::Deserialize;
+use web::shop::{Failure, Frame, Language, PageResult, Params, Visitor, private_html};
+
+use super::takings::zone;
+use crate::texts::{ClosingTexts, OrganizerTexts};
+
+#[derive(Template)]
+#[template(path = "organizer/closing.html")]
+struct ClosingPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    c: &'static ClosingTexts,
+    title: String,
+    /// When, who and which till.
+    about: String,
+    difference: String,
+    opening: String,
+    lines: Vec<Line>,
+    remark: String,
+    path: String,
+    /// Whether the browser's print dialogue opens.
+    is_printed: bool,
+}
+
+struct Line {
+    way: &'static str,
+    sales: String,
+    taken: String,
+    returned: String,
+    expected: String,
+    counted: String,
+    difference: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct PageQuery {
+    print: String,
+}
+
+/// The translated name of a payment method.
+pub fn method_name(c: &'static ClosingTexts, method: &str) -> &'static str {
+    match method {
+        "cash" => c.cash,
+        "card" => c.card,
+        _ => c.transfer,
+    }
+}
+
+/// An amount that can be below zero.
+pub fn signed(language: Language, amount: i64, currency: &str) -> String {
+    let sign = if amount < 0 { "−" } else { "" };
+    format!("{sign}{}", price(language, amount.unsigned_abs(), currency))
+}
+
+/// Time, clerk and till of a closing. `zone` is for one that has no time zone of its own.
+pub fn summary(language: Language, closing: &ClosingView, zone: &str) -> String {
+    let zone = closing.time_zone.as_deref().unwrap_or(zone);
+    let at = text::parse_time(&closing.at).map(|at| LocalTime::new(at, zone));
+    let at = at.map_or(String::new(), |at| at.date_and_clock(language));
+    let clerk = closing
+        .clerk
+        .as_deref()
+        .unwrap_or(ClosingTexts::of(language).program);
+    format!("{at}, {clerk}, {}", closing.till)
+}
+
+/// The shortage or surplus of cash, as a sentence.
+pub fn cash_difference(language: Language, closing: &ClosingView) -> String {
+    let c = ClosingTexts::of(language);
+    let cash = closing.sums.iter().find(|sum| sum.method == "cash");
+    let difference = cash.and_then(|cash| cash.difference).unwrap_or(0);
+    let amount = price(language, difference.unsigned_abs(), &closing.currency);
+    match difference {
+        0 => c.right.to_owned(),
+        ..0 => fill(c.missing, &[&amount]),
+        1.. => fill(c.surplus, &[&amount]),
+    }
+}
+
+impl Line {
+    fn new(language: Language, sum: &ClosingSum, currency: &str) -> Self {
+        let amount = |amount: u64| price(language, amount, currency);
+        let signed = |amount: i64| signed(language, amount, currency);
+        Self {
+            way: method_name(ClosingTexts::of(language), &sum.method),
+            sales: number(language, sum.payments.into()),
+            taken: amount(sum.taken),
+            returned: amount(sum.returned),
+            expected: signed(sum.expected),
+            counted: sum.counted.map_or(String::new(), amount),
+            difference: sum.difference.map_or(String::new(), signed),
+        }
+    }
+}
+
+pub async fn show(
+    visitor: &Visitor,
+    Path(number): Path<u32>,
+    Params(query): Params<PageQuery>,
+) -> PageResult {
+    let (caller, language) = (visitor.person()?, visitor.language);
+    let call = calls::closings_list().query(&ClosingsQuery {
+        before: Some(number.saturating_add(1)),
+        limit: Some(1),
+        format: None,
+    });
+    let mut closings = caller.send(call).await?.closings.into_iter();
+    let closing = closings.next().filter(|closing| closing.number == number);
+    let closing = closing.ok_or(Failure::NotFound)?;
+    let zone = zone(caller).await?;
+    let c = ClosingTexts::of(language);
+    let title = fill(c.number, &[&number.to_string()]);
+    let (frame, is_printed) = (visitor.frame(&title), !query.print.is_empty());
+    Ok(private_html(&ClosingPage {
+        frame: match is_printed {
+            true => frame.with_script("print.js"),
+            false => frame,
+        },
+        o: OrganizerTexts::of(language),
+        c,
+        title,
+        about: summary(language, &closing, &zone),
+        difference: cash_difference(language, &closing),
+        opening: price(language, closing.opening, &closing.currency),
+        lines: closing
+            .sums
+            .iter()
+            .map(|sum| Line::new(language, sum, &closing.currency))
+            .collect(),
+        remark: closing.remark.clone(),
+        path: format!("/organizer/closings/{number}"),
+        is_printed,
+    }))
+}

@@ -1,0 +1,153 @@
+//! The counter's screen: three rows of keys beside the summary of the sale.
+
+use std::ops::RangeInclusive;
+
+use api_types::orders::OrderView;
+use askama::Template;
+use axum::response::Response;
+use ledger::limits::SEATS_PER_LEG_MAX;
+use locale::format::{fill, price};
+use web::shop::categories::{Category, categories};
+use web::shop::format::{number, ticket_price};
+use web::shop::{Frame, Visitor, private_html_with};
+
+use super::selection::type_field;
+use super::summary::{Outcome, Summary};
+use super::{Counter, cash};
+use crate::organizer::answer_fields::AnswerFields;
+use crate::organizer::form_state::FormState;
+use crate::texts::{CodeTexts, CounterTexts, OrganizerTexts};
+
+/// Numbers of tickets that have a key. Larger ones are in a menu.
+const COUNT_KEYS: usize = 6;
+
+#[derive(Template)]
+#[template(path = "organizer/counter.html")]
+struct CounterPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    k: &'static CounterTexts,
+    c: &'static CodeTexts,
+    id: String,
+    path: String,
+    key: String,
+    input: FormState,
+    counts: Vec<String>,
+    more_counts: Vec<String>,
+    zones: Vec<Zone>,
+    has_seats: bool,
+    /// Seats that were chosen on the map.
+    rows: Option<String>,
+    /// Field and name of each ticket type but the first.
+    types: Vec<(String, String)>,
+    type_counts: Vec<String>,
+    payments: Vec<PaymentKey>,
+    answers: Option<AnswerFields>,
+    needs_answers: bool,
+    summary: Option<Summary>,
+    outcome: Option<Outcome>,
+}
+
+/// A price category.
+struct Zone {
+    number: String,
+    /// Its colour; empty if it is sold out.
+    letter: &'static str,
+    name: String,
+    price: String,
+    left: String,
+}
+
+struct PaymentKey {
+    field: &'static str,
+    value: String,
+    label: String,
+    was_used: bool,
+}
+
+fn numbers(range: RangeInclusive<usize>) -> Vec<String> {
+    range.map(|number| number.to_string()).collect()
+}
+
+impl Counter<'_> {
+    /// `order` is the proposal, or with an `outcome` the sale.
+    pub(super) fn render(
+        mut self,
+        visitor: &Visitor,
+        order: Option<&OrderView>,
+        outcome: Option<Outcome>,
+    ) -> Response {
+        self.input.set("count", self.count().to_string());
+        let status = self.input.status();
+        let (language, event) = (self.language, &self.event);
+        let types = event.ticket_types.iter().enumerate().skip(1);
+        let types = types.filter(|(_, kind)| !kind.retired);
+        let types = types.map(|(at, kind)| (type_field(at), kind.name.clone()));
+        let answers = order.map(|order| self.answer_fields(order));
+        let mut questions = event.about.questions.iter().flatten();
+        let frame = visitor.frame(self.k.title);
+        let page = CounterPage {
+            frame: frame.with_script("counter.js"),
+            o: OrganizerTexts::of(language),
+            k: self.k,
+            c: CodeTexts::of(language),
+            id: event.event_id.clone(),
+            path: self.path(),
+            key: self.shop.new_key(),
+            counts: numbers(1..=COUNT_KEYS),
+            more_counts: numbers(COUNT_KEYS + 1..=SEATS_PER_LEG_MAX),
+            zones: categories(event).iter().map(|it| self.zone(it)).collect(),
+            has_seats: event.has_seats(),
+            types: types.collect(),
+            type_counts: numbers(0..=order.map_or(0, |it| it.seat_count().into())),
+            payments: order.map_or(Vec::new(), |it| self.payments(it, outcome.as_ref())),
+            answers: answers.filter(|answers| !answers.is_empty()),
+            needs_answers: questions.any(|question| !question.optional),
+            summary: order.map(|order| Summary::new(language, event, order)),
+            outcome,
+            rows: self.chosen.map(|chosen| chosen.rows),
+            input: self.input,
+        };
+        private_html_with(status, &page)
+    }
+
+    fn zone(&self, category: &Category<'_>) -> Zone {
+        let left = category.sections.iter().map(|it| it.counts.available).sum();
+        let available = fill(self.k.left, &[&number(self.language, left)]);
+        let (letter, left) = match left {
+            0 => ("", self.k.sold_out.to_owned()),
+            _ => (category.letter, available),
+        };
+        Zone {
+            number: category.key.clone(),
+            letter,
+            name: category.label(),
+            price: ticket_price(self.language, category.first().price, &self.event.currency),
+            left,
+        }
+    }
+
+    fn payments(&self, order: &OrderView, outcome: Option<&Outcome>) -> Vec<PaymentKey> {
+        if outcome.is_some_and(|outcome| !outcome.is_paid) {
+            return Vec::new();
+        }
+        let (total, currency) = (order.price.amount, &order.price.currency);
+        let cash = |amount: u64| PaymentKey {
+            field: "tender",
+            value: amount.to_string(),
+            label: match amount {
+                0 => self.k.nothing_to_pay.to_owned(),
+                _ => price(self.language, amount, currency),
+            },
+            was_used: outcome.is_some_and(|it| it.method == "cash" && it.given == amount),
+        };
+        let card = (total > 0).then(|| PaymentKey {
+            field: "pay",
+            value: "card".to_owned(),
+            label: self.k.card_key.to_owned(),
+            was_used: outcome.is_some_and(|it| it.method == "card"),
+        });
+        let tenders = cash::tenders(total, currency).into_iter();
+        tenders.map(cash).chain(card).collect()
+    }
+}

@@ -1,0 +1,183 @@
+//! `/organizer/events/{id}`: the form with the details of a published event.
+//!
+//! The path also accepts the forms that earlier releases had on this page.
+
+use api_types::client::calls;
+use api_types::events::{About, ChangeRequest, EventView, RefundsAnswer};
+use api_types::problem::{Code, FieldCause};
+use askama::Template;
+use axum::response::{IntoResponse, Redirect};
+use ledger::Timestamp;
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+use web::shop::{
+    Caller, Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form,
+    private_html, redirect,
+};
+
+use super::all_dates::{Change, DateChoice, is_all, is_changeable};
+use super::facts::{self, require};
+use super::form_state::FormState;
+use super::houses::{may, of_event};
+use super::{archive, sale, series};
+use crate::texts::{OrganizerTexts, ProductionTexts};
+
+#[derive(Template)]
+#[template(path = "organizer/event.html")]
+struct EventPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    /// Whether the visitor may change the event and its sale.
+    may_sell: bool,
+    is_changeable: bool,
+    input: FormState,
+    dates: DateChoice,
+    message: &'static str,
+}
+
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<Done>) -> PageResult {
+    let page = EventPage::read(visitor, &id).await?;
+    if !page.may_sell || page.frame.is_archived {
+        return Ok(redirect(&format!("/organizer/events/{id}/live")));
+    }
+    let message = match &*query.done {
+        "saved" => page.o.saved,
+        "announced" => page.o.saved_announced,
+        _ => "",
+    };
+    Ok(private_html(&EventPage { message, ..page }))
+}
+
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    match form.get("action") {
+        "open" | "pause" | "resume" | "close" | "cancel" => sale::act(visitor, &form, &id).await,
+        action @ ("archive" | "restore") => archive::act(visitor, action, &id).await,
+        // The browser repeats the form there.
+        "rate" => Ok(Redirect::temporary(&format!("/organizer/events/{id}/live")).into_response()),
+        "copy" | "more_dates" | "publish_copies" => series::copy(visitor, &form, &id).await,
+        "change" => change(visitor, &form, &id).await,
+        _ => Err(Failure::BadForm),
+    }
+}
+
+/// Changes what people read about the event.
+async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let caller = visitor.person()?;
+    let o = OrganizerTexts::of(visitor.language);
+    let mut input = FormState::of(form);
+    let before = caller.send(calls::event_show(id)).await?;
+    let about = edited(o, &mut input, &before, visitor.shop.now());
+    require(o, &mut input, &["name", "venue"]);
+    if input.faults() == 0 {
+        let about = About::deserialize(Value::Object(about)).map_err(|error| {
+            tracing::error!(%error, "the form of an event does not fit the API");
+            Failure::Internal
+        })?;
+        let change = ChangeRequest {
+            name: Some(input.text("name").to_owned()).filter(|it| it != before.name.trim()),
+            venue: Some(input.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
+            about: Some(about),
+            all_dates: is_all(form.get("dates")),
+            ..ChangeRequest::default()
+        };
+        match caller.send(calls::event_change(id, &change)).await {
+            Err(refusal) if refusal.text("field") == Some("about.changing_codes") => {
+                input.refuse("changing_codes", o.codes_printed);
+            }
+            Err(refusal) if refusal.text("field").is_some_and(is_of_one_door) => {
+                input.refuse("doors", o.door_closes_early);
+            }
+            Err(refusal)
+                if refusal.is(Code::TRANSITION_ILLEGAL)
+                    && refusal.text("field") == Some("about.starts_at") =>
+            {
+                input.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
+            }
+            Err(refusal) if refusal.cause() == Some(FieldCause::DateExists) => {
+                input.refuse("starts", o.date_exists);
+            }
+            changed => {
+                let changed = changed?;
+                let done = match changed.announced.is_empty() {
+                    true => "saved",
+                    false => "announced",
+                };
+                let back = format!("/organizer/events/{id}?done={done}");
+                let change = Change::Event(Box::new(change));
+                return Ok(change.results(visitor, id, &back, changed.dates));
+            }
+        }
+    }
+    let page = EventPage::read(visitor, id).await?;
+    Ok(invalid_form(&EventPage { input, ..page }))
+}
+
+fn shown_form(event: &EventView) -> FormState {
+    let (mut input, about, none) = (FormState::default(), json!(event.about), Map::new());
+    let about = about.as_object().unwrap_or(&none);
+    facts::show(&mut input, &event.name, &event.venue, about);
+    input
+}
+
+/// The fields of `about` that the visitor has edited. The others are left out, so that other dates keep theirs.
+fn edited(
+    o: &OrganizerTexts,
+    input: &mut FormState,
+    event: &EventView,
+    now: Timestamp,
+) -> Map<String, Value> {
+    let known = json!(event.about);
+    let unedited = facts::read_changes(o, &mut shown_form(event), &known, now).about;
+    let given = facts::read_changes(o, input, &known, now).about.into_iter();
+    let mut about = Map::new();
+    for (field, value) in given.filter(|it| !unedited.contains(it)) {
+        let is_known = !known[field].is_null();
+        let value = match value {
+            None if is_known && field.ends_with("_at") => {
+                input.refuse(field.trim_end_matches("_at"), o.not_removed);
+                continue;
+            }
+            None if is_known => json!(""),
+            None => continue,
+            Some(value) => value,
+        };
+        if known[field] != value {
+            about.insert(field.to_owned(), value);
+        }
+    }
+    about
+}
+
+fn is_of_one_door(field: &str) -> bool {
+    field.starts_with("about.doors[")
+}
+
+/// # Errors
+/// The event belongs to another organizer.
+pub async fn require_own(caller: &Caller, id: &str) -> Result<RefundsAnswer, Failure> {
+    match caller.send(calls::event_refunds(id)).await {
+        Ok(orders) => Ok(orders),
+        Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+impl EventPage {
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let caller = visitor.person()?;
+        require_own(caller, id).await?;
+        let house = of_event(caller, id).await?;
+        let may_sell = may(&house, "sale");
+        let event = caller.send(calls::event_show(id)).await?;
+        let o = OrganizerTexts::of(visitor.language);
+        Ok(Self {
+            dates: DateChoice::of(visitor, &event).await?,
+            frame: visitor.frame(o.what),
+            o,
+            may_sell,
+            is_changeable: is_changeable(&visitor.shop, &event),
+            input: shown_form(&event),
+            message: "",
+        })
+    }
+}

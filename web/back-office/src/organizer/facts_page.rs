@@ -1,0 +1,252 @@
+//! `/organizer/new` and `/organizer/drafts/{id}`: name, place, times and hall of an event that is not published yet.
+
+use api_types::client::calls;
+use api_types::events::{EventSummary, ListQuery};
+use api_types::halls::ChartSummary;
+use api_types::problem::Code;
+use askama::Template;
+use axum::response::Response;
+use catalogue::text;
+use ledger::Timestamp;
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+use web::shop::{
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor,
+    form_status, private_html_with, redirect,
+};
+
+use super::draft::{Draft, put, text_in};
+use super::facts::{self, require};
+use super::form_state::FormState;
+use super::times::to_field;
+use crate::texts::OrganizerTexts;
+
+/// Halls to choose from.
+const HALLS_MAX: usize = 60;
+/// People whom a new waiting room admits within a minute, until the page with the prices suggests a number.
+const ADMIT_PER_MINUTE: u32 = 600;
+
+#[derive(Template)]
+#[template(path = "organizer/facts.html")]
+struct FactsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    input: FormState,
+    /// Path of the draft; `None` before it is begun.
+    draft: Option<String>,
+    /// The revision that is replaced.
+    revision: u64,
+    /// Idempotency key of a new draft.
+    key: String,
+    /// Id of the event's picture; empty without one.
+    picture: String,
+    halls: Vec<ChartSummary>,
+    has_more_halls: bool,
+    zones: Vec<String>,
+    is_conflict: bool,
+    message: &'static str,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct NewDraftQuery {
+    /// Id of a hall that is chosen already.
+    hall: String,
+}
+
+pub async fn begin(visitor: &Visitor, Params(query): Params<NewDraftQuery>) -> PageResult {
+    let caller = visitor.person()?;
+    let mut input = FormState::default();
+    input.set("hall", query.hall);
+    // Most houses stay where they are.
+    if let Some(latest) = latest_event(caller).await? {
+        input.set("venue", latest.venue);
+        input.set("town", latest.town.unwrap_or_default());
+        input.set("zone", latest.time_zone.unwrap_or_default());
+    }
+    FactsPage::new(visitor, input).await.map(answer)
+}
+
+pub async fn create(visitor: &Visitor, form: Form) -> PageResult {
+    let caller = visitor.person()?;
+    let mut input = FormState::of(&form);
+    let mut event = Map::new();
+    read(&visitor.shop, visitor.language, &mut input, &mut event);
+    let page = |input| FactsPage::new(visitor, input);
+    if input.faults() > 0 {
+        return page(input).await.map(answer);
+    }
+    match Draft::create(caller, form.get("key"), &event).await {
+        Ok(draft) => Ok(go_on(&draft, form.get("action"))),
+        Err(refusal) if refusal.is(Code::DRAFTS_MAX) => {
+            let page = page(input).await?;
+            let message = page.o.too_many_drafts;
+            Ok(answer(FactsPage { message, ..page }))
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let draft = Draft::read(visitor.person()?, &id).await?;
+    let mut input = FormState::default();
+    let (none, about) = (Map::new(), draft.about());
+    let about = about.unwrap_or(&none);
+    facts::show(&mut input, draft.text("name"), draft.text("venue"), about);
+    let opens_at = text::parse_time(draft.text("opens_at"));
+    if opens_at.is_some_and(|at| at > visitor.shop.now()) {
+        let shown = to_field(Some(draft.text("opens_at")), text_in(about, "time_zone"));
+        input.set("opens", shown);
+    }
+    input.set("hall", draft.text("chart"));
+    let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
+    input.set("queue", if has_queue { "lot" } else { "" });
+    let page = FactsPage::new(visitor, input).await?;
+    Ok(answer(page.of(&draft)))
+}
+
+pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let caller = visitor.person()?;
+    if form.get("action") == "delete" {
+        if form.get("sure") != "1" {
+            return Err(Failure::BadForm);
+        }
+        match caller.send(calls::draft_delete(&id)).await {
+            Err(refusal) if !refusal.is(Code::DRAFT_UNKNOWN) => return Err(refusal.into()),
+            // It was deleted before, for example by the same button.
+            Ok(()) | Err(_) => return Ok(redirect("/organizer")),
+        }
+    }
+    let mut draft = Draft::read(caller, &id).await?;
+    let mut input = FormState::of(&form);
+    let revision = form.parse("revision")?;
+    if input.text("name") != draft.text("name").trim() {
+        // A copy with another title is another show.
+        draft.event.remove("date_of");
+    }
+    read(
+        &visitor.shop,
+        visitor.language,
+        &mut input,
+        &mut draft.event,
+    );
+    let mut is_conflict = false;
+    if input.faults() == 0 {
+        match draft.save(caller, revision).await {
+            Ok(draft) => return Ok(go_on(&draft, form.get("action"))),
+            Err(refusal) if refusal.is(Code::DRAFT_CHANGED) => is_conflict = true,
+            Err(refusal) => return Err(refusal.into()),
+        }
+    }
+    let page = FactsPage::new(visitor, input).await?.of(&draft);
+    Ok(answer(FactsPage {
+        is_conflict,
+        // After the notice of the conflict, saving again replaces the other version.
+        revision: if is_conflict { page.revision } else { revision },
+        ..page
+    }))
+}
+
+impl FactsPage {
+    async fn new(visitor: &Visitor, mut input: FormState) -> Result<Self, Failure> {
+        let o = OrganizerTexts::of(visitor.language);
+        let mut halls = visitor.person()?.send(calls::charts_list()).await?.charts;
+        let chosen = input.get("hall").to_owned();
+        let is_gone = !chosen.is_empty() && halls.iter().all(|hall| hall.chart_id != chosen);
+        if is_gone {
+            input.set("hall", "");
+            input.refuse("hall", o.hall_gone);
+        }
+        // The chosen one is shown in any case.
+        halls.sort_by_key(|hall| hall.chart_id != input.get("hall"));
+        let has_more_halls = halls.len() > HALLS_MAX;
+        halls.truncate(HALLS_MAX);
+        let zones = jiff::tz::db().available().map(|zone| zone.to_string());
+        let zones = zones.filter(|zone| zone.contains('/') && !zone.starts_with("Etc/"));
+        Ok(Self {
+            frame: visitor.frame(o.new_event).with_script("organizer.js"),
+            o,
+            input,
+            draft: None,
+            revision: 0,
+            key: visitor.shop.new_key(),
+            picture: String::new(),
+            halls,
+            has_more_halls,
+            zones: zones.collect(),
+            is_conflict: false,
+            message: "",
+        })
+    }
+
+    fn of(self, draft: &Draft) -> Self {
+        Self {
+            draft: Some(draft.path("")),
+            revision: draft.revision,
+            picture: draft
+                .about()
+                .map_or("", |about| text_in(about, "picture"))
+                .to_owned(),
+            ..self
+        }
+    }
+}
+
+fn answer(page: FactsPage) -> Response {
+    let status =
+        form_status(page.input.faults() > 0 || page.is_conflict || !page.message.is_empty());
+    private_html_with(status, &page)
+}
+
+fn go_on(draft: &Draft, action: &str) -> Response {
+    match action {
+        "later" => redirect("/organizer"),
+        "hall" => redirect(&draft.path("/hall")),
+        "picture" => redirect(&draft.path("/picture")),
+        "questions" => redirect(&draft.path("/questions")),
+        _ => redirect(&draft.path("/prices")),
+    }
+}
+
+/// Changes the event's fields as the form says.
+fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<String, Value>) {
+    let o = OrganizerTexts::of(language);
+    let now = shop.now();
+    let facts = facts::read(o, input, now);
+    if input.get("action") == "prices" {
+        require(o, input, &["name", "venue", "starts"]);
+    }
+    put(event, "name", facts.name);
+    put(event, "venue", facts.venue);
+    let opens_at: Timestamp = facts.opens_at.unwrap_or(now);
+    put(event, "opens_at", Some(text::time(opens_at).into()));
+    let about = event.entry("about").or_insert_with(|| json!({}));
+    if let Value::Object(about) = about {
+        for (field, value) in facts.about {
+            put(about, field, value);
+        }
+    }
+    let chart = text::parse_id(input.get("hall")).map(text::id);
+    if chart.as_deref() != event.get("chart").and_then(Value::as_str) {
+        // Prices and places belong to their hall.
+        for field in ["prices", "held_back", "sections"] {
+            event.remove(field);
+        }
+    }
+    put(event, "chart", chart.map(Value::from));
+    let queue = event.remove("queue").filter(Value::is_object);
+    if input.get("queue") == "lot" {
+        let queue = queue.unwrap_or_else(|| json!({ "admit_per_minute": ADMIT_PER_MINUTE }));
+        put(event, "queue", Some(queue));
+    }
+}
+
+/// The last of the organizer's events in the order of their start.
+async fn latest_event(caller: &Caller) -> Result<Option<EventSummary>, Refusal> {
+    let query = ListQuery {
+        order: Some("start".to_owned()),
+        ..ListQuery::default()
+    };
+    let mut list = caller.send(calls::own_events().query(&query)).await?;
+    Ok(list.events.pop())
+}

@@ -1,0 +1,188 @@
+//! `/organizer/house`: the organizer profile that appears on the pages, tickets and emails of a house's events.
+
+use api_types::client::calls;
+use api_types::houses::{Face, HouseChange, HouseView};
+use api_types::problem::Code;
+use askama::Template;
+use catalogue::version;
+use http::StatusCode;
+use serde::Deserialize;
+use services::houses::Colour;
+use web::shop::{
+    Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
+};
+
+use super::form_state::FormState;
+use super::houses::{self, may};
+use crate::texts::{HouseTexts, OrganizerTexts};
+
+/// Initial value of the colour picker.
+const FIRST_COLOUR: &str = "#f4b3c2";
+
+#[derive(Template)]
+#[template(path = "organizer/house.html")]
+struct HousePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    h: &'static HouseTexts,
+    input: FormState,
+    revision: u64,
+    /// Id of the logo; empty without one.
+    logo: String,
+    /// Whether every node can store it.
+    is_ready: bool,
+    /// Whether the visitor can change it.
+    may_change: bool,
+    is_conflict: bool,
+    /// Whether every node can store bank details.
+    has_bank_details: bool,
+    message: &'static str,
+}
+
+#[derive(Default, Deserialize)]
+pub struct PageQuery {
+    #[serde(default)]
+    saved: bool,
+}
+
+impl HousePage {
+    fn new(visitor: &Visitor, house: &HouseView) -> Self {
+        let h = HouseTexts::of(visitor.language);
+        let is_ready = visitor.shop.state.backend.version() >= version::HOUSES;
+        Self {
+            frame: visitor.frame(h.house),
+            o: OrganizerTexts::of(visitor.language),
+            h,
+            input: input(&house.face),
+            revision: house.revision,
+            logo: house.face.logo.clone().unwrap_or_default(),
+            is_ready,
+            may_change: is_ready && may(house, "house"),
+            is_conflict: false,
+            has_bank_details: super::reservations::are_ready(&visitor.shop),
+            message: "",
+        }
+    }
+}
+
+impl HousePage {
+    /// Names of the fields for legal pages, with what people read at them.
+    fn statements(&self) -> [(&'static str, &'static str, &'static str); 4] {
+        let h = self.h;
+        [
+            ("imprint", h.imprint, ""),
+            ("privacy", h.privacy, ""),
+            ("terms", h.terms, ""),
+            ("contact", h.contact, h.contact_more),
+        ]
+    }
+}
+
+/// The form, filled with the stored profile.
+fn input(face: &Face) -> FormState {
+    let mut input = FormState::default();
+    for (field, text) in [
+        ("name", &face.name),
+        ("imprint", &face.imprint),
+        ("privacy", &face.privacy),
+        ("terms", &face.terms),
+        ("contact", &face.contact),
+        ("sender", &face.sender),
+        ("reply_to", &face.reply_to),
+        ("bank_details", &face.bank_details),
+    ] {
+        input.set(field, text.as_deref().unwrap_or_default());
+    }
+    let colour = face.colour.as_deref();
+    input.set("own_colour", if colour.is_some() { "1" } else { "" });
+    input.set("colour", colour.unwrap_or(FIRST_COLOUR));
+    input
+}
+
+pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageResult {
+    let house = houses::own(visitor.person()?).await?;
+    let page = HousePage::new(visitor, &house);
+    let message = if query.saved { page.h.saved } else { "" };
+    Ok(private_html(&HousePage { message, ..page }))
+}
+
+pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
+    let caller = visitor.person()?;
+    let mut input = FormState::of(&form);
+    let revision: u64 = form.parse("revision")?;
+    let text = |field: &str| Some(input.text(field).to_owned());
+    let colour = match input.get("own_colour") {
+        "" => "",
+        _ => input.text("colour"),
+    };
+    let face = Face {
+        name: text("name"),
+        logo: None,
+        colour: Some(colour.to_owned()),
+        imprint: text("imprint"),
+        privacy: text("privacy"),
+        terms: text("terms"),
+        contact: text("contact"),
+        sender: text("sender"),
+        reply_to: text("reply_to"),
+        bank_details: text("bank_details"),
+    };
+    let call = calls::house_change(&HouseChange {
+        revision,
+        face,
+        tax: None,
+    });
+    let refusal = match caller.send(call).await {
+        Ok(_) if form.get("next") == "logo" => return Ok(redirect("/organizer/house/logo")),
+        Ok(_) => return Ok(redirect("/organizer/house?saved=true")),
+        Err(refusal) => refusal,
+    };
+    let house = houses::own(caller).await?;
+    let page = HousePage::new(visitor, &house);
+    let is_conflict = refusal.is(Code::HOUSE_CHANGED);
+    if !is_conflict {
+        explain(page.h, &mut input, refusal)?;
+    }
+    if Colour::parse(input.get("colour")).is_none() {
+        input.set("colour", FIRST_COLOUR);
+    }
+    let page = HousePage {
+        input,
+        // Saving again replaces what the conflict is about.
+        revision: if is_conflict {
+            house.revision
+        } else {
+            revision
+        },
+        is_conflict,
+        ..page
+    };
+    let status = match is_conflict {
+        true => StatusCode::CONFLICT,
+        false => StatusCode::UNPROCESSABLE_ENTITY,
+    };
+    Ok(private_html_with(status, &page))
+}
+
+/// Notes at a field why the API has refused it.
+fn explain(h: &HouseTexts, input: &mut FormState, refusal: Refusal) -> Result<(), Refusal> {
+    if refusal.status == 413 {
+        input.refuse("terms", h.all_too_long);
+        return Ok(());
+    }
+    if refusal.is(Code::HOUSES_MAX) {
+        input.refuse("name", h.houses_max);
+        return Ok(());
+    }
+    let field = refusal.text("field").unwrap_or_default().to_owned();
+    let why = match field.as_str() {
+        "name" | "sender" => h.too_long,
+        "colour" => h.no_colour,
+        "reply_to" => h.no_email,
+        "bank_details" => h.bank_details_more,
+        "imprint" | "privacy" | "terms" | "contact" => h.no_statement,
+        _ => return Err(refusal),
+    };
+    input.refuse(&field, why);
+    Ok(())
+}

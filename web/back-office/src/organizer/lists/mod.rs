@@ -1,0 +1,37 @@
+//! Reports as pages, files and printouts, and announcements to ticket holders.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `page` | lists with a filter and a preview |
+//! | `filter` | filter fields, and the cookie that keeps them |
+//! | `choices` | options of the filter |
+//! | `file` | lists for spreadsheets |
+//! | `door` | the list for the door, to print |
+//! | `letters` | announcements to ticket holders |
+
+mod choices;
+mod door;
+mod file;
+pub(crate) mod filter;
+mod letters;
+mod page;
+
+use api_types::problem::Code;
+use web::shop::{Failure, Pages, Refusal};
+
+pub fn routes() -> Pages {
+    Pages::default()
+        .page("/organizer/events/{id}/lists", page::show)
+        .page("/organizer/events/{id}/lists/file", file::send)
+        .page("/organizer/events/{id}/door-list", door::show)
+        .page("/organizer/events/{id}/letters", letters::show)
+        .form(letters::act)
+}
+
+/// Events of others look like unknown ones.
+fn failure(refusal: Refusal) -> Failure {
+    match refusal.is(Code::FORBIDDEN) {
+        true => Failure::NotFound,
+        false => refusal.into(),
+    }
+}

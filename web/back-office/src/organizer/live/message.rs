@@ -1,0 +1,50 @@
+//! Alerts of a running sale, each with a link to the page that resolves it.
+
+use api_types::live::{AttentionKind, AttentionView};
+use locale::format::fill;
+use web::shop::Language;
+use web::shop::format::number;
+
+use crate::texts::LiveTexts;
+
+pub struct Message {
+    pub text: String,
+    pub path: String,
+    pub link: &'static str,
+    pub is_about_order: bool,
+}
+
+impl Message {
+    pub fn of(language: Language, event: &str, attention: &AttentionView) -> Self {
+        let l = LiveTexts::of(language);
+        let counted = |words| fill(words, &[&number(language, attention.count)]);
+        let text = match attention.kind {
+            AttentionKind::NotReady => l.not_ready.to_owned(),
+            AttentionKind::DrawWaits => l.draw_waits.to_owned(),
+            AttentionKind::PaymentsStuck => counted(l.payments_stuck),
+            AttentionKind::RefundsFailed => counted(l.refunds_failed),
+            AttentionKind::RefundsWait => counted(l.refunds_wait),
+            AttentionKind::PayoutsOwed => counted(l.payouts_owed),
+            AttentionKind::Chargebacks => counted(l.chargebacks),
+            AttentionKind::MailsRefused => counted(l.mails_refused),
+            AttentionKind::MailsWait => counted(l.mails_wait),
+        };
+        let (path, link) = match (attention.kind, &attention.order_id) {
+            (AttentionKind::DrawWaits, _) => (format!("/e/{event}/draw"), l.see_draw),
+            (_, Some(order)) => {
+                let link = match attention.count {
+                    1 => l.see_order,
+                    _ => l.see_first,
+                };
+                (format!("/organizer/orders/{order}"), link)
+            }
+            (_, None) => ("/readyz".to_owned(), l.see_missing),
+        };
+        Self {
+            text,
+            path,
+            link,
+            is_about_order: attention.order_id.is_some(),
+        }
+    }
+}

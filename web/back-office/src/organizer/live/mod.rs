@@ -1,0 +1,191 @@
+//! `/organizer/events/{id}/live`: an event's first page, with figures that are at most a second old.
+//!
+//! The page's script asks for the page again and again and replaces the parts that have changed, so every number is written in
+//! one place. Without scripts, browsers load the page again.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `words`, `texts` | the figures in words |
+//! | `charts`, `shapes` | the drawings |
+//! | `tables` | categories and days |
+//! | `message` | alerts |
+//! | `summary` | the parts that are not refreshed |
+
+mod charts;
+mod message;
+pub(crate) mod shapes;
+mod summary;
+mod tables;
+mod words;
+
+use api_types::client::calls;
+use api_types::events::SaleState;
+use api_types::live::LiveSale;
+use api_types::problem::Code;
+use askama::Template;
+use catalogue::text;
+use locale::format::{fill, price};
+use serde::Deserialize;
+use web::shop::format::number;
+use web::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
+};
+
+use self::charts::Charts;
+use self::message::Message;
+use self::summary::Summary;
+use self::tables::{CategoryLine, DayLine};
+use self::words::{Clock, headline, numbers, waiting_room};
+use super::events::{Sold, state};
+use super::form_state::FormState;
+use super::rate::suggest;
+use super::sale;
+use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts};
+
+/// Without scripts.
+const REFRESH_S: u32 = 10;
+
+#[derive(Template)]
+#[template(path = "organizer/live.html")]
+struct LivePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    l: &'static LiveTexts,
+    id: String,
+    a: &'static ArchiveTexts,
+    message: &'static str,
+    summary: Summary,
+    /// Markup.
+    state: String,
+    /// When the figures were read, for programs and for people.
+    at: String,
+    clock: String,
+    headline: String,
+    /// Addition to the headline; empty if it needs none.
+    lead: &'static str,
+    income: String,
+    buttons: Vec<(&'static str, &'static str)>,
+    attention: Vec<Message>,
+    charts: Charts,
+    hall: Option<String>,
+    sold: Sold,
+    numbers: Vec<(String, String)>,
+    /// `None` without a waiting room.
+    waiting_room: Option<String>,
+    suggested_rate: String,
+    input: FormState,
+    categories: Vec<CategoryLine>,
+    days: Vec<DayLine>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct PageQuery {
+    /// The completed action: `saved` or `restored`.
+    done: String,
+    /// Set by the page's script, which needs no [`Summary`].
+    refresh: bool,
+}
+
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let live = read(visitor, &id).await?;
+    let mut input = FormState::default();
+    if let Some(queue) = &live.queue {
+        input.set("rate", queue.admit_per_minute.to_string());
+    }
+    let mut page = LivePage::new(visitor, id, live, input);
+    page.message = match &*query.done {
+        "saved" => page.o.saved,
+        "restored" => page.a.restored,
+        _ => "",
+    };
+    if !query.refresh {
+        match Summary::read(visitor, &page.id).await {
+            Ok(summary) => page.summary = summary,
+            // Its routes are shed under load, when the figures and the button that pauses the sale are needed most.
+            Err(refusal) if refusal.is_temporary() => {}
+            Err(refusal) => return Err(refusal.into()),
+        }
+    }
+    Ok(private_html(&page))
+}
+
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    match form.get("action") {
+        action @ ("open" | "pause" | "resume") => {
+            sale::set_state(visitor, action, &id).await?;
+        }
+        "rate" => {
+            let mut input = FormState::of(&form);
+            if !sale::set_rate(visitor, &mut input, &id).await? {
+                let live = read(visitor, &id).await?;
+                let page = LivePage::new(visitor, id, live, input);
+                return Ok(invalid_form(&page));
+            }
+        }
+        _ => return Err(Failure::BadForm),
+    }
+    Ok(redirect(&format!("/organizer/events/{id}/live")))
+}
+
+async fn read(visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
+    match visitor.person()?.send(calls::event_live(id)).await {
+        Ok(live) => Ok(live),
+        Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+impl LivePage {
+    /// `input` is the form for the speed of the waiting room.
+    fn new(visitor: &Visitor, id: String, live: LiveSale, input: FormState) -> Self {
+        let language = visitor.language;
+        let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
+        let zone = live.time_zone.as_deref().unwrap_or_default();
+        let clock = Clock { language, zone };
+        let now = text::parse_time(&live.at).unwrap_or_default();
+        let mut frame = visitor.frame(l.title);
+        // A refused form must not disappear while the organizer corrects it.
+        if input.faults() == 0 {
+            frame = frame.refreshed_without_scripts(REFRESH_S);
+        }
+        let suggested = number(language, suggest(live.counts.capacity));
+        let attention = live.attention.iter();
+        let buttons = match frame.may("sale") {
+            true => sale::buttons(o, live.sale()),
+            false => Vec::new(),
+        };
+        Self {
+            frame: frame.with_script("live.js"),
+            a: ArchiveTexts::of(language),
+            message: "",
+            summary: Summary::default(),
+            state: state(language, live.sale(), &live.opens_at),
+            clock: clock.show(now),
+            headline: headline(&clock, &live),
+            lead: match (live.sale(), &live.sold_out) {
+                (SaleState::Open, None) => l.sold_out_unknown,
+                _ => "",
+            },
+            income: price(language, live.income, &live.currency),
+            buttons,
+            attention: attention.map(|it| Message::of(language, &id, it)).collect(),
+            charts: Charts::new(&clock, &live, now),
+            sold: Sold::of(language, live.counts),
+            numbers: numbers(language, &live),
+            waiting_room: live
+                .queue
+                .as_ref()
+                .map(|queue| waiting_room(&clock, queue, live.sold_out.as_ref())),
+            suggested_rate: fill(o.rate_suggested, &[&suggested]),
+            input,
+            categories: CategoryLine::all(language, &live),
+            days: DayLine::all(language, &live),
+            hall: live.chart_id,
+            at: live.at,
+            id,
+            o,
+            l,
+        }
+    }
+}

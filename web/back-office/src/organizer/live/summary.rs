@@ -1,0 +1,98 @@
+//! The parts of the overview that are read once for each visit: prices, refunds, resale, and the state of archiving.
+
+use api_types::client::calls;
+use api_types::events::{ArchiveState, EventView, SeatMap};
+use api_types::office::EndedReservation;
+use locale::format::fill;
+use web::shop::categories::{Category, categories};
+use web::shop::format::ticket_price;
+use web::shop::{Language, Refusal, Visitor};
+
+use crate::organizer::sale;
+use crate::texts::{ArchiveTexts, OrganizerTexts};
+
+#[derive(Default)]
+pub struct Summary {
+    pub prices: Vec<PriceLine>,
+    pub type_names: Vec<String>,
+    pub refunds: Vec<String>,
+    pub ended_reservations: Vec<EndedReservation>,
+    pub sends_mail: bool,
+    /// The number of tickets that are listed for resale, in words; empty without any.
+    pub resold: String,
+    pub can_restore: bool,
+    /// That the event is being archived or restored; empty otherwise.
+    pub in_transit: &'static str,
+}
+
+/// A category with its price for each ticket type.
+pub struct PriceLine {
+    pub letter: &'static str,
+    pub name: String,
+    pub prices: Vec<String>,
+}
+
+impl Summary {
+    pub async fn read(visitor: &Visitor, id: &str) -> Result<Self, Refusal> {
+        let (caller, language) = (visitor.caller(), visitor.language);
+        let event = caller.send(calls::event_show(id)).await?;
+        let orders = caller.send(calls::event_refunds(id)).await?;
+        let archive = caller.send(calls::event_archive_show(id)).await?;
+        let a = ArchiveTexts::of(language);
+        let resold = resold(visitor, &event).await?;
+        Ok(Self {
+            prices: prices(language, &event),
+            refunds: sale::refunds(language, &orders, &event.currency),
+            type_names: event
+                .ticket_types
+                .into_iter()
+                .filter(|it| !it.retired)
+                .map(|it| it.name)
+                .collect(),
+            ended_reservations: orders.ended_reservations,
+            sends_mail: visitor.shop.state.config.shop.sends_mail,
+            resold,
+            can_restore: archive.status == ArchiveState::Archived,
+            in_transit: match archive.status {
+                ArchiveState::Archiving => a.archiving,
+                ArchiveState::Restoring => a.restoring,
+                ArchiveState::Live | ArchiveState::Archived => "",
+            },
+        })
+    }
+}
+
+fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
+    let line = |category: &Category<'_>| {
+        let first = category.first();
+        let prices = std::iter::once(&first.price).chain(&first.type_prices);
+        let mut types = event.ticket_types.iter();
+        let prices = prices.filter(|_| types.next().is_none_or(|it| !it.retired));
+        let prices = prices.map(|price| ticket_price(language, *price, &event.currency));
+        PriceLine {
+            letter: category.letter,
+            name: category.label(),
+            prices: prices.collect(),
+        }
+    };
+    categories(event).iter().map(line).collect()
+}
+
+async fn resold(visitor: &Visitor, event: &EventView) -> Result<String, Refusal> {
+    if !event.has_resale() {
+        return Ok(String::new());
+    }
+    let call = calls::seats(&event.event_id).answered_with::<SeatMap>();
+    let map = visitor.caller().send(call).await?;
+    let sections = map.sections.iter();
+    let count: usize = sections
+        .map(|part| part.resold.len() + part.resold_places)
+        .sum();
+    Ok(match count {
+        0 => String::new(),
+        count => fill(
+            OrganizerTexts::of(visitor.language).resold,
+            &[&count.to_string()],
+        ),
+    })
+}

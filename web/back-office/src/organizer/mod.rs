@@ -1,0 +1,214 @@
+//! `/organizer`: the back office. Its pages need the role organizer, and have a session of their own
+//! ([`session`](web::shop::visitor::session)).
+//!
+//! | module | page |
+//! |---|---|
+//! | `events` | the organizer's events and drafts; for others, what is missing |
+//! | `archive` | archived events; archiving and restoring |
+//! | `facts_page` | a draft's name, place, times and hall |
+//! | `halls` | halls: the list, plans from files, the editor |
+//! | `picture` | the picture of a draft or an event |
+//! | `questions` | what the holder of each ticket is asked |
+//! | `prices`, `limits` | a draft's prices and ticket types; how many tickets a person can buy, and how fast |
+//! | `preview` | the event as buyers will see it, what looks like a mistake, and `Publish` |
+//! | `houses` | selection of the current house |
+//! | `house`, `members`, `member_events` | the organizer profile; members, their roles and their events |
+//! | `webhooks` | outgoing webhooks and their delivery logs |
+//! | `tax` | the seller and the tax, as receipts name them |
+//! | `orders`, `order` | order search; actions and history of an order |
+//! | `order_mail`, `order_money` | there: debts and their payout, disputes, and the forms for amounts and credit |
+//! | `refund`, `reserve_again` | the confirmation of a refund; a new reservation of its seats |
+//! | `exchange`, `move_seats` | other seats for tickets, at the same or another date |
+//! | `counter` | box office sales |
+//! | `seating` | blocking seats, moving all holders of a row, free tickets for a list of names |
+//! | `reservations` | reservations and groups: their list, changes and pro forma invoices |
+//! | `print` | the tickets of such an order, on sheets or on a roll |
+//! | `takings`, `closing`, `pieces` | takings by payment method; counting and closing a till |
+//! | `money` | the monthly statement of the house, and its open debts |
+//! | `event`, `ending` | the details of a published event; closing, cancelling and archiving it |
+//! | `live` | an event's first page: figures, forecast, map, and what needs attention |
+//! | `lists` | attendees, orders, sales and answers; the list for the door; announcements |
+//! | `doors` | arrivals, scanners and door rules of an event; the next events of the house |
+//! | `answers`, `answer_fields` | the answers of an order |
+//! | `imports` | tickets of another system; the preview of uploaded lists |
+//! | `review` | fraud review |
+//! | `sale` | pausing, closing and cancelling, and the speed of the waiting room |
+//! | `correct` | prices, limits and seats of a published event |
+//! | `vouchers` | promo codes for discounts, held seats and presales |
+//! | `standby` | figures, people and rules of the waiting list |
+//! | `causes` | translations of the API's causes: faults of hall plans, and refusals of events |
+//! | `ticket_types` | adding and retiring ticket types |
+//! | `all_dates` | the choice between one date and all, and the result for each |
+//! | `production` | the dates of a production |
+//! | `series` | copies of an event for other dates |
+//! | `snippet` | a line of HTML for the organizer's own website |
+//!
+//! Menu and tabs come from [`navigation`](web::shop::navigation).
+//!
+//! A draft is kept by the API as the request that creates the event. Each page changes its own fields of that
+//! request and leaves all others as they are. Whatever is refused stays in the form, with the reason at its field.
+
+mod all_dates;
+pub(crate) mod amounts;
+mod answer_fields;
+mod answers;
+mod archive;
+mod archive_texts;
+pub(crate) mod causes;
+mod checks;
+mod closing;
+pub(crate) mod closing_page;
+mod correct;
+pub(crate) mod counter;
+mod doors;
+mod draft;
+mod ending;
+mod event;
+mod events;
+mod exchange;
+mod facts;
+mod facts_page;
+pub(crate) mod file;
+pub(crate) mod form_state;
+pub(crate) mod halls;
+pub(crate) mod held_back;
+mod holder_rules;
+mod house;
+mod houses;
+mod imports;
+mod limits;
+pub(crate) mod lists;
+pub(crate) mod live;
+mod member_events;
+mod members;
+mod money;
+mod move_seats;
+mod order;
+pub(crate) mod order_history;
+mod order_mail;
+mod order_money;
+mod order_tickets;
+mod orders;
+mod owner;
+mod picture;
+pub(crate) mod pieces;
+mod preview;
+mod prices;
+mod print;
+mod production;
+mod questions;
+pub(crate) mod rate;
+mod refund;
+pub(crate) mod reservations;
+mod reserve_again;
+pub(crate) mod review;
+mod sale;
+pub(crate) mod seating;
+mod series;
+mod snippet;
+mod split;
+mod standby;
+pub(crate) mod takings;
+mod tax;
+mod tax_form;
+mod ticket_types;
+pub(crate) mod times;
+mod voucher_form;
+mod vouchers;
+pub(crate) mod webhooks;
+
+use web::shop::Pages;
+use web::shop::pages::{files, receipts};
+
+pub fn routes() -> Pages {
+    Pages::default()
+        .merge(halls::routes())
+        .merge(seating::routes())
+        .merge(reservations::routes())
+        .merge(webhooks::routes())
+        .page("/organizer", events::show)
+        .form(events::act)
+        .page("/organizer/new", facts_page::begin)
+        .form(facts_page::create)
+        .page("/organizer/drafts/{id}", facts_page::show)
+        .form(facts_page::save)
+        .page("/organizer/drafts/{id}/prices", prices::show)
+        .form(prices::save)
+        .page("/organizer/drafts/{id}/preview", preview::show)
+        .form(preview::publish)
+        .page("/organizer/drafts/{id}/picture", picture::show)
+        .form(picture::change)
+        .page("/organizer/drafts/{id}/questions", questions::show)
+        .form(questions::change)
+        .page("/organizer/events/{id}/questions", questions::show)
+        .form(questions::change)
+        .page("/organizer/events/{id}/correct", correct::show)
+        .form(correct::act)
+        .page("/organizer/events/{id}/production", production::show)
+        .form(production::act)
+        .page("/organizer/events/{id}/ticket-types", ticket_types::show)
+        .form(ticket_types::act)
+        .page("/organizer/events/{id}/vouchers", vouchers::show)
+        .form(vouchers::act)
+        .page(
+            "/organizer/events/{id}/vouchers/{number}/codes.csv",
+            vouchers::codes,
+        )
+        .page("/organizer/events/{id}/standby", standby::show)
+        .form(standby::act)
+        .page("/organizer/house", house::show)
+        .form(house::save)
+        .page("/organizer/house/logo", picture::show)
+        .form(picture::change)
+        .page("/organizer/house/tax", tax::show)
+        .form(tax::change)
+        .page("/organizer/house/people", members::show)
+        .form(members::act)
+        .page("/organizer/house/people/{id}", member_events::show)
+        .form(member_events::save)
+        .page("/organizer/orders", orders::show)
+        .page("/organizer/orders/{id}", order::show)
+        .form(order::act)
+        .page("/organizer/events/{id}/counter", counter::show)
+        .form(counter::act)
+        .page("/organizer/orders/{id}/tickets.pdf", print::pdf)
+        .page("/organizer/orders/{id}/roll", print::roll)
+        .page("/organizer/orders/{id}/move", move_seats::show)
+        .form(move_seats::act)
+        .page("/organizer/events/{id}/import", imports::tickets::show)
+        .form(imports::tickets::act)
+        .page("/organizer/orders/{id}/exchange", exchange::show)
+        .form(exchange::act)
+        .page("/organizer/archive", archive::show)
+        .page("/organizer/money", money::show)
+        .page("/organizer/money/file", money::file)
+        .page("/organizer/takings", takings::show)
+        .page("/organizer/closings", closing::show)
+        .form(closing::close)
+        .page("/organizer/closings/file", closing::file)
+        .page("/organizer/closings/{number}", closing_page::show)
+        .page("/organizer/orders/{id}/receipts", receipts::show)
+        .form(receipts::change)
+        .page("/organizer/events/{id}/doors", doors::show)
+        .form(doors::act)
+        .page("/organizer/doors", doors::overview::show)
+        .page("/organizer/orders/{id}/answers", answers::show)
+        .form(answers::save)
+        .page("/organizer/orders/{id}/receipt.pdf", files::receipt)
+        .page("/organizer/orders/{id}/receipt.xml", files::structured)
+        .page("/organizer/drafts/{id}/tax", tax::show)
+        .form(tax::change)
+        .page("/organizer/events/{id}/tax", tax::show)
+        .form(tax::change)
+        .page("/organizer/events/{id}", event::show)
+        .form(event::act)
+        .page("/organizer/events/{id}/end", ending::show)
+        .form(event::act)
+        .page("/organizer/events/{id}/website", snippet::show)
+        .merge(lists::routes())
+        .merge(review::routes())
+        .page("/organizer/events/{id}/live", live::show)
+        .form(live::act)
+        .page("/organizer/events/{id}/picture", picture::show)
+        .form(picture::change)
+}

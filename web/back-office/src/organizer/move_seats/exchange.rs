@@ -1,0 +1,67 @@
+//! The parts of the page for moves that only exchanges need: date, ticket types and the proposed seats.
+
+use std::collections::BTreeSet;
+
+use api_types::client::calls;
+use api_types::events::{SeatMap, SeatQuery};
+use web::shop::{Refusal, Visitor};
+
+use super::{Choice, Moving, no_seats};
+
+impl Moving {
+    pub(super) fn is_other_date(&self) -> bool {
+        self.event.event_id != self.order.event_id
+    }
+
+    /// Name of the type that the clerk has chosen for the ticket with this index.
+    pub(super) fn new_type(&self, ticket: usize) -> Option<String> {
+        let known = self.event.ticket_types.get(self.types[ticket]?)?;
+        Some(known.name.clone())
+    }
+
+    /// The end of the page's address; empty for a move.
+    pub(super) fn exchange_query(&self) -> String {
+        if self.origin.is_none() {
+            return String::new();
+        }
+        let number = |kind: &Option<usize>| kind.map_or(String::new(), |it| it.to_string());
+        let types: Vec<String> = self.types.iter().map(number).collect();
+        format!("&event={}&types={}", self.event.event_id, types.join(","))
+    }
+
+    /// The present seats, if the new date has them on sale. The API would also sell blocked ones.
+    pub(super) async fn same_seats(&self, visitor: &Visitor) -> Result<Option<Choice>, Refusal> {
+        let (mut choice, mut sections) = (no_seats(), BTreeSet::new());
+        for ticket in &self.tickets {
+            sections.insert(ticket.section.clone());
+            match &ticket.seat_id {
+                Some(seat) => choice.seats.push(seat.clone()),
+                None => *choice.standing.entry(ticket.section.clone()).or_default() += 1,
+            }
+        }
+        if !self.is_other_date() {
+            return Ok(Some(choice));
+        }
+        let mut map = SeatMap::default();
+        for name in sections {
+            let wanted = u64::from(choice.standing.get(&name).copied().unwrap_or(1));
+            if !self
+                .event
+                .sections
+                .iter()
+                .any(|it| it.name == name && it.counts.available >= wanted)
+            {
+                return Ok(None);
+            }
+            let query = SeatQuery {
+                section: Some(name),
+                consistency: None,
+            };
+            let call = calls::seats(&self.event.event_id).query(&query);
+            let part: SeatMap = visitor.caller().send(call.answered_with()).await?;
+            map.sections.extend(part.sections);
+        }
+        let are_available = choice.seats.iter().all(|id| map.is_free(id) == Some(true));
+        Ok(are_available.then_some(choice))
+    }
+}

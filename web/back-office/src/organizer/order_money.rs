@@ -1,0 +1,130 @@
+//! The money on an order's page: debts with their payout, disputes, and the limits for refunds of amounts and credit.
+
+use api_types::client::calls;
+use api_types::debts::PayoutRequest;
+use api_types::office::OrderHistory;
+use api_types::orders::{DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest};
+use api_types::problem::Code;
+use locale::Message;
+use locale::format::price;
+use web::shop::texts::fill;
+use web::shop::{Form, Language, PageResult, Visitor, redirect};
+
+use crate::texts::RefundTexts;
+
+/// Texts that do not apply are empty.
+pub struct OrderMoney {
+    pub disputes: Vec<String>,
+    /// Minor units.
+    pub owed: u64,
+    pub owed_title: String,
+    /// How to pay out what is owed.
+    pub instruction: String,
+    /// The limit for the refund of an amount, as a sentence.
+    pub amount_max: String,
+    /// The same for credit.
+    pub credit_max: String,
+    pub can_pay_out_credit: bool,
+}
+
+impl OrderMoney {
+    pub fn of(language: Language, order: &OrderView, history: &OrderHistory) -> Self {
+        let m = RefundTexts::of(language);
+        let owed = owed(order);
+        let limits = history.refund_limits.as_ref();
+        let at_most = |max: Option<&Price>| {
+            let max = max.filter(|max| max.amount > 0);
+            max.map_or(String::new(), |max| say(language, m.at_most, max))
+        };
+        Self {
+            disputes: disputes(language, order),
+            owed,
+            owed_title: fill(m.owed, &[&price(language, owed, &order.price.currency)]),
+            instruction: instruction(language, &history.debts),
+            amount_max: at_most(limits.map(|limits| &limits.amount)),
+            credit_max: at_most(limits.map(|limits| &limits.withdraw_credit)),
+            can_pay_out_credit: limits.is_some_and(|limits| limits.pay_out_credit.amount > 0),
+        }
+    }
+}
+
+/// Minor units.
+fn owed(order: &OrderView) -> u64 {
+    let owed = order.money.as_ref().and_then(|money| money.owed.as_ref());
+    owed.map_or(0, |owed| owed.amount)
+}
+
+fn say(language: Language, words: Message<1>, amount: &Price) -> String {
+    fill(words, &[&price(language, amount.amount, &amount.currency)])
+}
+
+/// Tells the clerk how to pay out these parts; empty without any.
+pub fn instruction<'a>(
+    language: Language,
+    parts: impl IntoIterator<Item = &'a RefundPart>,
+) -> String {
+    let m = RefundTexts::of(language);
+    let sentences = parts.into_iter().map(|part| {
+        let words = match &*part.method {
+            "cash" => m.pay_out_cash,
+            "card" => m.pay_out_card,
+            "transfer" => m.pay_out_transfer,
+            _ => m.pay_out_online,
+        };
+        say(language, words, &part.amount)
+    });
+    sentences.collect::<Vec<_>>().join(" ")
+}
+
+/// A text for each chargeback and failed payment of an order.
+pub fn disputes(language: Language, order: &OrderView) -> Vec<String> {
+    let m = RefundTexts::of(language);
+    let describe = |dispute: &DisputeView| {
+        let words = match &*dispute.status {
+            "won" => m.won,
+            "bounced" => m.bounced,
+            _ => m.charged_back,
+        };
+        let words = say(language, words, &dispute.amount);
+        match dispute.reason.as_str() {
+            "" => words,
+            reason => format!("{words} {}", fill(m.reason, &[reason])),
+        }
+    };
+    order.disputes.iter().map(describe).collect()
+}
+
+/// Records the payout of the debts that the page has shown.
+pub async fn pay_out(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let request = PayoutRequest {
+        amount: ExpectedPrice {
+            amount: form.parse("owed")?,
+            currency: None,
+        },
+        method: Some(form.get("method").to_owned()).filter(|method| !method.is_empty()),
+        despite_dispute: form.get("despite_dispute") == "1",
+    };
+    let call = calls::order_payout(id, &request).key(form.get("key"));
+    let done = match visitor.person()?.send(call).await {
+        Ok(_) => "payout",
+        Err(refusal) if refusal.is(Code::PRICE_CHANGED) => "debt_changed",
+        Err(refusal) => return Err(refusal.into()),
+    };
+    Ok(redirect(&format!("/organizer/orders/{id}?done={done}")))
+}
+
+/// Ends the debts that the page has shown without a payout, because the customer has the money already.
+pub async fn close_debt(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let (caller, own) = (visitor.person()?, format!("/organizer/orders/{id}"));
+    let shown: u64 = form.parse("owed")?;
+    // Nothing is owed after a second click.
+    if ![0, shown].contains(&owed(&caller.send(calls::order_show(id)).await?)) {
+        return Ok(redirect(&format!("{own}?done=debt_changed")));
+    }
+    let request = RefundRequest {
+        paid_otherwise: true,
+        ..RefundRequest::default()
+    };
+    caller.send(calls::order_refund(id, &request)).await?;
+    Ok(redirect(&format!("{own}?done=debt_closed")))
+}

@@ -1,0 +1,175 @@
+//! `/organizer/drafts/{id}/preview`: the event as buyers will see it, what looks like a mistake, and the button that publishes it.
+
+use std::ops::Deref;
+
+use api_types::client::calls;
+use api_types::drafts::PublishRequest;
+use api_types::events::{CreateQuery, EventView};
+use api_types::problem::Code;
+use askama::Template;
+use axum::response::Response;
+use catalogue::text;
+use http::StatusCode;
+use locale::format::{fill, price};
+use web::shop::format::{Show, Time, number};
+use web::shop::pages::event::EventPage;
+use web::shop::{
+    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form,
+    private_html_with, redirect,
+};
+
+use super::causes::{Localized, event_refusal};
+use super::checks::warnings;
+use super::draft::Draft;
+use crate::texts::OrganizerTexts;
+
+/// The buyers' page, with a strip above it and without its button.
+#[derive(Template)]
+#[template(path = "organizer/preview.html")]
+struct PreviewPage<'a> {
+    page: EventPage<'a>,
+    o: &'static OrganizerTexts,
+    draft: String,
+    revision: u64,
+    warnings: Vec<String>,
+    /// The highest possible revenue.
+    sum: String,
+    /// When the sale opens, as markup.
+    opens: String,
+    /// How fast people are admitted; empty without a waiting room.
+    rate: String,
+    message: &'static str,
+}
+
+impl<'a> Deref for PreviewPage<'a> {
+    type Target = EventPage<'a>;
+
+    fn deref(&self) -> &EventPage<'a> {
+        &self.page
+    }
+}
+
+/// The reason why a draft cannot be published.
+#[derive(Template)]
+#[template(path = "organizer/not_ready.html")]
+struct NotReadyPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    name: String,
+    /// Where the missing field is.
+    page: String,
+    reason: Localized,
+}
+
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let draft = Draft::read(visitor.person()?, &id).await?;
+    preview(visitor, &draft, "").await
+}
+
+pub async fn publish(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let caller = visitor.person()?;
+    let o = OrganizerTexts::of(visitor.language);
+    let revision = form.parse("revision")?;
+    let call = calls::draft_publish(&id, &PublishRequest { revision });
+    let refusal = match caller.send(call).await {
+        Ok(event) => {
+            return Ok(redirect(&format!(
+                "/organizer/events/{}/live",
+                event.event_id
+            )));
+        }
+        Err(refusal) => refusal,
+    };
+    let message = match refusal.code() {
+        Some(Code::DRAFT_UNKNOWN) => return Err(Failure::NotFound),
+        Some(Code::DRAFT_CHANGED) => Some(o.preview_old),
+        Some(Code::IDEMPOTENCY_KEY_REUSED) => Some(o.published_before),
+        _ if is_about_content(&refusal) => None,
+        _ => return Err(refusal.into()),
+    };
+    let draft = Draft::read(caller, &id).await?;
+    match message {
+        Some(message) => preview(visitor, &draft, message).await,
+        None => Ok(not_ready(visitor, &draft, &refusal)),
+    }
+}
+
+async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> PageResult {
+    let event = match check(visitor.person()?, draft).await {
+        Ok(event) => event,
+        Err(refusal) if is_about_content(&refusal) => {
+            return Ok(not_ready(visitor, draft, &refusal));
+        }
+        Err(refusal) => return Err(refusal.into()),
+    };
+    let (language, now) = (visitor.language, visitor.shop.now());
+    let o = OrganizerTexts::of(language);
+    let sections = event.sections.iter();
+    let sums = sections.map(|section| section.price.saturating_mul(section.counts.available));
+    let sum = price(language, sums.fold(0, u64::saturating_add), &event.currency);
+    let places = number(language, event.counts.available);
+    let opens_at = text::parse_time(&event.opens_at).filter(|at| *at > now);
+    let opens = match opens_at {
+        None => o.opens_at_once.to_owned(),
+        Some(at) => {
+            let time = Time::new(language, at, Show::Short).to_string();
+            fill(o.opens_later, &[&time])
+        }
+    };
+    let page = PreviewPage {
+        page: EventPage::of(visitor, &event),
+        o,
+        draft: draft.path(""),
+        revision: draft.revision,
+        warnings: warnings(language, &event, now),
+        sum: fill(o.if_all_sold, &[&places, &sum]),
+        opens,
+        rate: event.queue.as_ref().map_or(String::new(), |queue| {
+            fill(
+                o.admits,
+                &[&number(language, queue.admit_per_minute.into())],
+            )
+        }),
+        message,
+    };
+    let status = match message.is_empty() {
+        true => StatusCode::OK,
+        false => StatusCode::CONFLICT,
+    };
+    Ok(private_html_with(status, &page))
+}
+
+/// The event that the draft would become.
+async fn check(caller: &Caller, draft: &Draft) -> Result<EventView, Refusal> {
+    let call = calls::event_create_from_draft(&draft.event).query(&CreateQuery { check: true });
+    let call = call.key(&draft.publish_key).answered_with();
+    draft.publisher(caller).send(call).await
+}
+
+/// Whether a refusal names a field of the event.
+pub fn is_about_content(refusal: &Refusal) -> bool {
+    matches!(refusal.status, 400 | 422) && refusal.text("field").is_some()
+}
+
+fn not_ready(visitor: &Visitor, draft: &Draft, refusal: &Refusal) -> Response {
+    let o = OrganizerTexts::of(visitor.language);
+    let field = refusal.text("field").unwrap_or_default();
+    let of_prices = [
+        "currency",
+        "max_per",
+        "prices",
+        "sections",
+        "ticket_types",
+        "held_back",
+        "queue",
+    ];
+    let is_of_prices = of_prices.iter().any(|start| field.starts_with(start));
+    let page = NotReadyPage {
+        frame: visitor.frame(o.preview),
+        o,
+        name: draft.heading(visitor.language),
+        page: draft.path(if is_of_prices { "/prices" } else { "" }),
+        reason: event_refusal(visitor.language, refusal),
+    };
+    invalid_form(&page)
+}

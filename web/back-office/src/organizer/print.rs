@@ -1,0 +1,103 @@
+//! `/organizer/orders/{id}/tickets.pdf` and `/organizer/orders/{id}/roll`: tickets that the box office prints, on paper and on rolls of
+//! 80 mm.
+
+use api_types::client::calls;
+use api_types::orders::SeatView;
+use api_types::tickets::TicketView;
+use askama::Template;
+use catalogue::text;
+use services::mails::order_name;
+use web::shop::event_facts::EventFacts;
+use web::shop::format::ticket_price;
+use web::shop::{Failure, Frame, Id, PageResult, Visitor, download, private_html};
+
+use crate::texts::{CounterTexts, OfficeTexts, PageTexts};
+
+#[derive(Template)]
+#[template(path = "organizer/roll.html")]
+struct RollPage {
+    frame: Frame,
+    k: &'static CounterTexts,
+    facts: EventFacts,
+    /// `Order 4F2A9C`.
+    order: String,
+    tickets: Vec<Printed>,
+}
+
+struct Printed {
+    /// The QR code, as an SVG image.
+    code: String,
+    place: String,
+    ticket_type: String,
+    price: String,
+    short_code: String,
+}
+
+pub async fn pdf(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let file = visitor
+        .person()?
+        .send(calls::order_tickets_pdf(&id))
+        .await?;
+    Ok(download(
+        "application/pdf",
+        "inline; filename=\"tickets.pdf\"",
+        file,
+    ))
+}
+
+pub async fn roll(visitor: &Visitor, Id(id): Id) -> PageResult {
+    let caller = visitor.person()?;
+    let order = caller.send(calls::order_show(&id)).await?;
+    let event = caller.send(calls::event_show(&order.event_id)).await?;
+    let t = PageTexts::of(visitor.language);
+    let f = OfficeTexts::of(visitor.language);
+    let number = order_name(text::parse_order(&id).ok_or(Failure::NotFound)?);
+    let price = |seat: &SeatView| ticket_price(visitor.language, seat.price(), &event.currency);
+    let mut seats: Vec<&SeatView> = order.seat_of_each_ticket().collect();
+    let mut tickets = Vec::new();
+    for id in &order.ticket_ids {
+        let ticket = caller.send(calls::ticket_show(id)).await?;
+        // A code that changes is worthless on paper.
+        let is_on_phone = ticket.changing_code.is_some();
+        let code = match is_on_phone {
+            true => Vec::new().into(),
+            false => caller.send(calls::ticket_qr(id)).await?,
+        };
+        tickets.push(Printed {
+            price: take_seat(&mut seats, &ticket)
+                .map(price)
+                .unwrap_or_default(),
+            code: String::from_utf8_lossy(&code).into_owned(),
+            place: match &ticket.place {
+                Some(place) => t.place_name(place),
+                None => ticket.section,
+            },
+            ticket_type: t
+                .type_label(ticket.ticket_type.as_deref(), ticket.complimentary)
+                .unwrap_or_default(),
+            short_code: match is_on_phone {
+                true => f.on_phone.to_owned(),
+                false => ticket.short_code,
+            },
+        });
+    }
+    let k = CounterTexts::of(visitor.language);
+    Ok(private_html(&RollPage {
+        frame: visitor.frame(k.print_roll).with_script("print.js"),
+        k,
+        facts: EventFacts::of(visitor.language, &event),
+        order: format!("{} {number}", f.order),
+        tickets,
+    }))
+}
+
+/// Removes the seat of a ticket from `seats`. Standing places are grouped by price there, so they are not in the order of the tickets.
+fn take_seat<'a>(seats: &mut Vec<&'a SeatView>, ticket: &TicketView) -> Option<&'a SeatView> {
+    let at = seats.iter().position(|seat| {
+        seat.section() == ticket.section
+            && seat.seat_id() == ticket.seat_id.as_deref()
+            && seat.ticket_type() == ticket.ticket_type.as_deref()
+            && seat.is_complimentary() == ticket.complimentary
+    })?;
+    Some(seats.remove(at))
+}

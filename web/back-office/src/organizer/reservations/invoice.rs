@@ -1,0 +1,175 @@
+//! `/organizer/orders/{id}/invoice`: the form for a pro forma invoice. `reservation.pdf` is the invoice or the confirmation.
+
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::problem::Code;
+use api_types::receipts::Address;
+use api_types::reservations::{DocumentQuery, ProFormaRequest};
+use askama::Template;
+use catalogue::text;
+use ledger::Timestamp;
+use locale::format::known;
+use serde::Deserialize;
+use web::shop::format::event_time;
+use web::shop::{
+    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, download, invalid_form,
+    private_html, redirect,
+};
+
+use super::form::{day_of, end_of};
+use super::line::ReservationLine;
+use super::to_successor;
+use crate::organizer::form_state::FormState;
+use crate::organizer::houses;
+use crate::texts::{GroupTexts, OrganizerTexts, ReceiptTexts};
+
+/// Time for a bank transfer to arrive and to be recorded, including a weekend.
+const TRANSFER_MS: u64 = 5 * 86_400_000;
+
+#[derive(Template)]
+#[template(path = "organizer/reservations/invoice.html")]
+struct InvoicePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    g: &'static GroupTexts,
+    r: &'static ReceiptTexts,
+    event: EventView,
+    when: String,
+    line: ReservationLine,
+    can_mail: bool,
+    /// The day on which the reservation ends, as in a `date` field.
+    last_day: String,
+    input: FormState,
+    key: String,
+}
+
+#[derive(Default, Deserialize)]
+pub struct FileQuery {
+    invoice: Option<String>,
+}
+
+impl InvoicePage {
+    /// The form begins with the latest invoice, or else with the customer and the house.
+    async fn read(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let shop = &visitor.shop;
+        let (caller, language) = (visitor.person()?, visitor.language);
+        let view = caller.send(calls::reservation_show(id)).await?;
+        let event = caller.send(calls::event_show(&view.event_id)).await?;
+        let house = houses::of_event(caller, &view.event_id).await?;
+        let stored = caller.send(calls::order_receipts(id)).await?.address;
+        let latest = view.invoices.last();
+        let mut input = FormState::default();
+        input.set("company", view.name.clone().unwrap_or_default());
+        if let Some(address) = stored.or_else(|| latest.map(|it| it.address.clone())) {
+            fill_address(&mut input, address);
+        }
+        let bank = house
+            .face
+            .bank_details
+            .or_else(|| latest.map(|it| it.bank_details.clone()));
+        input.set("bank_details", bank.unwrap_or_default());
+        let until = text::parse_time(&view.until).unwrap_or(shop.now());
+        let due = text::time(proposed_due(shop.now(), until));
+        input.set("due_at", day_of(&event, &due));
+        input.set("send", "1");
+        let (g, about) = (GroupTexts::of(language), &event.about);
+        Ok(Self {
+            last_day: day_of(&event, &view.until),
+            frame: visitor.frame(g.invoice),
+            o: OrganizerTexts::of(language),
+            g,
+            r: ReceiptTexts::of(language),
+            when: event_time(
+                language,
+                about.starts_at.as_deref(),
+                about.time_zone.as_deref(),
+            ),
+            line: ReservationLine::new(language, &event, &view),
+            event,
+            can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
+            input,
+            key: shop.new_key(),
+        })
+    }
+}
+
+fn fill_address(input: &mut FormState, address: Address) {
+    input.set("company", address.company);
+    input.set("address", address.address);
+    input.set("postcode", address.postcode);
+    input.set("town", address.town);
+    input.set("country", address.country);
+    input.set("vat_id", address.vat_id.unwrap_or_default());
+    input.set("reference", address.reference.unwrap_or_default());
+}
+
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    match InvoicePage::read(visitor, &id).await {
+        Ok(page) => Ok(private_html(&page)),
+        Err(failure) => to_successor(visitor, &id, failure).await,
+    }
+}
+
+pub async fn issue(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    let page = match InvoicePage::read(visitor, &id).await {
+        Ok(page) => page,
+        Err(failure) => return to_successor(visitor, &id, failure).await,
+    };
+    let mut input = FormState::of(&form);
+    let text = |field| input.text(field).to_owned();
+    // On its last day, a reservation can end before midnight.
+    let due = Some(input.text("due_at")).filter(|day| *day != page.last_day);
+    let request = ProFormaRequest {
+        address: Address {
+            company: text("company"),
+            address: text("address"),
+            postcode: text("postcode"),
+            town: text("town"),
+            country: text("country").to_uppercase(),
+            vat_id: known(input.text("vat_id")),
+            reference: known(input.text("reference")),
+        },
+        due_at: due.map(|day| end_of(&page.event, day)),
+        bank_details: Some(text("bank_details")),
+        language: visitor.language,
+        send_email: input.is("send", "1"),
+    };
+    let call = calls::reservation_invoice(&id, &request).key(form.get("key"));
+    let change = visitor.person()?.send(call);
+    let explain = |refusal: &Refusal| {
+        let (field, why) = match refusal.text("field") {
+            Some("due_at") => ("due_at", page.g.no_due_day),
+            Some("bank_details") => ("bank_details", page.g.no_bank_details),
+            Some(field) => (field, page.r.look_again),
+            None if refusal.is(Code::NOTES_MAX) => ("company", page.g.invoices_max),
+            None => return None,
+        };
+        Some((field.to_owned(), why))
+    };
+    Ok(match input.submit(change, explain).await? {
+        Some(_) => redirect(&format!("/organizer/orders/{id}?done=invoiced")),
+        None => invalid_form(&InvoicePage { input, ..page }),
+    })
+}
+
+pub async fn pdf(visitor: &Visitor, Id(id): Id, Params(query): Params<FileQuery>) -> PageResult {
+    let disposition = match query.invoice {
+        Some(_) => "inline; filename=\"pro-forma-invoice.pdf\"",
+        None => "inline; filename=\"reservation.pdf\"",
+    };
+    let query = DocumentQuery {
+        invoice: query.invoice,
+        language: Some(visitor.language.code().to_owned()),
+    };
+    let call = calls::reservation_pdf(&id).query(&query);
+    let file = match visitor.person()?.send(call).await {
+        Ok(file) => file,
+        Err(refusal) => return to_successor(visitor, &id, refusal.into()).await,
+    };
+    Ok(download("application/pdf", disposition, file))
+}
+
+/// A transfer on the due date has to arrive before the reservation ends. The customer keeps at least half of the remaining time.
+pub fn proposed_due(now: Timestamp, until: Timestamp) -> Timestamp {
+    Timestamp(until.0 - TRANSFER_MS.min(until.0.saturating_sub(now.0) / 2))
+}

@@ -1,0 +1,101 @@
+//! The sale of a published event: opening, pausing, closing and cancelling it, and how fast its waiting room admits people.
+
+use api_types::client::calls;
+use api_types::events::{EventView, RefundsAnswer, SaleRequest, SaleState};
+use api_types::problem::Code;
+use locale::format::{fill, price};
+use web::shop::format::number;
+use web::shop::{Failure, Form, Language, PageResult, Visitor, redirect};
+
+use super::form_state::FormState;
+use super::limits::{RATE_MAX, count};
+use crate::texts::OrganizerTexts;
+
+/// Whom a cancellation concerns, and the money that goes back.
+pub fn concerned(language: Language, orders: &RefundsAnswer, event: &EventView) -> Vec<String> {
+    let o = OrganizerTexts::of(language);
+    let amount = price(language, orders.paid_amount, &event.currency);
+    vec![
+        fill(o.cancel_people, &[&number(language, orders.paid_by)]),
+        fill(o.cancel_money, &[&amount]),
+        fill(o.cancel_unpaid, &[&number(language, orders.open)]),
+    ]
+}
+
+/// How far the refunds are; empty without any.
+pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Vec<String> {
+    let o = OrganizerTexts::of(language);
+    let count = |count: u64| (count > 0).then(|| number(language, count));
+    let owed = price(language, orders.owed_amount, currency);
+    let lines = [
+        count(orders.refunded).map(|count| fill(o.refunded, &[&count])),
+        count(orders.refunding.saturating_sub(orders.owed))
+            .map(|count| fill(o.refunding, &[&count])),
+        count(orders.owed).map(|count| fill(o.refunds_owed, &[&count, &owed])),
+        count(orders.failed).map(|count| fill(o.refunds_failed, &[&count])),
+    ];
+    lines.into_iter().flatten().collect()
+}
+
+/// Names and texts of the buttons for the next states of a sale.
+pub fn buttons(o: &'static OrganizerTexts, sale: SaleState) -> Vec<(&'static str, &'static str)> {
+    match sale {
+        SaleState::Scheduled => vec![("open", o.open_sale)],
+        SaleState::Open | SaleState::SoldOut => vec![("pause", o.pause_sale)],
+        SaleState::Paused => vec![("resume", o.resume_sale)],
+        SaleState::Closed | SaleState::Cancelled => Vec::new(),
+    }
+}
+
+/// Opens, pauses, resumes, closes or cancels the sale.
+pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
+    let action = form.get("action");
+    if matches!(action, "close" | "cancel") && form.get("sure") != "1" {
+        return Err(Failure::BadForm);
+    }
+    set_state(visitor, action, id).await?;
+    Ok(redirect(&format!("/organizer/events/{id}/live")))
+}
+
+/// `action` is one of the API's.
+pub async fn set_state(visitor: &Visitor, action: &str, id: &str) -> Result<(), Failure> {
+    let change = SaleRequest {
+        action: Some(action.to_owned()),
+        admit_per_minute: None,
+    };
+    match visitor
+        .person()?
+        .send(calls::sale_change(id, &change))
+        .await
+    {
+        // The page was old: it shows the present state now.
+        Err(refusal) if !refusal.is(Code::TRANSITION_ILLEGAL) => Err(refusal.into()),
+        Ok(_) | Err(_) => Ok(()),
+    }
+}
+
+/// Whether the rate in the form was accepted. Otherwise the reason is noted at its field.
+pub async fn set_rate(visitor: &Visitor, input: &mut FormState, id: &str) -> Result<bool, Failure> {
+    let o = OrganizerTexts::of(visitor.language);
+    let rate = count(o, input, "rate", RATE_MAX);
+    let Some(rate) = rate.and_then(|rate| u32::try_from(rate).ok()) else {
+        input.refuse("rate", o.no_number);
+        return Ok(false);
+    };
+    let change = SaleRequest {
+        action: None,
+        admit_per_minute: Some(rate),
+    };
+    match visitor
+        .person()?
+        .send(calls::sale_change(id, &change))
+        .await
+    {
+        Ok(_) => Ok(true),
+        Err(refusal) if refusal.text("field") == Some("admit_per_minute") => {
+            input.refuse("rate", o.rate_high);
+            Ok(false)
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}

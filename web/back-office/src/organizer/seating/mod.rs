@@ -1,0 +1,32 @@
+//! The seats of a published event, for the box office.
+//!
+//! | module | page |
+//! |---|---|
+//! | `choose` | seats on the map, or as rows that are written down; taking them out of the sale, and putting them back |
+//! | `keep` | there: reserving seats for a customer until a day |
+//! | `reseat` | other seats for all holders in a row that is no longer used |
+//! | `guests` | complimentary tickets for a list of names |
+//! | `guest_list` | that list, typed or from a file |
+//! | `words` | the seats of an event as rows of text |
+//! | `texts` | what these pages say |
+
+mod choose;
+mod guest_list;
+mod guests;
+mod keep;
+pub(crate) mod reseat;
+mod words;
+
+pub use self::words::EventSeats;
+use web::shop::Pages;
+
+pub fn routes() -> Pages {
+    let path = |page: &str| format!("/organizer/events/{{id}}/{page}");
+    Pages::default()
+        .page(&path("seats"), choose::show)
+        .form(choose::act)
+        .page(&path("reseat"), reseat::show)
+        .form(reseat::act)
+        .page(&path("guests"), guests::show)
+        .form(guests::act)
+}

@@ -1,0 +1,58 @@
+//! A line of HTML that brings the tickets to the organizer's own website.
+
+use askama::Template;
+use web::shop::{Frame, Id, Language, PageResult, Shop, Visitor, embed, private_html};
+
+use super::event::require_own;
+use crate::texts::{OrganizerTexts, SnippetTexts};
+
+#[derive(Template)]
+#[template(path = "organizer/website.html")]
+struct WebsitePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    snippet: Snippet,
+}
+
+/// `/organizer/events/{id}/website`.
+pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
+    require_own(visitor.person()?, &id).await?;
+    let snippet = Snippet::of_event(&visitor.shop, visitor.language, &id);
+    Ok(private_html(&WebsitePage {
+        frame: visitor.frame(snippet.s.title).with_script("copy.js"),
+        o: OrganizerTexts::of(visitor.language),
+        snippet,
+    }))
+}
+
+pub struct Snippet {
+    pub s: &'static SnippetTexts,
+    pub more: &'static str,
+    /// `None` if the shop does not know its own address.
+    pub html: Option<String>,
+}
+
+impl Snippet {
+    fn of_event(shop: &Shop, language: Language, event: &str) -> Self {
+        let s = SnippetTexts::of(language);
+        Self::new(shop, s, s.event_more, &format!("/e/{event}"))
+    }
+
+    /// `organizer` is the name that the API gives to the owner of the events.
+    pub fn of_events(shop: &Shop, language: Language, organizer: &str) -> Self {
+        let s = SnippetTexts::of(language);
+        Self::new(shop, s, s.events_more, &format!("/?organizer={organizer}"))
+    }
+
+    fn new(shop: &Shop, s: &'static SnippetTexts, more: &'static str, path: &str) -> Self {
+        let (address, script, text) = (shop.address(), embed::SCRIPT, s.tickets);
+        let html = format!(
+            r#"<a href="{address}{path}" data-usher>{text}</a><script async src="{address}{script}"></script>"#
+        );
+        Self {
+            s,
+            more,
+            html: (!address.is_empty()).then_some(html),
+        }
+    }
+}
