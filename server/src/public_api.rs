@@ -57,7 +57,7 @@ pub(crate) fn router(api: &AppState, config: &Config) -> Router {
         // With a mail server, mails are not shown to developers.
         dev_mailbox: config.dev && config.mail.is_none(),
     };
-    web::router(api.clone(), shop)
+    web_back_office::router(api.clone(), shop)
 }
 
 pub(crate) fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigError> {

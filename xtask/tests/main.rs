@@ -2,6 +2,7 @@
 
 mod alarms;
 mod architecture;
+mod ledger_hooks;
 mod manifests;
 mod manual_links;
 mod replica_reads;

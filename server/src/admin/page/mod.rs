@@ -24,9 +24,9 @@ pub struct Page {
 
 pub(super) const ROUTES: &[Route<Arc<Page>>] = &[
     #[cfg(not(madsim))]
-    read("/", || get(web::operator::page)),
+    read("/", || get(web_back_office::operator::page)),
     #[cfg(not(madsim))]
-    read("/page/{name}", || get(web::operator::asset)),
+    read("/page/{name}", || get(web_back_office::operator::asset)),
     read("/admin/live", || get(live::stream)),
     write(Method::PATCH, "/admin/events/{id}/sale", || {
         patch(sale::change)

@@ -1,6 +1,7 @@
 //! Rotating ticket codes: scripts draw them anew (`web/assets/shop/changing-code.js`), and without scripts the
 //! whole page is loaded again.
 
+use after_sale::wallet::signing::apple_wallet;
 use api_types::events::EventView;
 use api_types::tickets::ChangingCode;
 use catalogue::text;
@@ -37,5 +38,5 @@ pub fn refreshed(frame: Frame, event: &EventView) -> Frame {
 
 /// Apple Wallet cannot show codes that change.
 pub fn has_apple_wallet(shop: &Shop, event: &EventView) -> bool {
-    shop.state.apple_wallet().is_some() && !has_changing_codes(event)
+    apple_wallet(&shop.state).is_some() && !has_changing_codes(event)
 }

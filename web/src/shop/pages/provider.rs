@@ -5,6 +5,7 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
+use sale::accounts::provider_session::start_provider_session;
 use api_types::problem::Code;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
@@ -110,7 +111,7 @@ pub async fn finish(
     }
     let start = |role| {
         let language = visitor.language;
-        shop.state.start_provider_session(&identity, role, language)
+        start_provider_session(shop.state.core()?, &identity, role, language)
     };
     let (mut area, mut return_to) = (Area::of(&pending.return_to), &*pending.return_to);
     let mut started = start(area.role()).await;

@@ -6,6 +6,7 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
+use sale::accounts::code_link::address_in_link;
 use api_types::accounts::{CodeRequest, PasskeySignIn, SignInRequest, StartedSession};
 use api_types::client::{Call, calls};
 use api_types::problem::Code;
@@ -175,7 +176,7 @@ pub async fn link(visitor: &Visitor, Params(link): Params<Link>, headers: Header
 
 fn address_in_link(shop: &Shop, id: &str, who: &str) -> Option<String> {
     let id = text::parse_id(id).map(SignInId)?;
-    shop.state.address_in_link(id, who)
+    address_in_link(&shop.state, id, who)
 }
 
 pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {
@@ -253,7 +254,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
     };
     let pending = Pending {
         id: sent.sign_in_id,
-        email: Address::input(email).map_or(email.to_owned(), |address| address.shown()),
+        email: Address::typed(email).map_or(email.to_owned(), |address| address.shown()),
         return_to: return_to.to_owned(),
         key: shop.new_key(),
     };
@@ -265,7 +266,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
 /// Why the API refuses an address.
 pub fn wrong_address(language: Language, email: &str) -> ProblemText {
     let text = |problem: PageProblem| problem.text(language);
-    match Address::input(email) {
+    match Address::typed(email) {
         Err(NotAnAddress::Several) => text(PageProblem::EmailSeveral),
         Err(NotAnAddress::Space) => text(PageProblem::EmailSpace),
         Err(NotAnAddress::Letter(letter)) => text(PageProblem::EmailLetter(letter)),

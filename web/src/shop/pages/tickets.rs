@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use after_sale::wallet::signing::google_wallet;
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::orders::OrderView;
@@ -210,7 +211,7 @@ impl TicketsPage {
             has_files,
             has_date: begins.is_some(),
             has_apple_wallet: has_apple_wallet(shop, event) && has_files,
-            has_google_wallet: shop.state.google_wallet().is_some(),
+            has_google_wallet: google_wallet(&shop.state).is_some(),
             links,
             ways,
             past,

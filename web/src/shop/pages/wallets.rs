@@ -3,7 +3,7 @@
 
 use api_types::client::calls;
 use api_types::wallet::BundleQuery;
-use services::wallet::BUNDLE_PASSES_MAX;
+use after_sale::wallet::BUNDLE_PASSES_MAX;
 
 use crate::shop::render::private_file;
 use crate::shop::{Id, PageResult, Params, Visitor, redirect};

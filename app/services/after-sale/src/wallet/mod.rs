@@ -11,6 +11,8 @@ mod texts;
 pub mod updates;
 mod versions;
 
+pub use wallets::apple::BUNDLE_PASSES_MAX;
+
 pub use notices::{PassPushes, PushAnswer, serve_notices};
 pub use pictures::WalletPictures;
 pub use versions::PassVersions;
