@@ -30,10 +30,15 @@ pub struct Args {
 /// Lints everything that depends on the packages, and runs their tests and the unit tests of what depends on them.
 pub fn run(args: &Args) -> Result<(), String> {
     test::lint()?;
-    let tests = args
-        .packages
-        .iter()
-        .map(|name| format!("package({name}) or (rdeps({name}) and kind(lib))"));
+    let tests = args.packages.iter().map(|name| {
+        let own = match name.as_str() {
+            // These have their integration tests in another package.
+            "web-back-office" => "web",
+            name if name.starts_with("services-") => "api",
+            name => name,
+        };
+        format!("package({own}) or (rdeps({name}) and kind(lib))")
+    });
     test::tests(args.long, &tests.collect::<Vec<_>>().join(" or "))?;
     let is_simulated = |name: &String| !NOT_SIMULATED.contains(&name.as_str());
     if args.seeds > 0 && args.packages.iter().any(is_simulated) {

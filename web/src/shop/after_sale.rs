@@ -6,7 +6,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill, percent};
-use services::after_sale::RESALE_BEFORE_DOORS_MS;
+use sale::events::holder_rules::RESALE_BEFORE_DOORS_MS;
 
 use super::texts::Language;
 use crate::texts::RuleTexts;

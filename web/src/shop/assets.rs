@@ -13,8 +13,8 @@ use bytes::Bytes;
 use catalogue::text;
 use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use services::gzip::gzip;
-use services::houses::Colour;
+use base::gzip::gzip;
+use base::houses::colour::Colour;
 use sha2::{Digest, Sha256};
 
 /// The path of all files, followed by hash and name.

@@ -10,7 +10,7 @@ use axum::response::Response;
 use flate2::Compression;
 use http::{HeaderValue, header};
 use http_body_util::BodyExt;
-use services::gzip::gzip;
+use base::gzip::gzip;
 
 use super::render::WithoutSecrets;
 

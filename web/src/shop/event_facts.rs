@@ -4,7 +4,7 @@
 use api_types::events::EventView;
 use catalogue::text;
 use locale::format::LocalTime;
-use services::events::about::place_line;
+use sale::events::about::place_line;
 
 use super::format::event_time;
 use super::texts::{Language, fill};

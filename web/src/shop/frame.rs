@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use api_types::events::EventView;
 use ledger::Timestamp;
-use services::houses::{Colour, Workspace, legal_links};
+use back_office::houses::Workspace;
+use base::houses::colour::Colour;
+use base::houses::public::legal_links;
 
 use super::format::{Show, Time};
 use super::navigation::{Heading, Navigation};

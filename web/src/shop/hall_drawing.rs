@@ -14,7 +14,7 @@ use catalogue::{DocumentId, text};
 use charts::{Hall, MarkKind, Point, Section};
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
-use services::halls::LoadedHall;
+use base::caches::halls::LoadedHall;
 
 use super::api_client::{Caller, Refusal};
 use super::poster::refused;

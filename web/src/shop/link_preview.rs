@@ -2,7 +2,7 @@
 
 use api_types::client::calls;
 use api_types::events::EventView;
-use services::halls::Picture;
+use base::halls::Picture;
 
 use super::{Shop, poster};
 

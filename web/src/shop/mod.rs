@@ -63,8 +63,8 @@ use std::sync::Arc;
 use api_types::events::EventView;
 use catalogue::{DocumentId, text};
 use ledger::Timestamp;
-use services::Context;
-use services::halls::LoadedHall;
+use base::Context;
+use base::caches::halls::LoadedHall;
 
 use self::api_client::ApiClient;
 pub use self::api_client::{Caller, Refusal};

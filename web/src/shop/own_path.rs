@@ -1,6 +1,6 @@
 //! Paths of this site to which a page may send its visitor after an action.
 
-use services::accounts::codes::is_own_path;
+use sale::accounts::codes::is_own_path;
 
 /// Returns `path` if it is a path of this site, and `/` for anything else.
 pub fn own_path(path: &str) -> &str {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use charts::{Chair, Point, Section};
-use services::halls::LoadedHall;
+use base::caches::halls::LoadedHall;
 
 use super::hall_drawing::{CHAIRS_MAX, ZONES, door_name, dots, outline, stages};
 

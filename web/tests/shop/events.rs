@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
-use services::legal::Legal;
-use services::legal::LegalPage;
-use services::legal::Statement;
+use base::legal::{Legal, LegalPage, Statement};
 
 use crate::browser::{Browser, Page};
 use crate::shop;

@@ -6,7 +6,7 @@ use catalogue::backend::read;
 use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
-use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 
 use crate::support::TestServer;
 

@@ -4,7 +4,7 @@ use catalogue::backend::Backend;
 use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, Roles, StaffRole};
-use services::accounts::Profile;
+use base::people::profile::Profile;
 
 use crate::browser::{Browser, Page};
 use crate::support::TestServer;

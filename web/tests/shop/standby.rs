@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use catalogue::text;
 use serde_json::{Value, json};
-use services::standby::process_standby_list;
+use after_sale::standby::process_standby_list;
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;

@@ -6,7 +6,7 @@ use ::wallets::google::ServiceAccount;
 use axum::body::Body;
 use http::Request;
 use serde_json::json;
-use services::wallet::WalletKeys;
+use base::config::wallet_keys::WalletKeys;
 
 use crate::support::TestServer;
 use crate::wallet_passes::Chain;

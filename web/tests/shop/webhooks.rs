@@ -8,10 +8,9 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use serde_json::json;
-use services::Context;
-use services::subscriptions::{
-    WebhookAnswer, NoticeError, NoticeRequest, WebhookTransport, send_webhooks,
-};
+use after_sale::subscriptions::{WebhookAnswer, WebhookTransport, send_webhooks};
+use base::Context;
+use services::{subscriptions::WebhookError, subscriptions::WebhookRequest};
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{organizer, sign_in};
@@ -37,8 +36,8 @@ impl Receiver {
 impl WebhookTransport for Receiver {
     fn post<'a>(
         &'a self,
-        request: &'a NoticeRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, NoticeError>> {
+        request: &'a WebhookRequest,
+    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
         let status = self.status.load(Ordering::SeqCst);
         if status == 200 {
             let mut accepted = self.accepted.lock().expect("no panic");

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use api_types::orders::{AnswersRequest, AnswersView};
 use api_types::questions::Question;
-use services::orders::answers::is_text_answer;
+use sale::orders::answers::is_text_answer;
 use web::shop::Language;
 
 use super::form_state::FormState;

@@ -9,7 +9,7 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{fill, place_name};
 use serde::Deserialize;
-use services::mails::order_name;
+use sale::tickets::words::order_name;
 use web::shop::event_facts::dated_name;
 use web::shop::{
     Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,

@@ -5,7 +5,7 @@ use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::fill;
 use serde_json::{Map, Value, json};
-use services::after_sale::LAWS_CHECKED_ON;
+use back_office::events::resale_laws::LAWS_CHECKED_ON;
 
 use super::amounts;
 use super::form_state::FormState;

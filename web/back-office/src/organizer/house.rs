@@ -7,7 +7,7 @@ use askama::Template;
 use catalogue::version;
 use http::StatusCode;
 use serde::Deserialize;
-use services::houses::Colour;
+use base::houses::colour::Colour;
 use web::shop::{
     Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
 };

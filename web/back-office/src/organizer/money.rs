@@ -195,7 +195,7 @@ fn account_name(m: &MoneyTexts, balance: &AccountBalance) -> String {
 fn rate_name(language: Language, sum: &TaxSum) -> String {
     let m = MoneyTexts::of(language);
     match sum.rate {
-        Some(rate) => services::receipts::percent(
+        Some(rate) => sale::receipts::percent(
             language,
             &catalogue::TaxRate {
                 basis_points: rate,

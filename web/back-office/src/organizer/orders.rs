@@ -7,7 +7,7 @@ use api_types::problem::Code;
 use askama::Template;
 use catalogue::text;
 use serde::Deserialize;
-use services::mails::order_name;
+use sale::tickets::words::order_name;
 use web::shop::format::{event_time, ticket_price};
 use web::shop::texts::fill;
 use web::shop::{

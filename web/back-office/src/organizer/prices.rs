@@ -12,7 +12,7 @@ use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::CURRENCIES;
 use locale::format::fill;
 use serde_json::{Map, Value, json};
-use services::halls::DocumentPin;
+use base::caches::documents::DocumentPin;
 use web::shop::categories::letter;
 use web::shop::format::number;
 use web::shop::{
@@ -133,7 +133,7 @@ async fn pin_hall(shop: &Shop, draft: &Draft) -> Result<Option<DocumentPin>, Fai
     let Some(chart) = text::parse_id(draft.text("chart")) else {
         return Ok(None);
     };
-    let loaded = shop.state.load_document(DocumentId(chart)).await;
+    let loaded = async { shop.state.core()?.load_document(DocumentId(chart)).await }.await;
     loaded.map_err(|problem| Failure::Refused(problem.code().into()))
 }
 

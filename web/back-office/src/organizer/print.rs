@@ -6,7 +6,7 @@ use api_types::orders::SeatView;
 use api_types::tickets::TicketView;
 use askama::Template;
 use catalogue::text;
-use services::mails::order_name;
+use sale::tickets::words::order_name;
 use web::shop::event_facts::EventFacts;
 use web::shop::format::ticket_price;
 use web::shop::{Failure, Frame, Id, PageResult, Visitor, download, private_html};

@@ -8,9 +8,9 @@ use catalogue::text;
 use ledger::EventId;
 use locale::Language;
 use locale::format::LocalTime;
-use services::Context;
-use services::auth::Task;
-use services::houses::{CurrentEvent, Workspace};
+use back_office::houses::{CurrentEvent, Workspace};
+use base::SaleContext;
+use base::auth::Task;
 
 use self::table::{COUNTER, EVENT, MENU, Need, Page, Section, locate};
 use crate::texts::NavigationTexts;
@@ -66,7 +66,7 @@ pub fn event_in(path: &str) -> Option<(EventId, &str)> {
 
 impl Navigation {
     /// `path` has no query.
-    pub fn new(context: &Context, workspace: &Workspace, language: Language, path: &str) -> Self {
+    pub fn new(context: &SaleContext, workspace: &Workspace, language: Language, path: &str) -> Self {
         let n = NavigationTexts::of(language);
         let in_house = |task: &Task| workspace.house.may.iter().any(|it| it == task.name());
         let house = Scope {
@@ -136,7 +136,7 @@ impl Heading {
 
 /// One table, with the facts that decide which of its pages are offered.
 struct Scope<'a> {
-    context: &'a Context,
+    context: &'a SaleContext,
     workspace: &'a Workspace,
     n: &'static NavigationTexts,
     table: &'static [Section],

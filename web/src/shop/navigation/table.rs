@@ -1,7 +1,8 @@
 //! The table of the back office's menu and tabs.
 
 use catalogue::version;
-use services::auth::Task::{self, Doors, House, Orders, People, Sale};
+use base::auth::Task;
+use base::auth::Task::{Doors, House, Orders, People, Sale};
 
 use self::Need::{AllEvents, Archive, Either, NotArchived, Right, Seats, Version};
 use crate::texts::NavigationTexts;

@@ -9,9 +9,8 @@ use base64::engine::general_purpose::STANDARD;
 use catalogue::text;
 use locale::Message;
 use serde_json::{Value, json};
-use services::queue::challenge::HEADER as CHALLENGE_HEADER;
-use services::queue::human_check;
-use services::queue::human_check::Widget;
+use base::config::human_check::Widget;
+use sale::queue::{CHALLENGE_HEADER as CHALLENGE_HEADER, human_check};
 
 use crate::shop::event_facts::EventFacts;
 use crate::shop::visitor::ProviderOrigins;

@@ -5,7 +5,7 @@ use api_types::orders::OrderState;
 use api_types::problem::Code;
 use axum::response::Response;
 use catalogue::text;
-use services::mails::order_name;
+use sale::tickets::words::order_name;
 
 use super::LONGEST_PAGE;
 use crate::shop::{Caller, Refusal, redirect};

@@ -6,7 +6,7 @@ use api_types::events::EventView;
 use api_types::tickets::ChangingCode;
 use catalogue::text;
 use ledger::Timestamp;
-use services::tickets::one_time::{CodeSecret, PERIOD_S};
+use base::keys::one_time::{CodeSecret, PERIOD_S};
 
 use crate::shop::{Frame, Language, Shop};
 use crate::texts::ChangingTexts;

@@ -4,7 +4,7 @@
 use api_types::client::calls;
 use askama::Template;
 use axum::extract::MatchedPath;
-use services::legal::{LegalPage, Statement};
+use base::legal::{LegalPage, Statement};
 
 use crate::shop::render::html;
 use crate::shop::{Failure, Frame, Id, PageResult, Visitor, redirect};

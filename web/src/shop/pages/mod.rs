@@ -32,7 +32,6 @@ mod order;
 mod order_over;
 mod other_dates;
 mod pass_on;
-#[cfg(not(madsim))]
 mod provider;
 mod queue;
 pub mod receipts;
@@ -52,7 +51,7 @@ mod wallets;
 use api_types::history::ListQuery;
 use axum::Router;
 use http::StatusCode;
-use services::legal::LegalPage;
+use base::legal::LegalPage;
 
 use super::texts::problem_text;
 use crate::shop::{Failure, Language, Pages, Refusal, Shop};
@@ -65,7 +64,6 @@ const LONGEST_PAGE: ListQuery = ListQuery {
 
 pub fn routes() -> Pages {
     let mut pages = Pages::default();
-    #[cfg(not(madsim))]
     {
         pages = pages
             .page("/signin/oidc/{id}", provider::begin)
@@ -128,7 +126,6 @@ pub fn routes() -> Pages {
 /// Paths to which other sites send forms. They have no visitor: browsers send no cookies with such a form.
 pub fn foreign_forms() -> Router<Shop> {
     let routes = Router::new();
-    #[cfg(not(madsim))]
     let routes = routes.route(
         "/signin/oidc/{id}/callback",
         axum::routing::post(provider::finish_by_form),

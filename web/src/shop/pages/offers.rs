@@ -13,7 +13,7 @@ use api_types::problem::Code;
 use askama::Template;
 use locale::format::fill;
 use serde::Deserialize;
-use services::accounts::codes::is_own_path;
+use sale::accounts::codes::is_own_path;
 
 use super::explained;
 use super::holders::{self, Holders};

@@ -6,6 +6,7 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use sale::accounts::provider_session::start_provider_session;
+use api_types::problem::Problem;
 use api_types::problem::Code;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
@@ -109,10 +110,9 @@ pub async fn finish(
     if identity.verified_email.is_none() {
         return Err(problem(PageProblem::AddressNotVerified));
     }
-    let start = |role| {
-        let language = visitor.language;
-        start_provider_session(shop.state.core()?, &identity, role, language)
-    };
+    let core = shop.state.core().map_err(Problem::from);
+    let core = core.map_err(|problem| Failure::Refused(problem.code().into()))?;
+    let start = |role| start_provider_session(core, &identity, role, visitor.language);
     let (mut area, mut return_to) = (Area::of(&pending.return_to), &*pending.return_to);
     let mut started = start(area.role()).await;
     if area != Area::Shop

@@ -3,8 +3,8 @@
 use api_types::orders::{OrderState, OrderView, Price};
 use catalogue::text;
 use ledger::journal::OrderMoney;
-use services::mails::order_name;
-use services::orders::refund_notice::{RefundNotice, paragraph};
+use sale::orders::refund_notice::{RefundNotice, paragraph};
+use sale::tickets::words::order_name;
 
 use crate::shop::Language;
 use crate::shop::format::price;

@@ -10,7 +10,7 @@ use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
 use catalogue::text;
 use ledger::TicketId;
-use services::mails::order_name;
+use sale::tickets::words::order_name;
 
 use super::changing_codes::{self, has_apple_wallet, refreshed};
 use super::kept::Keep;

@@ -11,7 +11,7 @@ use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
-use services::blocking;
+use base::blocking;
 
 pub use self::pixels::{DrawnPosters, HEIGHT, WIDTH};
 use super::Shop;

@@ -26,10 +26,6 @@ impl ProblemText {
 
 /// A problem that the pages detect themselves. The API has no code for it.
 #[derive(Clone, Copy, Debug)]
-#[cfg_attr(
-    madsim,
-    allow(dead_code, reason = "the simulator has no identity providers")
-)]
 pub enum PageProblem {
     EmailInvalid,
     EmailSeveral,

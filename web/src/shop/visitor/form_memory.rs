@@ -6,8 +6,8 @@ use axum::body::{Body, HttpBody};
 use axum::response::Response;
 use bytes::Bytes;
 use http_body_util::BodyExt;
-use services::input::BODY_BYTES_MAX;
-use services::shares::Permit;
+use base::input::BODY_BYTES_MAX;
+use base::pools::Permit;
 
 #[derive(Default)]
 pub(super) struct FormMemory(Mutex<Vec<Permit>>);

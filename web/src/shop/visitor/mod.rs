@@ -26,9 +26,10 @@ use catalogue::text;
 use futures::FutureExt;
 use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
-use services::accounts::codes::stays_at_shop;
-use services::auth::{self, ChosenHouse, Task};
-use services::houses::Workspace;
+use back_office::houses::Workspace;
+use base::identity;
+use base::auth::{ChosenHouse, Task};
+use sale::accounts::codes::stays_at_shop;
 
 pub use self::failure::Failure;
 pub use self::form::Form;
@@ -144,7 +145,7 @@ impl Visitor {
     }
 
     /// The sender of a form of the back office, if their token is valid. A front cannot tell, and takes only short forms of it.
-    fn staff(&self) -> Option<auth::Caller> {
+    fn staff(&self) -> Option<identity::Caller> {
         if self.area != Area::Organizer || self.shop.is_front {
             return None;
         }
@@ -188,18 +189,18 @@ impl Visitor {
     /// `None` outside the back office, and on a front, which shows only its error pages and has no replica.
     fn workspace(&self, path: &str) -> Option<Workspace> {
         let shop = &self.shop;
-        if self.area != Area::Organizer || shop.is_front {
+        if self.area != Area::Organizer {
             return None;
         }
         let token = self.caller.token.as_deref()?;
         // The page's own requests report an invalid token.
         let caller = shop.state.identities.verify(token, shop.now()).ok()?;
         let event = event_in(path).map(|(event, _)| event);
-        Workspace::read(&shop.state, &caller, self.house, event)
+        Workspace::read(shop.state.core().ok()?, &caller, self.house, event)
     }
 }
 
-fn verified(shop: &Shop, token: &str) -> Result<auth::Caller, Problem> {
+fn verified(shop: &Shop, token: &str) -> Result<identity::Caller, Problem> {
     let caller = shop.state.identities.verify(token, shop.now())?;
     shop.http.unless_signed_out(caller)
 }
@@ -292,8 +293,8 @@ async fn read_form(visitor: &Visitor, request: &mut Request) -> Result<Form, Fai
         return Ok(Form::default());
     }
     let staff = visitor.staff();
-    let may_change = staff.is_some_and(|caller| {
-        let rights = shop.state.rights(&caller);
+    let may_change = staff.zip(shop.state.core().ok()).is_some_and(|(caller, core)| {
+        let rights = core.rights(&caller);
         let mut tasks = Task::ALL.into_iter();
         tasks.any(|task| task != Task::Figures && rights.has_anywhere(task))
     });

@@ -14,7 +14,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::text;
 use http::{HeaderMap, HeaderValue};
 use ledger::Timestamp;
-#[cfg(not(madsim))]
 use people::StaffRole;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -59,7 +58,6 @@ impl Area {
     }
 
     /// The role of its sessions; `None` for buyers.
-    #[cfg(not(madsim))]
     pub fn role(self) -> Option<StaffRole> {
         match self {
             Self::Shop => None,

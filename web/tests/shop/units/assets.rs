@@ -1,6 +1,6 @@
 //! Unit tests of scripts and pictures.
 
-use services::halls::Picture;
+use base::halls::Picture;
 use web::for_tests::{FILES, JS, Poster, SIZE, draw, is_shown, without_comments};
 
 #[test]

@@ -2,7 +2,7 @@
 
 use api_types::problem::Code;
 use catalogue::text;
-use services::mails::order_name;
+use sale::tickets::words::order_name;
 use web::shop::{Failure, PageResult, Visitor, redirect};
 
 use crate::organizer::orders::find;

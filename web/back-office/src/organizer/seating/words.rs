@@ -7,7 +7,7 @@ use api_types::client::calls;
 use api_types::events::{EventView, SeatMap, SectionSeats};
 use charts::{Chair, GridRow, Hall, HallBlock, Places, Point, Section};
 use locale::format::{fill, number};
-use services::halls::LoadedHall;
+use base::caches::halls::LoadedHall;
 use web::shop::{Caller, Language, Refusal, Shop};
 
 use crate::organizer::held_back;
