@@ -85,7 +85,8 @@ macro_rules! handler {
             $(type RowJson = $json;)?
             $(let $parameter = PathParameter(stringify!($parameter));)*
             Box::pin(async move {
-                let value = $function(state!($kind, _request), $(argument!($argument, _request, _body)),*).await?;
+                let state = state!($kind, _request);
+                let value = $function(state, $(argument!($argument, _request, _body)),*).await?;
                 Ok(respond!($kind, value, $($answer)+))
             })
         })

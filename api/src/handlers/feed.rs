@@ -68,7 +68,7 @@ impl Waiting {
         let follower = state.app.feed_followers.add(caller)?;
         Ok(Self {
             _counted: (
-                OpenStream::new(&state, state.tenant.house, request)?,
+                OpenStream::new(&state.app, state.tenant.house, request)?,
                 follower,
             ),
             state,

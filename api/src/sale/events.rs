@@ -21,7 +21,7 @@ pub async fn events_list(
 ) -> Result<Response, Problem> {
     let filter = Filter::parse(query)?;
     let (reader, wanted) = (state.clone(), filter.clone());
-    let page = move || json_bytes(&page(&reader, &wanted, reader.backend.events())?);
+    let page = move || json_bytes(&page(&reader, &wanted, reader.core()?.backend.events())?);
     let (now, calculations) = (state.backend.now(), &state.calculations);
     let page = state
         .sale
