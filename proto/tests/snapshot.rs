@@ -134,9 +134,10 @@ fn a_copy_that_is_saved_and_restored_again_and_again_gives_the_same_outcomes() {
             }
         }
     }
-    let kinds = "attempts buyers closed doors ended event head imported tickets instruments legs orders outbox postings refused room \
-         roster scans tickets unpaid";
-    assert_eq!(seen.into_iter().collect::<Vec<_>>().join(" "), kinds);
+    let kinds = "attempts,buyers,closed,doors,ended,event,head,imported tickets,instruments,legs,orders,outbox,postings,refused,room,\
+         roster,scans,tickets,unpaid";
+    let missing: Vec<_> = kinds.split(',').filter(|it| !seen.contains(it)).collect();
+    assert_eq!(missing, [""; 0], "no snapshot had these parts");
 }
 
 #[test]

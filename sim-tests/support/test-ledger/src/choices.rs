@@ -184,7 +184,7 @@ impl World {
             let wants = lists.map(|seats| Want::Seats { section, seats });
             legs.extend(wants.map(|want| LegWant { shard, want }));
         }
-        Some(legs)
+        Some(legs).filter(|legs| !legs.is_empty())
     }
 
     /// Up to `count` seats of one section, usually ones that are available, blocked, or held by the order `own`.

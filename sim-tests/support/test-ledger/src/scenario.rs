@@ -42,9 +42,13 @@ pub trait Scenario: 'static {
 
     /// Delivers the first `limit` messages of an outbox, and returns their acknowledgement. `None` if there are none.
     fn deliver(&mut self, from: ShardId, to: ShardId, limit: usize) -> Option<Command> {
-        let (command, ..) = self.world().delivery(from, to, limit)?;
+        let (command, _, last) = self.world().delivery(from, to, limit)?;
         match self.send(to, command) {
-            Ok(Receipt::Delivered { through }) => Some(Command::Acknowledge { to, through }),
+            Ok(Receipt::Delivered { through }) => {
+                // The receiver can be ahead of a sender that has lost entries.
+                let through = through.min(last);
+                Some(Command::Acknowledge { to, through })
+            }
             other => panic!("messages are delivered without gaps: {other:?}"),
         }
     }
