@@ -56,8 +56,11 @@ impl SeatTable {
     ///
     /// # Errors
     ///
-    /// The leg's event or section is missing, or its seats are not available.
+    /// The leg's event or section is missing, its seats are not available, or it has given up more seats than it has.
     pub fn restore_leg(&mut self, leg: &Leg, due: &mut DueIndex) -> Result<(), Rejection> {
+        if leg.returned.with(leg.on_sale).count() > leg.seats.count() {
+            return Err(Rejection::Malformed);
+        }
         let event_at = *self
             .event_index
             .get(&leg.event)
