@@ -234,7 +234,7 @@ fn remove(world: &mut dyn Scenario) -> Option<()> {
 
 fn join(world: &mut dyn Scenario) -> Option<()> {
     let plan = world.plan()?;
-    let buyers = (0..world.rng.below(4)).map(|_| BuyerId(world.rng.below(12) as u128));
+    let buyers = (0..world.rng.below(10)).map(|_| BuyerId(world.rng.below(12) as u128));
     let (event, buyers) = (plan.event, buyers.collect());
     let shard = plan.rules.waiting_room_shard;
     world.attempt(shard, Command::JoinQueue { event, buyers })

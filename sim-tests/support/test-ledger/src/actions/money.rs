@@ -8,7 +8,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::DisputeStatus;
 
-use super::payments;
+use super::{payments, tickets};
 use crate::{Action, Scenario, World};
 
 pub const ACTIONS: &[(usize, Action)] = &[
@@ -126,14 +126,20 @@ fn carried(world: &World, order: &Order) -> Vec<CarriedMoney> {
 
 /// Mostly what the old order states, and otherwise any loss.
 fn carry_loss(world: &mut dyn Scenario) -> Option<()> {
-    let orders = world.orders().filter(|it| it.exchanged_from().is_some());
+    let is_exchanged = |order: &&Order| order.exchanged_from().is_some();
+    if !world.orders().any(|order| is_exchanged(&order)) {
+        tickets::exchange(world);
+    }
+    let orders = world.orders().filter(is_exchanged);
     let order = &world.rng.pick(orders)?.clone();
     let link = order.exchanged_from()?;
     let old = world.shard(link.order.home()).order(link.order);
     let stated =
         old.and_then(|old| Some(old.later_exchanges().find(|it| it.order == order.id)?.loss));
-    let [charged_back, failed, refunded, cancelled] =
-        [(); 4].map(|()| world.rng.one_of(&[0, 0, 0, 1, 300, 700, u64::MAX]));
+    let amounts = world
+        .rng
+        .one_of(&[&[0, 0, 1][..], &[0, 0, 0, 1, 300, 700, u64::MAX]]);
+    let [charged_back, failed, refunded, cancelled] = [(); 4].map(|()| world.rng.one_of(amounts));
     let any = CarriedLoss {
         charged_back,
         failed,

@@ -142,18 +142,20 @@ fn report(world: &mut dyn Scenario) -> Option<()> {
     world.attempt(order.home(), command)
 }
 
-/// A success that no payment attempt accounts for.
+/// Successes that no payment attempt accounts for, sometimes more than an order can record.
 fn report_unclaimed(world: &mut dyn Scenario) -> Option<()> {
     let order = world.order(OrderPhase::Paid)?.id;
-    let reference = format!("other-{}", world.rng.below(8));
-    let command = Command::RecordPayment {
-        order,
-        step: PaymentStep::Capture,
-        attempt: 1,
-        opened_s: Some(1),
-        result: PaymentResult::Done { reference },
-    };
-    world.attempt(order.home(), command)
+    (0..world.rng.one_of(&[1, 1, 6])).try_for_each(|_| {
+        let reference = format!("other-{}", world.rng.below(8));
+        let command = Command::RecordPayment {
+            order,
+            step: PaymentStep::Capture,
+            attempt: 1,
+            opened_s: Some(1),
+            result: PaymentResult::Done { reference },
+        };
+        world.attempt(order.home(), command)
+    })
 }
 
 fn act_at_bank(world: &mut dyn Scenario) -> Option<()> {

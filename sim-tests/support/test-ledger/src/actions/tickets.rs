@@ -9,7 +9,7 @@ use ledger::seat_list::SeatList;
 use ledger::seats::Ticket;
 use ledger::*;
 
-use super::{orders, payments};
+use super::{events, orders, payments};
 use crate::commands::{CASH, ISSUER, at_door, entry_scan, new_order};
 use crate::{Action, Scenario, World};
 
@@ -66,7 +66,7 @@ fn new_seats(
 
 pub fn move_tickets(world: &mut dyn Scenario) -> Option<()> {
     let (Ticket { order, section, .. }, mut tickets) = world.some_tickets()?;
-    let own = world.rng.one_in(3).then_some(order);
+    let own = (world.mix.has_unusual_values || world.rng.one_in(3)).then_some(order);
     let mut moved = MoveTickets {
         order,
         types: Vec::new(),
@@ -92,12 +92,16 @@ pub fn move_tickets(world: &mut dyn Scenario) -> Option<()> {
 /// Later actions often continue with the new order.
 pub fn exchange(world: &mut dyn Scenario) -> Option<()> {
     let (first, mut tickets) = world.some_tickets()?;
-    let is_any = world.is_unusual(1);
+    if world.plans.len() < 2 {
+        events::create(world);
+    }
+    let is_any = world.is_unusual(8);
     let plans = world.plans.iter();
     let plans = plans.filter(|plan| is_any || plan.event != first.section.event);
     let (from, plan) = (first.order, world.rng.pick(plans)?.clone());
     world.has_version(version::EXCHANGES).then_some(())?;
-    let legs = new_seats(world, &plan, &mut tickets, None)?;
+    let own = world.is_unusual(2).then_some(from);
+    let legs = new_seats(world, &plan, &mut tickets, own)?;
     let mut value = world.shard(from.home()).ticket_value(from, &tickets).ok()?;
     value.money += u64::from(world.is_unusual(20));
     let home = world.home(&plan, value.buyer, legs[0].shard);
