@@ -276,12 +276,12 @@ async fn staff_roles_need_to_be_given_and_codes_need_a_mail_server() {
         person: server.state.config.people.person_id(&address),
         roles: people::Roles::default().with(people::StaffRole::Organizer),
         profile: server
-            .state
+            .context
             .seal_profile(&Profile::new(address.to_string(), Language::EN)),
     };
     let deadline = std::time::Duration::from_secs(1);
     let given = server
-        .state
+        .context
         .backend
         .propose_people(None, command, deadline)
         .await;

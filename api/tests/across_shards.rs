@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use catalogue::backend::SaleBackend;
 use catalogue::backend::Backend;
 use catalogue::version::{NEWEST, TRANSACTIONS};
 use catalogue::{CatalogueCommand, text};

@@ -109,7 +109,7 @@ async fn the_entry_is_cancelled_when_the_last_ticket_is_exchanged() {
     let (path, tickets) = buy(&server, &first, &ann, &seats).await;
     let order = path.rsplit('/').next().expect("an id");
     let id = text::parse_order(order).expect("an id");
-    let mails = OrderMails::new(server.state.context.clone(), id.home());
+    let mails = OrderMails::new(server.context.clone(), id.home());
     let mut files = Vec::new();
     for (ticket, seat) in tickets.iter().zip(seats) {
         let moved =

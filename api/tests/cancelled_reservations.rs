@@ -1,5 +1,6 @@
 //! Goal: when an event is cancelled, customers with a reservation get one email, and the box office still knows who they were.
 
+use back_office::office::cancelled::record_cancelled_reservation;
 use catalogue::text;
 use serde_json::json;
 
@@ -31,7 +32,7 @@ async fn customers_are_told_once_and_stay_on_a_list(placement: Placement) {
     for order in &orders {
         let id = text::parse_order(order).expect("an id");
         for _ in 0..2 {
-            let recorded = server.state.record_cancelled_reservation(id).await;
+            let recorded = record_cancelled_reservation(&server.context, id).await;
             recorded.expect("recorded");
         }
         let path = format!("{ORDERS}/{order}");

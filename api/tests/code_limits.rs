@@ -138,7 +138,7 @@ async fn codes_get_longer_for_staff_and_while_many_are_wrong() {
     let address = people::address::Address::parse("ann@example.org").expect("an address");
     let person = server.state.config.people.person_id(&address);
     let propose = async |command| {
-        let committed = server.state.backend.propose_people(None, command, DEADLINE);
+        let committed = server.context.backend.propose_people(None, command, DEADLINE);
         committed.await.expect("a backend in this process").outcome
     };
     let promoted = propose(PeopleCommand::SetRoles {
@@ -173,7 +173,7 @@ async fn codes_get_longer_for_staff_and_while_many_are_wrong() {
             wrong.await.expect_err("it is wrong");
         }
     }
-    let wrong = read_people(&*server.state.backend, |people, _| people.wrong_codes());
+    let wrong = read_people(&*server.context.backend, |people, _| people.wrong_codes());
     assert!(wrong > WRONG_CODES_USUAL);
     let finished = propose(PeopleCommand::FinishMails {
         numbers: (0..2_000).collect(),

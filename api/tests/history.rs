@@ -102,7 +102,7 @@ async fn lists_are_readable_by_those_they_concern_once_the_read_model_is_ready()
         .expect(201);
     let id = |text: &str| uuid::Uuid::parse_str(text).expect("a UUID").as_u128();
     let order = OrderId(id(order["order_id"].as_str().expect("an id")));
-    let buyer = buyer_of(&*server.state.backend, order).expect("the order is at its home");
+    let buyer = buyer_of(&*server.context.backend, order).expect("the order is at its home");
     let order = OrderRef {
         order,
         event: EventId(id(&event)),

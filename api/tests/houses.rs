@@ -53,7 +53,7 @@ pub async fn make_organizer(server: &TestServer, email: &str) {
     let command = PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
         roles: Roles::default().with(StaffRole::Organizer),
-        profile: server.state.seal_profile(&profile),
+        profile: server.context.seal_profile(&profile),
     };
     let deadline = std::time::Duration::from_secs(1);
     let set = server.backend.propose_people(None, command, deadline).await;

@@ -24,7 +24,7 @@ pub async fn person(server: &TestServer, name: &str, language: Language) -> Stri
     let command = PeopleCommand::SetRoles {
         person: person_id(OWN_ISSUER, name),
         roles: Roles::default(),
-        profile: server.state.seal_profile(&profile),
+        profile: server.context.seal_profile(&profile),
     };
     let deadline = std::time::Duration::from_secs(1);
     let set = server.backend.propose_people(None, command, deadline).await;

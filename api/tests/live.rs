@@ -303,7 +303,7 @@ async fn a_counter_sale_needs_attention_only_if_it_has_an_address() {
         assert_eq!(kinds(&sale.live().await), alert("mails_wait"));
 
         let id = text::parse_order(order).expect("an id");
-        let source = OrderMails::new(server.state.context.clone(), id.home());
+        let source = OrderMails::new(server.context.clone(), id.home());
         let due = source.due_about(id).expect("a replica").expect("a mail");
         let unwritten = source.message(due).await.err();
         assert_eq!(unwritten, email.is_none().then_some(NoMessage::NotWanted));

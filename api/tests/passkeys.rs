@@ -1,6 +1,7 @@
 //! Goal: staff with a passkey cannot be impersonated by whoever reads their mail, and a passkey works only for its owner, its shop
 //! and its purpose. Method: a device in this program, which signs as the standard says.
 
+use sale::accounts::provider_session::start_provider_session;
 use crate::{houses, support};
 
 use base64::Engine;
@@ -164,14 +165,14 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let person = server.state.config.people.person_id(&address);
     let set_roles = async |roles| {
         let profile = Profile::new(address.to_string(), Language::EN);
-        let profile = server.state.seal_profile(&profile);
+        let profile = server.context.seal_profile(&profile);
         let command = PeopleCommand::SetRoles {
             person,
             roles,
             profile,
         };
         let deadline = std::time::Duration::from_secs(1);
-        let set = server.state.backend.propose_people(None, command, deadline);
+        let set = server.context.backend.propose_people(None, command, deadline);
         set.await.expect("in this process").outcome.expect("valid");
     };
     set_roles(Roles::default().with(StaffRole::Organizer)).await;
@@ -396,9 +397,7 @@ async fn an_identity_provider_replaces_the_passkey_only_if_it_grants_the_role() 
             expires_at_s: u64::MAX,
         };
         let role = Some(StaffRole::Organizer);
-        let started = server
-            .state
-            .start_provider_session(&identity, role, Language::EN);
+        let started = start_provider_session(&server.context, &identity, role, Language::EN);
         started
             .await
             .map(|session| session.token)

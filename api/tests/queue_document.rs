@@ -115,7 +115,7 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
         statuses.push(status(token).await);
     }
     // Not from the cache, which does not expire while the clock stands.
-    let context = &server.state.context;
+    let context = &server.context;
     let record = context.event(text::parse_event(event).expect("an id"));
     let open = document::document(context, &record.expect("an event"));
     let open = json!(open.expect("a document"));

@@ -98,7 +98,7 @@ impl Sale {
     }
 
     async fn propose(&self, order: OrderId, command: Command) {
-        let backend = &self.server.state.context.backend;
+        let backend = &self.server.context.backend;
         let proposed = backend.propose(order.home(), command, Duration::from_secs(5));
         proposed.await.expect("a leader").outcome.expect("accepted");
     }

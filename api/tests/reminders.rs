@@ -26,7 +26,7 @@ async fn kept_seats_have_one_reminder_on_the_day_before(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
     let source = ReminderMails {
-        context: server.state.context.clone(),
+        context: server.context.clone(),
     };
     let due = || source.due(10, &|_| true).ids;
     reserve(&server, &event, "A-1-1", 1, "soon").await;

@@ -291,7 +291,7 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
     assert_eq!(id(&order), id(&moved));
     server.backend.advance(30 * DAY_S * 1_000);
     let reminders = ReminderMails {
-        context: server.state.context.clone(),
+        context: server.context.clone(),
     };
     let due = reminders.due(10, &|_| true).ids;
     assert_eq!(due.len(), 1, "that of the replaced order is deleted");

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use catalogue::backend::SaleBackend;
 use axum::body::Body;
 use catalogue::backend::{Backend, read_people};
 use catalogue::{Actor, text};
@@ -26,12 +27,12 @@ const PERIODS: RetentionPeriods = RetentionPeriods {
 };
 
 async fn pass(server: &TestServer) -> Erased {
-    erase_expired(&server.state.context, PERIODS).await
+    erase_expired(&server.context, PERIODS).await
 }
 
 fn is_stored(server: &TestServer, name: &str) -> bool {
     let address = Address::typed(&format!("{name}@example.org")).expect("an address");
-    let person = server.state.context.config.people.person_id(&address);
+    let person = server.context.config.people.person_id(&address);
     read_people(&*server.backend, |people, _| {
         people.person(person).is_some() || people.customers_of(person).next().is_some()
     })
@@ -78,7 +79,7 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
     server.backend.advance(299 * DAY_MS);
     assert_eq!(pass(&server).await, Erased::default());
     server.backend.advance(100 * DAY_MS);
-    let unset = erase_expired(&server.state.context, RetentionPeriods::default()).await;
+    let unset = erase_expired(&server.context, RetentionPeriods::default()).await;
     assert_eq!(unset, Erased::default());
     let erased = pass(&server).await;
     assert_eq!(
@@ -151,7 +152,7 @@ async fn an_archived_event_is_restored_once_to_erase_its_imported_attendees() {
         panic!("the event is not archived");
     };
     server.backend.advance(270 * DAY_MS);
-    let worker = tokio::spawn(run_archive(server.state.context.clone()));
+    let worker = tokio::spawn(run_archive(server.context.clone()));
     assert!(archived_has_details().await);
 
     // The first pass can end before the event has returned.

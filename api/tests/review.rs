@@ -234,7 +234,7 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     assert_eq!(decided.count(), 1, "{history}");
 
     let source = ReminderMails {
-        context: server.state.context.clone(),
+        context: server.context.clone(),
     };
     assert!(source.due(10, &|_| true).ids.is_empty());
     server.backend.advance(4 * HOUR_MS + 1_000);
@@ -261,7 +261,7 @@ async fn released_tickets_go_out_at_once() {
     let pdf = format!("/api/v1/orders/{}/tickets.pdf", orders[0]);
     assert_eq!(server.get(&pdf, &buyer).await.status, 200);
     let source = ReminderMails {
-        context: server.state.context.clone(),
+        context: server.context.clone(),
     };
     server.backend.advance(4 * HOUR_MS + 1_000);
     for reminder in source.due(10, &|_| true).ids {

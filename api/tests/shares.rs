@@ -281,7 +281,7 @@ async fn houses_take_turns_in_the_queues_of_emails() {
         let sent = server.post("/api/v1/organizer/letters", founder, letter);
         sent.await.expect(202);
     }
-    let context = server.state.context.clone();
+    let context = server.context.clone();
     assert_zoe_is_next(OrderMails::new(context.clone(), shard)).await;
     assert_zoe_is_next(LetterMails { context }).await;
 }

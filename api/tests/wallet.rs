@@ -318,7 +318,7 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     server.send(change).await.expect(200);
     let (sender, mut notices) = mpsc::unbounded_channel();
     let told = tokio::spawn(serve_notices(
-        server.state.context.clone(),
+        server.context.clone(),
         Arc::new(Pushes(sender)),
     ));
     assert_eq!(notices.recv().await, Some(vec![0x00, 0xff, 0x17]));

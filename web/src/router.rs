@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api::AppState;
+use base::SaleContext;
 use axum::extract::{Request, State};
 use axum::middleware::{from_fn, from_fn_with_state};
 use axum::routing::get;
@@ -30,7 +31,7 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
     let shop = Shop {
         config: Arc::new(config),
         api: ApiClient::new(api.clone()),
-        state: state.context.clone(),
+        state: SaleContext::clone(&state),
         http: state.clone(),
         is_front: front.is_some(),
         api_segments,

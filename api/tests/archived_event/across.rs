@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use catalogue::backend::SaleBackend;
 use api_types::record::{Page, Rows};
 use catalogue::archive::{ArchiveCommand, ArchiveStatus};
 use catalogue::backend::{Backend, Shards};
@@ -144,7 +145,7 @@ impl Season {
 
     /// The rows of a copy of the record. `midway` runs when the orders of all shards are copied.
     async fn copy(&self, midway: impl AsyncFn()) -> BTreeSet<String> {
-        let reader = Reader::new(self.server.state.context.clone());
+        let reader = Reader::new(self.server.context.clone());
         let mut next = Some(record::start(&reader.context).expect("a cluster").position);
         let mut rows = BTreeSet::new();
         while let Some(position) = next {
@@ -162,7 +163,7 @@ impl Season {
 
     /// The rows that an exporter gets which has not read any fact yet, and those of people.
     async fn changes(&self) -> BTreeSet<String> {
-        let reader = Reader::new(self.server.state.context.clone());
+        let reader = Reader::new(self.server.context.clone());
         let changes = record::changes(&reader.context, &Cursor::oldest(&reader.context)).await;
         let page = changes
             .expect("facts")

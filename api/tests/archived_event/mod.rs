@@ -108,7 +108,7 @@ async fn an_archived_event_leaves_memory_a_minute_after_it_was_read() {
     let ann = server.token("ann", "buyer").await;
     let (order, _) = buy(&server, &event, &ann, &["A-1-2"]).await;
     server.archive(&event).await;
-    let (archives, before) = (&server.state.context.archives, tokio::time::Instant::now());
+    let (archives, before) = (&server.context.archives, tokio::time::Instant::now());
     let shown = server.get(&order, &ann).await.expect(200);
     assert_eq!(archives.expire(before + Duration::from_secs(59)), 1);
     assert_eq!(archives.expire(before + Duration::from_secs(3_600)), 0);

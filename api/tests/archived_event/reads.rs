@@ -69,7 +69,7 @@ impl Subjects {
     }
 
     async fn read(&self, server: &TestServer) -> Reading {
-        let router = api::router(AppState::new(server.state.context.clone()));
+        let router = api::router(AppState::new(server.context.clone()));
         let mut reading = Reading::new();
         for route in api::routes().iter().filter(|it| it.method == Method::GET) {
             let callers = match route.access {

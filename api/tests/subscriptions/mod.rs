@@ -102,7 +102,7 @@ struct Leader(JoinHandle<()>);
 
 impl Leader {
     fn start(server: &TestServer, receivers: &Arc<Receivers>) -> Self {
-        let context: &Context = &server.state;
+        let context: &Context = &server.context;
         Self(tokio::spawn(send_webhooks(
             context.clone(),
             receivers.clone(),

@@ -9,6 +9,7 @@ use api_types::auth::TokenRequest;
 use api_types::client::{Call, calls};
 use api_types::events::SaleRequest;
 use api_types::queue::{JoinQuery, QueueState};
+use base::Context;
 use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
@@ -30,6 +31,7 @@ pub const SHARDS: u16 = 3;
 pub struct TestServer {
     pub backend: Arc<LocalBackend>,
     pub gateway: Arc<ScriptedGateway>,
+    pub context: Context,
     pub state: AppState,
     pub direct: DirectRoutes,
     pub router: Router,
@@ -161,8 +163,8 @@ impl TestServer {
         // As in production.
         config.public_metrics = false;
         change(&mut config);
-        let context = base::Context::new(backend.clone(), config, gateway.clone());
-        let state = AppState::new(context.expect("good keys"));
+        let context = Context::new(backend.clone(), config, gateway.clone()).expect("good keys");
+        let state = AppState::new(context.clone());
         let mut running = vec![tokio::spawn(backend.clone().run())];
         for shard in 1..=SHARDS {
             let (backend, gateway) = (backend.clone(), gateway.clone());
@@ -184,6 +186,7 @@ impl TestServer {
             router: api::router(state.clone()),
             backend,
             gateway,
+            context,
             state,
             running,
             archive_worker: Mutex::default(),
@@ -357,7 +360,7 @@ impl TestServer {
     /// Runs the archive's worker, as the leader of the system group does.
     pub fn run_archive(&self) {
         let mut worker = self.archive_worker.lock().expect("no panics");
-        let context = self.state.context.clone();
+        let context = self.context.clone();
         worker.get_or_insert_with(|| tokio::spawn(back_office::archive::worker::run_archive(context)));
     }
 

@@ -86,7 +86,7 @@ async fn a_node_without_the_plan_refuses_the_event_and_lists_plans_without_readi
     blobs.is_down.store(false, Ordering::SeqCst);
     let record = other.state.event(text::parse_event(&event).expect("an id"));
     let record = record.expect("it exists");
-    let _pins = other.state.load_documents(&record).await.expect("its file");
+    let _pins = other.context.load_documents(&record).await.expect("its file");
     assert_eq!(
         other.get(&path, "").await.expect(200)["sections"],
         shown["sections"]
@@ -110,17 +110,17 @@ async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
         before.push(server.get(path, &olga).await.bytes);
     }
     let described = server.state.picture(&picture);
-    assert_eq!(move_to_files(&server.state).await.ok(), Some(0));
+    assert_eq!(move_to_files(&server.context).await.ok(), Some(0));
     assert!(backend.blobs.files().is_empty());
 
     let raise = CatalogueCommand::RaiseVersion { to: DOCUMENT_FILES };
     let raised = backend.propose_own_change(raise, Duration::from_secs(1));
     raised.await.expect("committed").outcome.expect("accepted");
     backend.blobs.is_down.store(true, Ordering::SeqCst);
-    assert!(move_to_files(&server.state).await.is_err());
+    assert!(move_to_files(&server.context).await.is_err());
     assert_eq!(counts(&server), (2, 0));
     backend.blobs.is_down.store(false, Ordering::SeqCst);
-    assert_eq!(move_to_files(&server.state).await.ok(), Some(2));
+    assert_eq!(move_to_files(&server.context).await.ok(), Some(2));
     assert_eq!(counts(&server), (0, 2));
 
     let other = another_node(&server).await;

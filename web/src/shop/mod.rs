@@ -63,7 +63,10 @@ use std::sync::Arc;
 use api_types::events::EventView;
 use catalogue::{DocumentId, text};
 use ledger::Timestamp;
-use base::Context;
+use api_types::problem::Code;
+use base::{Context, SaleContext};
+
+use visitor::Failure;
 use base::caches::halls::LoadedHall;
 
 use self::api_client::ApiClient;
@@ -99,7 +102,7 @@ pub struct Shop {
     pub config: Arc<ShopConfig>,
     pub(crate) api: ApiClient,
     /// For the reads that the module's documentation lists.
-    pub state: Context,
+    pub state: SaleContext,
     /// For the admission of forms.
     pub(crate) http: api::AppState,
     pub(crate) is_front: bool,
@@ -109,6 +112,12 @@ pub struct Shop {
 }
 
 impl Shop {
+    /// For a page that a front does not show itself.
+    pub fn core(&self) -> Result<Context, Failure> {
+        let refused = |_| Failure::Refused(Code::NO_REPLICA.into());
+        self.state.core().map_err(refused)
+    }
+
     pub fn now(&self) -> Timestamp {
         self.state.backend.now()
     }

@@ -1,5 +1,6 @@
 //! Ordinary actions of organizers lose nothing: Enter in a form, a name without an address, a free ticket type, another date, long texts.
 
+use back_office::office::cancelled::record_cancelled_reservation;
 use serde_json::{Value, json};
 
 use crate::browser::{Browser, Page};
@@ -57,7 +58,7 @@ async fn enter_at_the_counter_reserves_under_the_typed_name(placement: Placement
     event.has("Unpaid reservations to cancel: 3");
     olga.press(&event, "Cancel the event", &[("sure", "1")])
         .await;
-    let recorded = server.state.record_cancelled_reservation(id).await;
+    let recorded = record_cancelled_reservation(&server.context, id).await;
     recorded.expect("recorded");
     let event = olga.open(&format!("{path}/live")).await;
     event.has("Reservations cancelled with the event Tilda Berg");

@@ -73,7 +73,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
     let id = text::parse_event(&event).expect("an id");
     let mut tries = 0;
     let offered = loop {
-        process_standby_list(&server.state, id)
+        process_standby_list(&server.context, id)
             .await
             .expect("the cluster works");
         let page = bob.open(&format!("/e/{event}/standby")).await;

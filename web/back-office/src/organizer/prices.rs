@@ -133,7 +133,7 @@ async fn pin_hall(shop: &Shop, draft: &Draft) -> Result<Option<DocumentPin>, Fai
     let Some(chart) = text::parse_id(draft.text("chart")) else {
         return Ok(None);
     };
-    let loaded = async { shop.state.core()?.load_document(DocumentId(chart)).await }.await;
+    let loaded = shop.core()?.load_document(DocumentId(chart)).await;
     loaded.map_err(|problem| Failure::Refused(problem.code().into()))
 }
 

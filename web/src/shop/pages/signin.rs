@@ -6,7 +6,7 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-use sale::accounts::code_link::address_in_link;
+use sale::accounts::code_link;
 use api_types::accounts::{CodeRequest, PasskeySignIn, SignInRequest, StartedSession};
 use api_types::client::{Call, calls};
 use api_types::problem::Code;
@@ -176,7 +176,7 @@ pub async fn link(visitor: &Visitor, Params(link): Params<Link>, headers: Header
 
 fn address_in_link(shop: &Shop, id: &str, who: &str) -> Option<String> {
     let id = text::parse_id(id).map(SignInId)?;
-    address_in_link(&shop.state, id, who)
+    code_link::address_in_link(&shop.state, id, who)
 }
 
 pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {

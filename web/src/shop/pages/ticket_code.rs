@@ -1,6 +1,7 @@
 //! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because any person may
 //! have photographed the code.
 
+use sale::tickets::show::event_of_code;
 use api_types::client::calls;
 use api_types::events::SaleState;
 use askama::Template;
@@ -32,11 +33,8 @@ pub async fn show_changing(
 }
 
 async fn page(visitor: &Visitor, code: &str) -> PageResult {
-    let event = visitor
-        .shop
-        .state
-        .event_of_code(code)
-        .ok_or(Failure::NotFound)?;
+    let core = visitor.shop.core()?;
+    let event = event_of_code(&core, code).ok_or(Failure::NotFound)?;
     let event = visitor
         .caller()
         .send(calls::event_show(&text::id(event.0)))

@@ -196,7 +196,7 @@ impl Visitor {
         // The page's own requests report an invalid token.
         let caller = shop.state.identities.verify(token, shop.now()).ok()?;
         let event = event_in(path).map(|(event, _)| event);
-        Workspace::read(shop.state.core().ok()?, &caller, self.house, event)
+        Workspace::read(&shop.state.core().ok()?, &caller, self.house, event)
     }
 }
 

@@ -11,7 +11,7 @@ use ledger::archive::MarkState;
 use ledger::{EventId, Ledger, OrderId, ShardId, TicketId};
 
 use super::view::ArchiveView;
-use crate::Context;
+use crate::{Context, SaleContext};
 
 type Located<'a> = BoxFuture<'a, Result<Option<Context>, Problem>>;
 
@@ -49,6 +49,13 @@ impl Subject {
     }
 }
 
+impl SaleContext {
+    /// Whether this cluster has ever sealed an event. If not, the functions that find a context have nothing to do.
+    pub fn has_archive(&self) -> bool {
+        read_catalogue(&*self.backend, |it| it.archive().last_seal() > 0)
+    }
+}
+
 impl Context {
     /// A context that shows only this archived event. A change through it restores the event first.
     pub fn in_archive<'a>(
@@ -61,11 +68,6 @@ impl Context {
             let view = ArchiveView::new(live.backend.clone(), archived.clone(), open);
             Ok(live.with_backend(Arc::new(view)))
         })
-    }
-
-    /// Whether this cluster has ever sealed an event. If not, the functions that find a context have nothing to do.
-    pub fn has_archive(&self) -> bool {
-        read_catalogue(&*self.backend, |it| it.archive().last_seal() > 0)
     }
 
     pub fn for_event(&self, event: EventId) -> Located<'_> {
