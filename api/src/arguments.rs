@@ -3,13 +3,13 @@
 use api_types::problem::Problem;
 use axum::body::Body;
 use axum::extract::{FromRequestParts, RawPathParams};
-use bytes::Bytes;
-use http::request::Parts;
-use serde::de::DeserializeOwned;
 use base::auth::{AuditContext, RequestId};
 use base::clients::Client;
 use base::idempotency::RequestKey;
 use base::input::parse;
+use bytes::Bytes;
+use http::request::Parts;
+use serde::de::DeserializeOwned;
 
 use crate::{AppState, State, auth, extract};
 

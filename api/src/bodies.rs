@@ -7,15 +7,15 @@ use api_types::imports::GUEST_FILE_BYTES_MAX;
 use api_types::problem::Problem;
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
-use bytes::Bytes;
-use futures::{StreamExt, stream};
-use http::request::Parts;
 use back_office::body_rights::BodyRight;
 use back_office::halls::pictures;
 use base::auth::{ChosenHouse, Task};
 use base::identity::{Caller, Role};
 use base::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
 use base::pools::{BODY_CLAIM_BYTES_MAX, Permit, Tenant};
+use bytes::Bytes;
+use futures::{StreamExt, stream};
+use http::request::Parts;
 use tokio::time::timeout;
 
 use crate::{AppState, extract};

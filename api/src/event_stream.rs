@@ -10,14 +10,14 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
+use base::metrics::Metrics;
+use base::pools::{Member, Permit, Tenant};
 use bytes::Bytes;
 use catalogue::backend::SaleBackend;
 use futures::stream::{Stream, StreamExt, once};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, header};
 use people::HouseId;
-use base::metrics::Metrics;
-use base::pools::{Member, Permit, Tenant};
 
 use crate::AppState;
 use crate::clients::limit::Slot;

@@ -7,13 +7,13 @@ use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{FromRequest, FromRequestParts, Query as AxumQuery, RawPathParams, Request};
+use base::input::{field_in_message, parse};
 use bytes::Bytes;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, header};
 use http_body_util::BodyExt;
+use sale::queue::{self, ChallengeResponse, human_check};
 use serde::de::DeserializeOwned;
-use base::input::{field_in_message, parse};
-use sale::queue::{ChallengeResponse, human_check, self};
 
 use crate::bodies::BodyRule;
 

@@ -15,8 +15,8 @@ use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::MethodRouter;
-use base::identity::{Caller, Role};
 use base::identity::key::PREFIX;
+use base::identity::{Caller, Role};
 use tokio::time::Instant;
 
 use crate::auth::access::Access;

@@ -14,15 +14,15 @@ use api_types::problem::{Code, Problem, disk_full};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
-use futures::FutureExt;
-use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use base::auth::{ChosenHouse, RequestId};
-use base::clients::{Budget, Sender};
 use base::clients::request_rates::sender_of;
+use base::clients::{Budget, Sender};
 use base::identity::{Caller, Role};
 use base::load_class::LoadClass;
 use base::metrics::{Answer, Kind, RouteSeries};
 use base::pools::Permit;
+use futures::FutureExt;
+use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use tokio::time::Instant;
 use trace::{Span, SpanOutcome, TraceContext};
 

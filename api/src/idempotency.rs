@@ -8,13 +8,13 @@ use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
+use base::idempotency::{RequestKey, bind, hash, release};
+use base::identity::Caller;
+use base::input::BODY_BYTES_MAX;
 use bytes::Bytes;
 use catalogue::{KeyBinding, text, version};
 use http::request::Parts;
 use serde_json::Value;
-use base::idempotency::{RequestKey, bind, hash, release};
-use base::identity::Caller;
-use base::input::BODY_BYTES_MAX;
 
 use crate::{AppState, extract};
 

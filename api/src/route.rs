@@ -6,11 +6,11 @@ use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, on};
+use back_office::body_rights::BodyRight;
+use base::load_class::LoadClass;
 use futures::future::BoxFuture;
 use http::{Method, StatusCode};
 use serde::Serialize;
-use back_office::body_rights::BodyRight;
-use base::load_class::LoadClass;
 
 use crate::AppState;
 use crate::arguments::Arguments;

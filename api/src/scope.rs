@@ -9,14 +9,14 @@ use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::extract::{FromRequestParts, Query, Request};
 use axum::response::Response;
+use base::identity::{Caller, Role};
+use base::pools::Tenant;
+use base::{Context, SaleContext};
 use catalogue::text;
 use http::StatusCode;
 use http::request::Parts;
 use ledger::{EventId, OrderId, TicketId};
 use serde::Deserialize;
-use base::{Context, SaleContext};
-use base::pools::Tenant;
-use base::identity::{Caller, Role};
 
 use crate::auth::bearer;
 use crate::endpoint::Endpoint;

@@ -4,17 +4,17 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
-use catalogue::backend::{Missing, NoReplica, SYSTEM};
 use after_sale::feed::Followers;
 use after_sale::gate::TicketLists;
 use after_sale::wallet::{PassVersions, WalletPictures};
 use back_office::live::LiveSales;
 use back_office::office::PeopleIndex;
 use back_office::review::ReviewCache;
-use base::{Context, SaleContext};
 use base::caches::halls::ExportedPlans;
 use base::identity::key::WrongKeys;
 use base::short_cache::ShortCache;
+use base::{Context, SaleContext};
+use catalogue::backend::{Missing, NoReplica, SYSTEM};
 use sale::queue::Challenges;
 
 use crate::clients::Clients;

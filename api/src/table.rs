@@ -6,9 +6,9 @@ use crate::route::Route;
 /// The names that rows and their expansions use.
 mod prelude {
     pub(super) use api_types::*;
-pub(super) use back_office::body_rights::BodyRight::*;
-pub(super) use base::auth::Task;
-pub(super) use base::load_class::LoadClass;
+    pub(super) use back_office::body_rights::BodyRight::*;
+    pub(super) use base::auth::Task;
+    pub(super) use base::load_class::LoadClass;
 
     pub(super) use crate::arguments::{PathParameter, Upload};
     pub(super) use crate::auth::access::Access::*;

@@ -6,11 +6,11 @@ use crate::support;
 use api::Route;
 use api::auth::access::Access;
 use axum::body::Body;
+use base::identity::key::{ApiKey, WRONG_PER_S_MAX};
 use catalogue::backend::{Backend, Shards};
 use catalogue::{Actor, AuditEntry, CatalogueCommand, KeyRecord, KeyRole};
 use ledger::{EventId, Timestamp};
 use serde_json::{Value, json};
-use base::identity::key::{ApiKey, WRONG_PER_S_MAX};
 use support::TestServer;
 use support::server::{Answer, example, request, with_json};
 

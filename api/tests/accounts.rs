@@ -2,10 +2,10 @@
 
 use crate::support;
 
+use base::people::profile::Profile;
 use locale::Language;
 use people::limits::{CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_WINDOW_MS, SESSION_MS};
 use serde_json::{Value, json};
-use base::people::profile::Profile;
 use support::TestServer;
 use support::server::with_json;
 

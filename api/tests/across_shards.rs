@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use catalogue::backend::SaleBackend;
 use catalogue::backend::Backend;
+use catalogue::backend::SaleBackend;
 use catalogue::version::{NEWEST, TRANSACTIONS};
 use catalogue::{CatalogueCommand, text};
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};

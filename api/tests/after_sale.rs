@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use catalogue::text;
 use mail::MailSource;
-use serde_json::{Value, json};
 use sale::mails::OrderMails;
+use serde_json::{Value, json};
 
 use crate::support::{Placement, TestServer, in_both_placements};
 

@@ -2,8 +2,8 @@
 
 use api::clients::Peer;
 use axum::body::Body;
-use serde_json::{Value, json};
 use base::load_class::LoadClass;
+use serde_json::{Value, json};
 
 use crate::support::TestServer;
 use crate::support::server::{Answer, request};

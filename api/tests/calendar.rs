@@ -9,8 +9,8 @@ use crate::support;
 
 use catalogue::text;
 use mail::MailSource;
-use serde_json::{Value, json};
 use sale::mails::OrderMails;
+use serde_json::{Value, json};
 use support::TestServer;
 use support::server::with_json;
 

@@ -5,9 +5,9 @@ use crate::support;
 
 use api_types::tickets::TicketKeySet;
 use axum::body::Body;
+use base::keys::tickets::verify;
 use http::{HeaderValue, Request};
 use serde_json::{Value, json};
-use base::keys::tickets::verify;
 use support::TestServer;
 use support::server::request;
 use test_changes::try_changed;

@@ -1,9 +1,9 @@
 //! Goal: where codes change on phones, a picture of a code admits nobody, and people without a phone get in with paper.
 
+use base::keys::one_time::CodeSecret;
 use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
-use base::keys::one_time::CodeSecret;
 
 use crate::support::TestServer;
 

@@ -138,7 +138,10 @@ async fn codes_get_longer_for_staff_and_while_many_are_wrong() {
     let address = people::address::Address::parse("ann@example.org").expect("an address");
     let person = server.state.config.people.person_id(&address);
     let propose = async |command| {
-        let committed = server.context.backend.propose_people(None, command, DEADLINE);
+        let committed = server
+            .context
+            .backend
+            .propose_people(None, command, DEADLINE);
         committed.await.expect("a backend in this process").outcome
     };
     let promoted = propose(PeopleCommand::SetRoles {

@@ -3,9 +3,9 @@
 
 use crate::support;
 
+use base::keys::code::ShortCode;
 use catalogue::text;
 use serde_json::{Value, json};
-use base::keys::code::ShortCode;
 use support::TestServer;
 use support::server::with_json;
 

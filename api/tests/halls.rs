@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use api::clients::Peer;
 use api_types::tickets::TicketKeySet;
 use axum::body::Body;
+use base::keys::tickets::verify;
 use catalogue::DocumentId;
 use charts::halls::Example;
 use serde_json::{Value, json};
-use base::keys::tickets::verify;
 use support::TestServer;
 use support::server::{request, with_json};
 

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use catalogue::AuditRecord;
 use catalogue::backend::Backend;
 use ledger::change::OrderRef;
@@ -10,7 +11,6 @@ use ledger::command::CloseReason;
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
 use serde_json::json;
-use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use support::TestServer;
 
 use crate::support;

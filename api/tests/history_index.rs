@@ -5,13 +5,15 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use base::read_model::{
+    History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest, subject_of,
+};
 use catalogue::backend::{Backend, SYSTEM};
 use catalogue::feed::FeedLine;
 use catalogue::{AUDIT_RECORDS_MAX, Actor, AuditEntry, AuditRecord, CatalogueCommand, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::json;
-use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest, subject_of};
 
 use crate::support::TestServer;
 

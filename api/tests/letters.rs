@@ -2,10 +2,10 @@
 
 use crate::support;
 
+use back_office::letters::LetterMails;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
-use back_office::letters::LetterMails;
 use support::TestServer;
 
 use crate::lists::{buy, person};

@@ -6,6 +6,7 @@ use std::convert::Infallible;
 
 use api::clients::Peer;
 use axum::body::Body;
+use base::config::ChallengeMode;
 use bytes::Bytes;
 use catalogue::backend::{BackendError, Shards};
 use catalogue::text;
@@ -14,7 +15,6 @@ use futures::stream::pending;
 use ledger::ShardId;
 use ledger::limits::{PASS_DURATION_MS, UNPAID_ORDERS_MAX};
 use serde_json::{Value, json};
-use base::config::ChallengeMode;
 use support::TestServer;
 use support::human_check::ScriptedHumanCheck;
 use support::server::{SHARDS, request};

@@ -5,13 +5,13 @@ use crate::support;
 use std::path::Path;
 use std::process::Command;
 
+use base::config::OWN_ISSUER;
+use base::identity::person_id;
+use base::people::profile::Profile;
 use catalogue::backend::Backend;
 use locale::Language;
 use people::{PeopleCommand, Roles};
 use serde_json::{Value, json};
-use base::config::OWN_ISSUER;
-use base::identity::person_id;
-use base::people::profile::Profile;
 use support::TestServer;
 
 const RESERVE: &str = "/api/v1/seats/reserve";

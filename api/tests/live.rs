@@ -12,8 +12,8 @@ use catalogue::text;
 use ledger::Command;
 use ledger::mail::{MailReason, MailResult};
 use mail::{MailSource, NoMessage};
-use serde_json::{Value, json};
 use sale::mails::OrderMails;
+use serde_json::{Value, json};
 use support::TestServer;
 
 struct Sale {

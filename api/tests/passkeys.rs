@@ -1,9 +1,10 @@
 //! Goal: staff with a passkey cannot be impersonated by whoever reads their mail, and a passkey works only for its owner, its shop
 //! and its purpose. Method: a device in this program, which signs as the standard says.
 
-use sale::accounts::provider_session::start_provider_session;
 use crate::{houses, support};
+use sale::accounts::provider_session::start_provider_session;
 
+use base::people::profile::Profile;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use locale::Language;
@@ -11,7 +12,6 @@ use people::{PeopleCommand, Roles, StaffRole};
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};
 use serde_json::{Value, json};
-use base::people::profile::Profile;
 use sha2::{Digest, Sha256};
 use support::TestServer;
 use support::server::Answer;
@@ -172,7 +172,10 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
             profile,
         };
         let deadline = std::time::Duration::from_secs(1);
-        let set = server.context.backend.propose_people(None, command, deadline);
+        let set = server
+            .context
+            .backend
+            .propose_people(None, command, deadline);
         set.await.expect("in this process").outcome.expect("valid");
     };
     set_roles(Roles::default().with(StaffRole::Organizer)).await;

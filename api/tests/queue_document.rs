@@ -7,10 +7,10 @@ use std::process::Command;
 
 use api::clients::Peer;
 use axum::body::Body;
-use catalogue::text;
-use serde_json::{Value, json};
 use base::config::ChallengeMode;
+use catalogue::text;
 use sale::queue::document;
+use serde_json::{Value, json};
 
 use crate::support::TestServer;
 use crate::support::server::{Answer, example, request};

@@ -1,8 +1,8 @@
 //! Goal: whoever has seats until a day gets one mail on the day before, unless they have paid.
 
+use back_office::office::ReminderMails;
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
-use back_office::office::ReminderMails;
 
 use crate::box_office::{ORDERS, event};
 use crate::support::{Placement, TestServer, in_both_placements};

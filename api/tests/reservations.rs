@@ -1,10 +1,10 @@
 //! Goal: a class is one order with its documents, and its reservation changes without losing seats, customer or notes.
 
+use back_office::office::ReminderMails;
 use catalogue::backend::Backend;
 use mail::{MailSource, NoMessage};
 use people::People;
 use serde_json::{Value, json};
-use back_office::office::ReminderMails;
 
 use crate::after_sale;
 use crate::box_office::{ORDERS, event_of};

@@ -3,14 +3,14 @@
 
 use std::time::Duration;
 
-use catalogue::backend::SaleBackend;
 use axum::body::Body;
+use back_office::archive::worker::run_archive;
+use back_office::retention::{Erased, RetentionPeriods, erase_expired};
+use catalogue::backend::SaleBackend;
 use catalogue::backend::{Backend, read_people};
 use catalogue::{Actor, text};
 use people::address::Address;
 use serde_json::json;
-use back_office::archive::worker::run_archive;
-use back_office::retention::{Erased, RetentionPeriods, erase_expired};
 
 use crate::after_sale::{becomes, buy, event};
 use crate::customers::sell;

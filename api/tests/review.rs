@@ -1,12 +1,12 @@
 //! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are delivered later
 //! come in time and nowhere earlier.
 
+use back_office::office::ReminderMails;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
-use back_office::office::ReminderMails;
 
 use crate::gate::Evening;
 use crate::lists::person;

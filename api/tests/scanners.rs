@@ -1,10 +1,10 @@
 //! Goal: scanners end with their member and stay revoked, and roles and keys for one event do no more than the manual says.
 //! Method: a house with members who sign in, phones that they set up, and keys as operators create them.
 
+use base::identity::key::ApiKey;
 use catalogue::backend::{Backend, Shards};
 use catalogue::{CatalogueCommand, KeyRecord, KeyRole, text};
 use serde_json::{Value, json};
-use base::identity::key::ApiKey;
 
 use crate::after_sale::{buy, event};
 use crate::history_index::{Index, fill_audit_log};

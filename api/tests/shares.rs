@@ -8,6 +8,9 @@ use std::task::Poll;
 
 use api::bodies::FromFront;
 use axum::body::Body;
+use back_office::imported_tickets::ImportedBytes;
+use back_office::letters::LetterMails;
+use base::pools::{Permit, Pool, Tenant};
 use bytes::Bytes;
 use futures::future::{BoxFuture, join_all};
 use futures::{FutureExt, stream};
@@ -16,11 +19,8 @@ use ledger::ShardId;
 use locale::Language;
 use mail::MailSource;
 use people::HouseId;
-use serde_json::{Value, json};
-use back_office::imported_tickets::ImportedBytes;
-use back_office::letters::LetterMails;
-use base::pools::{Permit, Pool, Tenant};
 use sale::mails::OrderMails;
+use serde_json::{Value, json};
 
 use crate::after_sale::buy;
 use crate::support::TestServer;

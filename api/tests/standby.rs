@@ -4,12 +4,12 @@
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use catalogue::backend::SaleBackend;
+use after_sale::standby::process_standby_list;
 use catalogue::backend::Backend;
+use catalogue::backend::SaleBackend;
 use catalogue::text;
 use ledger::{EventId, ShardId};
 use serde_json::{Value, json};
-use after_sale::standby::process_standby_list;
 
 use crate::support::server::SHARDS;
 use crate::support::{Placement, TestServer, in_both_placements};

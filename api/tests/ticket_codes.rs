@@ -1,6 +1,8 @@
 //! Goal: no code that admits can be calculated from ids (P11), and tickets from before cluster version 5 keep admitting.
 //! Method: codes are calculated as the manual describes them, and tried at a door and in the scanners' list.
 
+use base::keys::code::ShortCode;
+use base::keys::code_reader::{Code, CodeReader};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::Shards;
@@ -8,8 +10,6 @@ use catalogue::text;
 use catalogue::version;
 use ledger::TicketId;
 use serde_json::{Value, json};
-use base::keys::code::ShortCode;
-use base::keys::code_reader::{Code, CodeReader};
 
 use crate::after_sale::{buy, event, ticket};
 use crate::support::TestServer;

@@ -7,13 +7,13 @@ use crate::support;
 use std::io::{Cursor, Read};
 use std::sync::{Arc, Mutex};
 
+use after_sale::wallet::{PassPushes, PushAnswer, serve_notices};
 use axum::body::Body;
+use base::config::google_api::{GoogleApi, GoogleRequest, GoogleTransport};
+use base::config::wallet_keys::WalletKeys;
 use futures::future::BoxFuture;
 use http::Request;
 use serde_json::{Value, json};
-use after_sale::wallet::{PassPushes, PushAnswer, serve_notices};
-use base::config::google_api::{GoogleApi, GoogleRequest, GoogleTransport};
-use base::config::wallet_keys::WalletKeys;
 use support::TestServer;
 use support::server::{Answer, with_json};
 use tokio::sync::mpsc;

@@ -8,10 +8,10 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use charts::halls::Example;
 use back_office::events::create::event_of_key;
 use base::config::OWN_ISSUER;
 use base::identity::person_id;
+use charts::halls::Example;
 use workload::client::open_event;
 use workload::demo::Error;
 use workload::local_cluster::{self, Cluster, Node, Plan, RequestLimits};

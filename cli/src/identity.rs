@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use base::identity::key::ApiKey;
 use ops::admin_client::Identity;
 use raft_node::platform::tls::{Tls, TlsFiles};
 use rustls::ClientConfig;
-use base::identity::key::ApiKey;
 
 use super::CliError;
 

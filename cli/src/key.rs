@@ -2,9 +2,9 @@
 
 use std::process::ExitCode;
 
+use base::identity::key::ApiKey;
 use catalogue::KeyId;
 use serde_json::json;
-use base::identity::key::ApiKey;
 
 use super::{CliError, print_line};
 use ops::admin_client::AdminClient;

@@ -3,7 +3,7 @@
 use crate::command::{Command, Stamp};
 use crate::ids::Timestamp;
 use crate::journal::Cause;
-use crate::outcome::{Outcome, Acceptance};
+use crate::outcome::{Acceptance, Outcome};
 use crate::payments::AttemptKey;
 use crate::state::Ledger;
 

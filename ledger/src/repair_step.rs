@@ -2,8 +2,8 @@
 
 use crate::ids::{EventId, Generation, LegKey, OrderId, ShardId, TicketId};
 use crate::messages::Message;
-use crate::quotas::Claimant;
 use crate::order_types::HoldLeg;
+use crate::quotas::Claimant;
 
 /// A correction of the repaired shard, or of a shard that has worked with it. *Closed* marks those that only a shard under repair accepts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::exchanges::ExchangeTickets;
 use crate::ids::{BuyerId, EventId, Generation, LegKey, OrderId, SeatNo, ShardId, TicketId};
+use crate::order_types::{HeldLeg, HoldLeg};
 use crate::outcome::Rejection;
 use crate::quotas::{Claimant, Counter};
-use crate::order_types::{HeldLeg, HoldLeg};
 use crate::seats::SeatMask;
 
 /// A shard that has prepared a step cannot refuse it any more.

@@ -121,10 +121,7 @@ fn an_event_is_sealed_only_without_unfinished_work() {
     assert_eq!(apply(&mut ledger, seal(SEAL)), Err(Rejection::EventInUse));
     apply(&mut ledger, report(2, PaymentStep::Refund)).unwrap();
     apply(&mut ledger, open(OTHER, 4)).unwrap();
-    assert_eq!(
-        ledger.seal_obstacle(OTHER, true),
-        Some(Obstacle::Hold)
-    );
+    assert_eq!(ledger.seal_obstacle(OTHER, true), Some(Obstacle::Hold));
     assert_eq!(apply(&mut ledger, seal(SEAL)), Ok(Acceptance::EventSealed));
     assert!(ledger.sealed_events().eq([(OLD, SEAL)]));
 }

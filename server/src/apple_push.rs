@@ -4,13 +4,13 @@
 
 use std::time::Duration;
 
+use after_sale::wallet::{PassPushes, PushAnswer};
 use axum::http::{StatusCode, Uri};
 use catalogue::text;
 use futures::future::BoxFuture;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use service_client::{Client, Limits, Request, system_trust};
-use after_sale::wallet::{PassPushes, PushAnswer};
 
 const LIMITS: Limits = Limits {
     deadline: Duration::from_secs(10),

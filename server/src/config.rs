@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use back_office::retention::RetentionPeriods;
+use base::address_block::InvalidBlock;
+pub use base::config::ChallengeMode;
+use base::config::ClientLimits;
+use base::config::destinations::Destinations;
 use cluster::members::NodeRole;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use back_office::retention::RetentionPeriods;
-use base::address_block::InvalidBlock;
-use base::config::ClientLimits;
-use base::config::destinations::Destinations;
-pub use base::config::ChallengeMode;
 use uuid::Uuid;
 
 use super::backup_settings::BackupSettings;

@@ -1,9 +1,9 @@
 //! HTTP client for Google Wallet's REST API and its token endpoint.
 
 use axum::http::Uri;
+use base::config::google_api::{GOOGLE_DEADLINE, GoogleRequest, GoogleTransport};
 use futures::future::BoxFuture;
 use service_client::{Client, FORM, Limits, Request, system_trust};
-use base::config::google_api::{GOOGLE_DEADLINE, GoogleRequest, GoogleTransport};
 use wallets::google::TOKEN_URL;
 
 const API_URL: &str = "https://walletobjects.googleapis.com";

@@ -1,7 +1,7 @@
 //! The section `[legal]` of the settings: what the shop says about itself.
 
-use serde::{Deserialize, Serialize};
 use base::legal::{Legal, LegalPage, Statement};
+use serde::{Deserialize, Serialize};
 
 use crate::config::ConfigError;
 

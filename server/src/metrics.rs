@@ -386,8 +386,8 @@ mod tests {
     use std::collections::BTreeSet;
     use std::time::Duration;
 
+    use base::metrics::{Answer, Kind, Metrics};
     use ledger::{Ledger, ShardId, Timestamp};
-use base::metrics::{Answer, Kind, Metrics};
 
     use super::*;
 

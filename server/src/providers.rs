@@ -4,6 +4,10 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use after_sale::subscriptions::WebhookTransport;
+use after_sale::wallet::PassPushes;
+use base::config::human_check::HumanCheck;
+use base::config::wallet_keys::WalletKeys;
 use futures::future::BoxFuture;
 use mail::MailTransport;
 #[cfg(not(madsim))]
@@ -11,10 +15,6 @@ use mail::{Secret, Smtp, SmtpSettings};
 use payments::PaymentGateway;
 #[cfg(not(madsim))]
 use payments::{ProviderSettings, find_provider, provider_names};
-use after_sale::subscriptions::WebhookTransport;
-use after_sale::wallet::PassPushes;
-use base::config::human_check::HumanCheck;
-use base::config::wallet_keys::WalletKeys;
 
 #[cfg(not(madsim))]
 use crate::beacon_client::BeaconClient;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use api::AppState;
 use axum::Router;
 use axum::http::HeaderValue;
-use catalogue::backend::{Backend, SaleBackend};
-use base::{Context, SaleContext};
 use base::config::{ApiConfig, Shop};
+use base::{Context, SaleContext};
+use catalogue::backend::{Backend, SaleBackend};
 
 use crate::config::{Config, ConfigError};
 use crate::providers::Providers;

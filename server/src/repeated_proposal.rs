@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use catalogue::backend::{BackendError, Committed};
-use ledger::{Command, Outcome, Acceptance, Rejection, ShardId};
+use ledger::{Acceptance, Command, Outcome, Rejection, ShardId};
 use tokio::time::Instant;
 
 type Proposed = Result<Committed<Outcome>, BackendError>;

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use axum::http::Uri;
+use base::config::human_check::{Attempt, HumanCheck, Widget};
 use futures::future::BoxFuture;
 use serde::Deserialize;
 use service_client::{Answer, Client, Error, FORM, Limits, Request, system_trust};
-use base::config::human_check::{Attempt, HumanCheck, Widget};
 
 use crate::config::{ConfigError, read_optional};
 use crate::human_check::SiteVerifySettings;

@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use rustls::pki_types::PrivateKeyDer;
-use rustls::pki_types::pem::PemObject;
 use base::config::google_api::GoogleApi;
 use base::config::wallet_keys::WalletKeys;
+use rustls::pki_types::PrivateKeyDer;
+use rustls::pki_types::pem::PemObject;
 use wallets::apple::{File, PassCertificate};
 use wallets::google::ServiceAccount;
 

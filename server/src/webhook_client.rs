@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
 use axum::http::Uri;
+use base::config::destinations::{ATTEMPT_DEADLINE, Destinations};
 use futures::future::BoxFuture;
 use rustls::ClientConfig;
 use service_client::{AddressFilter, Client, Error, Limits, Request, system_trust};
-use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
-use base::config::destinations::{ATTEMPT_DEADLINE, Destinations};
 use tokio::time::Instant;
 
 const LIMITS: Limits = Limits {

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api::AppState;
-use base::SaleContext;
 use axum::extract::{Request, State};
 use axum::middleware::{from_fn, from_fn_with_state};
 use axum::routing::get;
 use axum::{Extension, Router};
+use base::SaleContext;
 
 use crate::front::{self, FrontPages};
 use crate::shop::api_client::ApiClient;

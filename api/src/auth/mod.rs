@@ -6,19 +6,19 @@
 pub mod access;
 
 use after_sale::gate::scanners::has_lost_its_member;
-use base::Context;
 use api_types::problem::{Code, Problem};
 use axum::extract::FromRequestParts;
+use base::Context;
+use base::auth::ChosenHouse;
+use base::identity::key::{self, ApiKey, PREFIX};
+use base::identity::{Caller, Role, person_id};
+use base::metrics::Kind;
 use catalogue::backend::read_people;
 use catalogue::{KeyId, KeyRecord, KeyRole, text};
 use http::request::Parts;
 use http::{HeaderMap, header};
 use ledger::Timestamp;
 use people::HouseId;
-use base::auth::ChosenHouse;
-use base::identity::{Caller, Role, person_id};
-use base::identity::key::{ApiKey, PREFIX, self};
-use base::metrics::Kind;
 use subtle::ConstantTimeEq;
 
 use crate::{AppState, request_id};
@@ -102,19 +102,19 @@ impl AppState {
 }
 
 fn check_key(context: &Context, text: &str, now: Timestamp) -> Result<Caller, Invalid> {
-        let key = ApiKey::parse(text).ok_or(("malformed", "the key is incomplete"))?;
-        let unknown = ("unknown", "no such key");
-        let record = context.backend.api_key(key.id).ok_or(unknown)?;
-        if !bool::from(key.hash().ct_eq(&record.hash)) {
-            return Err(unknown);
-        }
-        if has_lost_its_member(context, &record) {
-            return Err((
-                "revoked",
-                "the member who set up this scanner no longer runs the doors",
-            ));
-        }
-        holder(key.id, &record, now)
+    let key = ApiKey::parse(text).ok_or(("malformed", "the key is incomplete"))?;
+    let unknown = ("unknown", "no such key");
+    let record = context.backend.api_key(key.id).ok_or(unknown)?;
+    if !bool::from(key.hash().ct_eq(&record.hash)) {
+        return Err(unknown);
+    }
+    if has_lost_its_member(context, &record) {
+        return Err((
+            "revoked",
+            "the member who set up this scanner no longer runs the doors",
+        ));
+    }
+    holder(key.id, &record, now)
 }
 
 /// The caller behind a key whose secret was right.

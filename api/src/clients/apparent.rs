@@ -6,10 +6,10 @@
 use std::convert::Infallible;
 
 use axum::extract::FromRequestParts;
-use http::request::Parts;
-use http::{Extensions, HeaderMap};
 use base::address_block::AddressBlock;
 use base::clients::Client;
+use http::request::Parts;
+use http::{Extensions, HeaderMap};
 
 use crate::AppState;
 use crate::clients::forwarded::{client_behind, last_reported};

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use api_types::problem::{Code, Problem};
-use ledger::Timestamp;
 use base::address_block::AddressBlock;
+use ledger::Timestamp;
 
 const WINDOW_MS: u64 = 10 * 60_000;
 

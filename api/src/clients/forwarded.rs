@@ -5,8 +5,8 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use http::{HeaderMap, header};
 use base::address_block::AddressBlock;
+use http::{HeaderMap, header};
 
 /// The address of the client behind `peer`: the last one in the chain of proxies that is not a trusted proxy itself.
 ///

@@ -16,13 +16,13 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use api_types::problem::Problem;
-use http::{Extensions, HeaderMap};
-use ledger::Timestamp;
 use base::address_block::AddressBlock;
 use base::clients::{Budget, RequestRates, Sender};
 use base::config::ClientLimits;
 use base::load_class::LoadClass;
 use base::metrics::Metrics;
+use http::{Extensions, HeaderMap};
+use ledger::Timestamp;
 
 pub use self::limit::{Exceeded, Slot};
 use crate::clients::code_requests::CodeRequests;

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use api_types::problem::Problem;
 use axum::extract::Request;
 use axum::response::Response;
-use futures::future::BoxFuture;
 use base::address_block::AddressBlock;
+use futures::future::BoxFuture;
 
 pub(crate) use self::event_lists::EventList;
 use self::event_lists::EventLists;

@@ -2,9 +2,9 @@
 
 use api_types::accounts::{CodeAnswer, CodeRequest};
 use api_types::problem::Problem;
-use http::request::Parts;
 use base::clients::Client;
-use sale::accounts::codes::{Requester, self};
+use http::request::Parts;
+use sale::accounts::codes::{self, Requester};
 
 use crate::CoreState;
 use crate::extract::challenge_response;
@@ -21,7 +21,8 @@ pub async fn code_request(
         response: challenge_response(&parts.headers),
     };
     let count = || {
-        state.app
+        state
+            .app
             .clients
             .request_code(&parts.extensions, &parts.headers, state.backend.now())
     };

@@ -1,10 +1,10 @@
 //! Handler of the preview of a transfer.
 
+use after_sale::holders::offer_link;
 use api_types::after_sale::OfferLinkQuery;
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
 use http::HeaderMap;
-use after_sale::holders::offer_link;
 
 use crate::{CoreState, download};
 

@@ -3,10 +3,10 @@
 use api_types::events::{ArchiveState, ArchiveView};
 use api_types::problem::Problem;
 use axum::Json;
-use http::StatusCode;
-use back_office::events::archive::{Action, self};
+use back_office::events::archive::{self, Action};
 use base::auth::AuditContext;
 use base::identity::Caller;
+use http::StatusCode;
 
 use crate::CoreState;
 

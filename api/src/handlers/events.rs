@@ -3,10 +3,10 @@
 use api_types::events::{CreateQuery, CreateRequest, CreatedAnswer};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use http::{StatusCode, header};
-use back_office::events::create::{Creation, self};
+use back_office::events::create::{self, Creation};
 use base::auth::{AuditContext, ChosenHouse};
 use base::identity::Caller;
+use http::{StatusCode, header};
 
 use crate::CoreState;
 

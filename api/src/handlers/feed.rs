@@ -6,19 +6,19 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
+use after_sale::feed::{Cursor, Follower, Reader};
 use api_types::feed::{FactPage, FactsQuery};
 use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
+use base::auth::ChosenHouse;
+use base::identity::Caller;
 use bytes::Bytes;
 use futures::stream::{once, unfold};
 use http::request::Parts;
 use http::{HeaderMap, header};
 use ledger::ShardId;
 use serde_json::json;
-use after_sale::feed::{Cursor, Follower, Reader};
-use base::auth::ChosenHouse;
-use base::identity::Caller;
 use tokio::time::timeout;
 
 use crate::event_stream::{KEEP_ALIVE_INTERVAL, OpenStream, accepts_events, event_stream};

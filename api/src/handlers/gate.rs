@@ -1,18 +1,18 @@
 //! Handlers for scans, ticket lists and imported tickets.
 
+use after_sale::gate::attendees::{self, AttendeeList};
+use after_sale::gate::{list, scans, search};
 use api_types::gate::{
     AttendeesQuery, DoorQuery, FoundTickets, ImportAnswer, ScansAnswer, ScansRequest, SearchQuery,
 };
 use api_types::imports::ImportQuery;
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, HeaderValue, StatusCode, header};
-use after_sale::gate::{list, scans, search};
-use after_sale::gate::attendees::{AttendeeList, self};
 use back_office::imported_tickets;
 use base::auth::AuditContext;
 use base::clients::Client;
 use base::identity::Caller;
+use http::{HeaderMap, HeaderValue, StatusCode, header};
 
 use crate::arguments::Upload;
 use crate::{CoreState, download, gzip};

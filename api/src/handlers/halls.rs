@@ -3,13 +3,13 @@
 use api_types::halls::{PictureAnswer, PlanQuery, UploadQuery, WayQuery};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use charts::formats::Format;
-use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use back_office::halls::{import, pictures, upload};
 use base::auth::{AuditContext, ChosenHouse};
 use base::clients::Client;
 use base::identity::Caller;
-use sale::events::hall::{ExportedPlan, self};
+use charts::formats::Format;
+use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use sale::events::hall::{self, ExportedPlan};
 
 use crate::arguments::Upload;
 use crate::{CoreState, gzip};

@@ -2,8 +2,8 @@
 
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use http::header;
 use base::houses::public::legal_texts;
+use http::header;
 
 use crate::CoreState;
 

@@ -2,10 +2,10 @@
 
 use api_types::letters::{LetterView, NewLetter, NewLetterQuery};
 use api_types::problem::Problem;
-use http::StatusCode;
 use back_office::letters::manage;
 use base::auth::AuditContext;
 use base::identity::Caller;
+use http::StatusCode;
 
 use crate::CoreState;
 

@@ -4,10 +4,10 @@ use api_types::lists::ListQuery;
 use api_types::problem::Problem;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
-use futures::TryStreamExt;
-use back_office::lists::export::{List, self};
+use back_office::lists::export::{self, List};
 use base::auth::AuditContext;
 use base::identity::Caller;
+use futures::TryStreamExt;
 
 use crate::{CoreState, download};
 

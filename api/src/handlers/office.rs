@@ -3,8 +3,8 @@
 use api_types::office::{ClosingsQuery, FindQuery, FoundOrders, OfficePayRequest};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
+use back_office::office::closings::{self, Closings};
 use back_office::office::{find, pay};
-use back_office::office::closings::{Closings, self};
 use base::auth::{AuditContext, ChosenHouse};
 use base::identity::Caller;
 

@@ -8,8 +8,8 @@ use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use futures::stream;
 use http::{HeaderMap, header};
-use sale::queue::proof;
 use sale::queue::draw_file::DrawFile;
+use sale::queue::proof;
 
 use crate::{CoreState, auth};
 

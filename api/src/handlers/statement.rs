@@ -3,7 +3,7 @@
 use api_types::problem::Problem;
 use api_types::statement::StatementQuery;
 use axum::response::{IntoResponse, Response};
-use back_office::statement::{Statement, self};
+use back_office::statement::{self, Statement};
 use base::auth::ChosenHouse;
 use base::identity::Caller;
 

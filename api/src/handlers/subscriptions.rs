@@ -1,11 +1,11 @@
 //! Handlers for the secrets of outgoing webhooks.
 
+use after_sale::subscriptions::manage;
 use api_types::problem::Problem;
 use api_types::subscriptions::SubscriptionSecret;
-use http::{HeaderName, header};
-use after_sale::subscriptions::manage;
 use base::auth::AuditContext;
 use base::identity::Caller;
+use http::{HeaderName, header};
 
 use crate::CoreState;
 

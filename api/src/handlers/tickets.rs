@@ -2,8 +2,8 @@
 
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use http::header;
 use base::identity::Caller;
+use http::header;
 use sale::tickets::show;
 
 use crate::{CoreState, download};

@@ -2,8 +2,8 @@
 
 use api_types::problem::Problem;
 use api_types::vouchers::{OfferQuery, VoucherOfferView};
-use http::request::Parts;
 use base::clients::Sender;
+use http::request::Parts;
 use sale::vouchers::offer;
 use sale::vouchers::tries::CodeTries;
 
@@ -25,7 +25,10 @@ pub async fn voucher_show(
 }
 
 fn anonymous_tries(state: &CoreState, parts: &Parts) -> CodeTries {
-    let client = state.app.clients.apparent(&parts.extensions, &parts.headers);
+    let client = state
+        .app
+        .clients
+        .apparent(&parts.extensions, &parts.headers);
     let peer = state.app.clients.unlisted_peer(&parts.extensions);
     CodeTries {
         sender: client.map(Sender::Network),

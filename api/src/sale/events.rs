@@ -3,10 +3,10 @@
 use api_types::events::ListQuery;
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
+use base::clients::Client;
+use base::events;
 use bytes::Bytes;
 use http::header;
-use base::events;
-use base::clients::Client;
 use sale::events::browse::{EventSnapshot, page};
 use sale::events::filter::Filter;
 

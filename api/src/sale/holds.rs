@@ -4,10 +4,10 @@ use api_types::problem::Problem;
 use api_types::reserve::ReserveRequest;
 use axum::extract::{FromRequest, Request};
 use axum::response::Response;
-use http::StatusCode;
 use base::identity::Caller;
-use sale::orders::cancel;
 use base::input::parse_quickly;
+use http::StatusCode;
+use sale::orders::cancel;
 
 use super::json_response;
 use crate::extract::{self, IdempotencyKey, PathText};

@@ -4,9 +4,9 @@ use api_types::problem::{Code, Problem};
 use api_types::queue::JoinQuery;
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, StatusCode, header};
 use base::events;
 use base::identity::Caller;
+use http::{HeaderMap, StatusCode, header};
 use sale::queue::{document, join, status};
 
 use super::{QueuePoll, json_bytes, json_response};

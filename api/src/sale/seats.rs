@@ -6,13 +6,13 @@ use api_types::events::SeatQuery;
 use api_types::problem::Problem;
 use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
+use base::events;
+use base::gzip::gzip;
 use bytes::Bytes;
 use catalogue::EventRecord;
 use flate2::Compression;
 use http::{HeaderValue, StatusCode, header};
 use ledger::SectionNo;
-use base::events;
-use base::gzip::gzip;
 use sale::events::seat_map;
 
 use super::rendered_maps::Rendered;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use bytes::Bytes;
-use ledger::EventId;
 use base::config::ApiConfig;
 use base::pools::SharedResults;
 use base::short_cache::ShortCache;
+use bytes::Bytes;
+use ledger::EventId;
 use sale::events::filter::Filter;
 use sale::queue::Joins;
 

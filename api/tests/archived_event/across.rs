@@ -7,15 +7,15 @@ use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use catalogue::backend::SaleBackend;
+use after_sale::feed::Cursor;
 use api_types::record::{Page, Rows};
+use back_office::record::{self, Reader};
 use catalogue::archive::{ArchiveCommand, ArchiveStatus};
+use catalogue::backend::SaleBackend;
 use catalogue::backend::{Backend, Shards};
 use catalogue::{CatalogueCommand, text};
 use ledger::ShardId;
 use serde_json::{Value, json};
-use after_sale::feed::Cursor;
-use back_office::record::{Reader, self};
 
 use super::{DAY_MS, status, until};
 use crate::after_sale::{buy, ticket};
@@ -173,7 +173,9 @@ impl Season {
             .expect("rows");
         let mut rows = BTreeSet::new();
         add_page(&reader, &page, &mut rows).await;
-        let buckets = back_office::record::people::buckets(&reader).await.expect("buckets");
+        let buckets = back_office::record::people::buckets(&reader)
+            .await
+            .expect("buckets");
         let numbers = buckets.iter().map(|bucket| bucket.number).collect();
         let people = back_office::record::people::rows(&reader, numbers)
             .await

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use catalogue::archive::listed_at;
 use catalogue::backend::Shards;
 use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::{Value, json};
-use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 
 use super::DAY_MS;
 use crate::after_sale::{becomes, buy, event};

@@ -3,8 +3,8 @@
 
 use api::Route;
 use api::auth::access::Access;
-use serde_json::{Value, json};
 use base::identity::Role;
+use serde_json::{Value, json};
 
 use super::{Date, Season, text};
 use crate::support::server::{Answer, with_json};

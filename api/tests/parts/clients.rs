@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use api::clients::{Clients, Peer};
-use http::{Extensions, HeaderMap, HeaderValue};
-use ledger::Timestamp;
 use base::clients::RequestRates;
 use base::config::ClientLimits;
 use base::metrics::Metrics;
+use http::{Extensions, HeaderMap, HeaderValue};
+use ledger::Timestamp;
 
 fn clients(trusted_proxies: Option<&[&str]>) -> (Clients, Metrics) {
     let parse = |text: &&str| text.parse().expect("a block");

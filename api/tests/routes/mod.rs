@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use api_types::tickets::TicketKeySet;
 use axum::body::Body;
+use base::keys::tickets::verify;
 use catalogue::backend::BackendError;
 use http_body_util::BodyExt;
 use ledger::ShardId;
@@ -17,7 +18,6 @@ use ledger::queue::beacon::{randomness, test_value};
 use ledger::queue::merkle;
 use payments::{AttemptName, ProviderState, payment_key, webhook_signature};
 use serde_json::{Value, json};
-use base::keys::tickets::verify;
 use support::TestServer;
 use support::server::{CLUSTER, SHARDS, request, with_json};
 

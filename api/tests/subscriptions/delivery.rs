@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use after_sale::feed::fact_type;
+use after_sale::subscriptions::WebhookRequest;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use catalogue::backend::{Backend, Shards};
@@ -11,8 +13,6 @@ use ledger::ShardId;
 use ring::hmac;
 use ring::signature::{ED25519, UnparsedPublicKey};
 use serde_json::{Value, json};
-use after_sale::feed::fact_type;
-use after_sale::subscriptions::WebhookRequest;
 
 use super::{
     Behavior, Leader, Receivers, WEBHOOKS, body, buy, get, hurry, olga, post, settle, subscribe,

@@ -8,11 +8,13 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use serde_json::{Value, json};
-use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks};
+use after_sale::subscriptions::{
+    WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks,
+};
 use base::Context;
 use base::config::ApiConfig;
+use futures::future::BoxFuture;
+use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 
 use crate::support::TestServer;

@@ -22,7 +22,7 @@ use cluster::route::Router;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::queue::beacon::test_value;
-use ledger::{Command, EventId, Ledger, Outcome, Acceptance, ShardId, Stamp, Timestamp};
+use ledger::{Acceptance, Command, EventId, Ledger, Outcome, ShardId, Stamp, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 use tokio::sync::watch;
 use tokio::time::Instant;

@@ -7,13 +7,13 @@ use std::sync::{Arc, Mutex};
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use ledger::Timestamp;
-use ledger::payments::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
+use ledger::payments::{ActionUrl, PaymentStep};
 use payments::model::{Payment, first_state_of};
 use payments::{
-    Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
-    PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderState,
-    Purchase, NoticeError, NoticeRequest, read_sandbox_webhook,
+    Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, NoticeError,
+    NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment,
+    ProviderState, Purchase, read_sandbox_webhook,
 };
 
 /// Signs webhooks.

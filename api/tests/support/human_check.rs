@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
+use base::config::human_check::{Attempt, HumanCheck, Widget};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use base::config::human_check::{Attempt, HumanCheck, Widget};
 
 pub struct ScriptedHumanCheck {
     widget: Widget,

@@ -9,9 +9,10 @@ use api_types::auth::TokenRequest;
 use api_types::client::{Call, calls};
 use api_types::events::SaleRequest;
 use api_types::queue::{JoinQuery, QueueState};
-use base::Context;
 use axum::Router;
 use axum::body::Body;
+use base::Context;
+use base::config::ApiConfig;
 use bytes::Bytes;
 use catalogue::backend::Shards;
 use http::{HeaderMap, HeaderName, HeaderValue, Request, StatusCode};
@@ -19,7 +20,6 @@ use http_body_util::BodyExt;
 use ledger::ShardId;
 use payments::{PaymentTerms, serve_payments};
 use serde_json::{Value, json};
-use base::config::ApiConfig;
 use tokio::task::JoinHandle;
 use tower::ServiceExt;
 
@@ -361,7 +361,9 @@ impl TestServer {
     pub fn run_archive(&self) {
         let mut worker = self.archive_worker.lock().expect("no panics");
         let context = self.context.clone();
-        worker.get_or_insert_with(|| tokio::spawn(back_office::archive::worker::run_archive(context)));
+        worker.get_or_insert_with(|| {
+            tokio::spawn(back_office::archive::worker::run_archive(context))
+        });
     }
 
     /// Closes the sale, archives the event, and waits until no shard has it. An event with a date has to be over.

@@ -6,11 +6,11 @@
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use back_office::halls::files::move_to_files;
 use catalogue::backend::{Backend, read_catalogue};
 use catalogue::version::DOCUMENT_FILES;
 use catalogue::{CatalogueCommand, text};
 use serde_json::{Value, json};
-use back_office::halls::files::move_to_files;
 
 use super::{CHARTS, event_in, plan, upload};
 use crate::support::TestServer;
@@ -86,7 +86,11 @@ async fn a_node_without_the_plan_refuses_the_event_and_lists_plans_without_readi
     blobs.is_down.store(false, Ordering::SeqCst);
     let record = other.state.event(text::parse_event(&event).expect("an id"));
     let record = record.expect("it exists");
-    let _pins = other.context.load_documents(&record).await.expect("its file");
+    let _pins = other
+        .context
+        .load_documents(&record)
+        .await
+        .expect("its file");
     assert_eq!(
         other.get(&path, "").await.expect(200)["sections"],
         shown["sections"]

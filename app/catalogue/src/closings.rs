@@ -12,7 +12,7 @@ use ledger::{BuyerId, Timestamp};
 use people::HouseId;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
 /// Ten people who close their tills every day, for 25 years.
 pub const CLOSINGS_PER_HOUSE_MAX: u32 = 100_000;

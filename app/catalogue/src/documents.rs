@@ -18,7 +18,7 @@ use people::HouseId;
 use sha2::{Digest, Sha256};
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use crate::{DocumentFile, text, version};
 
 /// Bytes of one document.

@@ -11,7 +11,7 @@ use ledger::Timestamp;
 use people::shares::Usage;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
 /// Bytes of a draft's body. A log entry has at most 1 MiB.
 pub const DRAFT_BYTES_MAX: usize = 256 << 10;

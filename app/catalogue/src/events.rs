@@ -13,7 +13,7 @@ use people::shares::Usage;
 
 use super::Catalogue;
 use super::commands::{
-    CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, ChangeDetails, CorrectEvent,
+    CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, ChangeDetails, CorrectEvent,
 };
 use super::records::EventRecord;
 use crate::{EventDetails, ProductionId, version};

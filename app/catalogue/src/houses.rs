@@ -8,7 +8,7 @@ use std::sync::Arc;
 use ledger::Timestamp;
 use people::HouseId;
 
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use super::{Catalogue, DocumentId, ReviewRules, Tax};
 
 /// Bytes of all texts of a house. A log entry has at most 1 MiB.

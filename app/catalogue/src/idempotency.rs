@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::Timestamp;
 
 use super::Capacity;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
 /// How long a key stays bound.
 pub const KEY_BOUND_MS: u64 = 24 * 3_600_000;

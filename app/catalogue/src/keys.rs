@@ -3,7 +3,7 @@
 use ledger::Timestamp;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use super::records::{KeyId, KeyRecord};
 use crate::version;
 

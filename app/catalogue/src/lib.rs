@@ -64,7 +64,7 @@ pub use self::audit_log::{
 pub use self::capacity::Capacity;
 pub use self::closings::{CLOSING_BYTES_MAX, CLOSINGS_PER_HOUSE_MAX, ClosedSum, Closing, Closings};
 pub use self::commands::{
-    CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, ChangeDetails,
+    CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection, ChangeDetails,
     CorrectEvent,
 };
 pub use self::details::{EventDetails, ProductionId, ReturnDeadline, TicketType};

@@ -6,7 +6,7 @@ use cluster::members::{
     ADDRESS_BYTES_MAX, NODES_MAX, NodeRecord, NodeRole, NodeState, ZONE_BYTES_MAX,
 };
 
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use super::{Catalogue, version};
 
 impl Catalogue {

@@ -8,7 +8,7 @@ use cluster::route::SHARDS_MAX;
 use probes::planted;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
 type Groups<'a> = &'a [(u32, GroupPlacement)];
 

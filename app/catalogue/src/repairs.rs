@@ -9,7 +9,8 @@ use ledger::repair::Measure;
 use ledger::{EventId, ShardId, Timestamp, shard_generation};
 
 use crate::{
-    Catalogue, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, EventRecord, Restore, text,
+    Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, EventRecord, Restore,
+    text,
 };
 
 /// Further findings take effect and are logged, but are not listed.

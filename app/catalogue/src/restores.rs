@@ -3,7 +3,7 @@
 
 use ledger::ShardId;
 
-use crate::{Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, version};
+use crate::{Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, version};
 
 /// Action in the audit log: the cluster was created from a backup.
 pub const RESTORE_ACTION: &str = "cluster.restore";

@@ -13,7 +13,7 @@ use people::HouseId;
 use people::shares::Usage;
 
 use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use super::deliveries::{Attempt, FeedPosition, Message, Retry};
 
 /// Subscriptions of all houses. Each has at most one request in progress.

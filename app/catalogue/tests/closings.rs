@@ -4,7 +4,7 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{NEWEST, TILLS_CLOSED};
 use catalogue::{
-    CLOSING_BYTES_MAX, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance,
+    CLOSING_BYTES_MAX, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome,
     CatalogueRejection, ClosedSum, Closing,
 };
 use ledger::{BuyerId, Timestamp};

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{DRAFTS, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection,
+    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
     DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId,
 };
 use ledger::Timestamp;

@@ -3,8 +3,8 @@
 use catalogue::repairs::Generation;
 use catalogue::version::{EVENTS_DELETED, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventDetails, EventRecord,
-    Restore, text,
+    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventDetails,
+    EventRecord, Restore, text,
 };
 use ledger::events::Sale;
 use ledger::limits::{SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{HOUSES, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection,
+    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
     DocumentId, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Piece,
 };
 use people::HouseId;

@@ -4,15 +4,15 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use catalogue::CatalogueAcceptance::{NodeUpdated, PlacementSet};
 use catalogue::CatalogueCommand::{
     AddNode, DrainNode, FinishNodeRemoval, FixShards, RemoveNode, SetPlacement, UndrainNode,
 };
-use catalogue::CatalogueAcceptance::{NodeUpdated, PlacementSet};
 use catalogue::codec::{
     decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
 };
 use catalogue::version::OLDEST;
-use catalogue::{Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection};
+use catalogue::{Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection};
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 
 fn add(node: u64, peer: &str, zone: &str) -> CatalogueCommand {

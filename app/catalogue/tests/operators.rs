@@ -8,8 +8,8 @@ use catalogue::codec::{
 use catalogue::restores::{RECONCILE_ACTION, RESTORE_ACTION, SKIP_ACTION, end_reconciliation};
 use catalogue::version::{NEWEST, RESTORES};
 use catalogue::{
-    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueCommand,
-    CatalogueAcceptance, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
+    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueAcceptance,
+    CatalogueCommand, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
 };
 use ledger::{EventId, Timestamp};
 

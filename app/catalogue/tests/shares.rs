@@ -5,7 +5,7 @@ use catalogue::archive::{ArchiveCommand, Contents};
 use catalogue::blobs::{BlobId, BlobKey};
 use catalogue::version::{HOUSE_SHARES, NEWEST};
 use catalogue::{
-    Capacity, Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, DocumentFile,
+    Capacity, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, DocumentFile,
     DocumentFormat, DocumentId, Draft, DraftId, EventDetails, EventRecord, KEY_BOUND_MS,
     KeyBinding, Piece,
 };

@@ -13,7 +13,7 @@ use catalogue::version::{
     EVENT_DETAILS, NEWEST, OLDEST, ORDER_QUESTIONS, PREVIOUS, QUESTIONS, RETURNS_END,
 };
 use catalogue::{
-    self, Catalogue, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventDetails,
+    self, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventDetails,
 };
 use cluster::members::NodeRecord;
 use ledger::{EventId, Timestamp};

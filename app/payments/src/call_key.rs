@@ -4,8 +4,8 @@
 use catalogue::text;
 use ledger::OrderId;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
-use ledger::payments::{PaymentDue, PaymentStep};
 use ledger::payments::PaymentKind;
+use ledger::payments::{PaymentDue, PaymentStep};
 use sha2::{Digest, Sha256};
 
 const STEPS: [PaymentStep; 4] = [

@@ -40,8 +40,8 @@ pub use check::{Finding, Verdict};
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use gateway::{
     Checkout, FailedDashboardRefund, FailedRefund, Fee, GatewayAnswer, KEY_LIFETIME, ListedPayment,
-    LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice,
-    PaymentPage, Purchase, NoticeError, NoticeRequest,
+    LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm,
+    PaymentGateway, PaymentNotice, PaymentPage, Purchase,
 };
 pub use metrics::PaymentMetrics;
 #[cfg(not(madsim))]

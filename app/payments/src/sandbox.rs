@@ -12,8 +12,8 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
-use ledger::payments::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
+use ledger::payments::{ActionUrl, PaymentStep};
 use serde_json::{Value, json};
 use service_client::{Client, Limits, Request};
 
@@ -22,8 +22,8 @@ use crate::providers::{Provider, ProviderSettings, SettingError};
 use crate::transport::Transport;
 use crate::{
     Checkout, Dispute, DisputeNotice, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice,
-    PaymentCall, PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Verdict,
-    NoticeError, NoticeRequest, read_sandbox_webhook, step_name,
+    NoticeError, NoticeRequest, PaymentCall, PaymentGateway, PaymentPage, ProviderPayment,
+    ProviderState, Verdict, read_sandbox_webhook, step_name,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {

@@ -1,12 +1,12 @@
 //! Webhooks of the sandbox provider. The simulated provider sends the same.
 
-use ledger::payments::PaymentStep;
 use ledger::payments::DisputeStatus;
+use ledger::payments::PaymentStep;
 use serde::Deserialize;
 
 use crate::{
-    Dispute, DisputeNotice, FailedRefund, Notice, PaymentNotice, PaymentOrigin, ProviderPayment,
-    ProviderState, SIGNATURE_HEADER, NoticeError, NoticeRequest, step_name, verify_webhook,
+    Dispute, DisputeNotice, FailedRefund, Notice, NoticeError, NoticeRequest, PaymentNotice,
+    PaymentOrigin, ProviderPayment, ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
 };
 
 /// A change of a payment at the sandbox provider. The field `id`, which is the same for every repetition, is for people

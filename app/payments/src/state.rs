@@ -1,8 +1,8 @@
 //! The states of a payment at the provider, and what each state means for a step that the ledger has asked for.
 //! This is the only place that interprets a provider's state.
 
-use ledger::payments::{ActionUrl, PaymentResult, PaymentStep};
 use ledger::payments::AttemptState;
+use ledger::payments::{ActionUrl, PaymentResult, PaymentStep};
 use serde::{Deserialize, Serialize};
 
 use crate::GatewayAnswer;

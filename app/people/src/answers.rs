@@ -7,7 +7,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::ANSWERS_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 /// The answers of one order.
 #[derive(Clone, Debug, PartialEq, Eq)]

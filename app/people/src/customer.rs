@@ -10,7 +10,7 @@ use ledger::{BuyerId, OrderId};
 
 use crate::limits::PROFILE_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 impl People {
     /// The encrypted profile that a box office has entered for this person and order. Empty if the person was erased since.

@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 
 use crate::command::INVITATIONS_COUNTED_VERSION;
 use crate::limits::{EVENTS_PER_MEMBER_MAX, INVITATION_MS, PROFILE_BYTES_MAX, REMOVED_MEMBER_MS};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection, StaffRole};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole};
 
 /// The organizer of events: see [`People::own_house`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -316,7 +316,9 @@ impl People {
     ) -> PeopleOutcome {
         let is_last = self.is_last(house, person);
         match self.role_in(house, person) {
-            None if !is_last || self.is_recorded(house) => return Ok(PeopleAcceptance::MembersSaved),
+            None if !is_last || self.is_recorded(house) => {
+                return Ok(PeopleAcceptance::MembersSaved);
+            }
             Some(_) if revision != self.member_revision(house, person) => {
                 return Err(PeopleRejection::MemberChanged);
             }

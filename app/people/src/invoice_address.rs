@@ -8,7 +8,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::INVOICE_ADDRESS_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InvoiceAddress {

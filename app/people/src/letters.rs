@@ -11,7 +11,7 @@ use ledger::{BuyerId, EventId, Timestamp};
 use crate::command::MISSED_COUNTED_VERSION;
 use crate::limits::{EVENTS_PER_LETTER_MAX, LETTER_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
 use crate::owners::Record;
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LetterId(pub u128);

@@ -45,8 +45,8 @@ mod wallet_pass;
 pub use answers::Answers;
 pub use command::{
     CUSTOMERS_ERASED_VERSION, CUSTOMERS_VERSION, LETTERS_VERSION, NewSession,
-    PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION, PROFILE_HISTORY_VERSION, PeopleCommand,
-    PeopleOutcome, PeopleAcceptance, PeopleRejection, RETENTION_VERSION, SHARES_VERSION,
+    PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION, PROFILE_HISTORY_VERSION, PeopleAcceptance,
+    PeopleCommand, PeopleOutcome, PeopleRejection, RETENTION_VERSION, SHARES_VERSION,
     STANDBY_VERSION, WALLET_PASSES_VERSION,
 };
 pub use house::{HouseId, HouseRole, Invitation, Member};

@@ -6,7 +6,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::limits::MAIL_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mail {

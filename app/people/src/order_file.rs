@@ -9,7 +9,7 @@ use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
 use crate::limits::{NOTE_BYTES_MAX, PROFILE_BYTES_MAX};
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderFile {

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::limits::{PASSKEY_PART_BYTES_MAX, REMOVED_PASSKEYS_MAX};
 use crate::{
-    NewSession, People, PeopleOutcome, PeopleAcceptance, PeopleRejection, Person, Roles, SessionId,
+    NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, Person, Roles, SessionId,
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]

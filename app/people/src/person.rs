@@ -8,7 +8,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::command::ERASURE_FINAL_VERSION;
 use crate::limits::{PROFILE_BYTES_MAX, changed_profile_bytes_max};
-use crate::{AccountKind, Passkey, People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{AccountKind, Passkey, People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 /// What a member of an event's staff may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,7 +8,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::REMINDER_KNOWN_MS;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 /// Ordered by time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

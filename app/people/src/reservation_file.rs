@@ -3,7 +3,7 @@
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::limits::{PRO_FORMA_BYTES_MAX, PRO_FORMAS_PER_ORDER_MAX};
-use crate::{Note, People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{Note, People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 impl People {
     pub(crate) fn pro_formas_max(&self) -> usize {

@@ -7,7 +7,7 @@ use ledger::Timestamp;
 use ledger::clock::Rewind;
 
 use crate::limits::SESSION_MS;
-use crate::{People, PeopleOutcome, PeopleAcceptance};
+use crate::{People, PeopleAcceptance, PeopleOutcome};
 
 impl People {
     pub(crate) fn reset_clock(&mut self, to: Timestamp) -> PeopleOutcome {

@@ -9,7 +9,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::command::RETENTION_VERSION;
 use crate::limits::{ENDED_SESSION_MS, ERASED_PER_COMMAND_MAX};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection, Roles};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection, Roles};
 
 /// Selects the retention period of an account. Activity never changes a kind to an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

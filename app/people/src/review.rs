@@ -6,7 +6,7 @@
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use crate::owners::Record;
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection, Reminder};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection, Reminder};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OrderReview {

@@ -6,7 +6,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::limits::SESSION_MS;
 use crate::{
-    AccountKind, NewSession, People, PeopleOutcome, PeopleAcceptance, PeopleRejection, StaffRole,
+    AccountKind, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole,
 };
 
 /// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by which a

@@ -9,7 +9,7 @@ use probes::planted;
 use crate::limits::{
     CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX,
 };
-use crate::{NewSession, People, PeopleOutcome, PeopleAcceptance, PeopleRejection, SessionId};
+use crate::{NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, SessionId};
 
 /// Chosen by the API server. The code is derived from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -18,7 +18,7 @@ use ledger::{BuyerId, EventId, OrderId, Timestamp};
 use crate::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
 use crate::owners::Record;
 use crate::standby_list::{StandbyEntry, StandbyList, StandbyOffer, StandbyRules, StandbyWish};
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 /// What became of an offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

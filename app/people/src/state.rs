@@ -10,8 +10,8 @@ use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, Limits
 use crate::owners::Owners;
 use crate::{
     Activity, Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile,
-    OrderReview, PeopleCommand, PeopleOutcome, PeopleAcceptance, Person, Reminder, Session, SessionId,
-    SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
+    OrderReview, PeopleAcceptance, PeopleCommand, PeopleOutcome, Person, Reminder, Session,
+    SessionId, SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
 };
 
 /// Everything that the cluster stores about people.

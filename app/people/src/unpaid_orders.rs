@@ -2,7 +2,7 @@
 
 use ledger::{BuyerId, OrderId};
 
-use crate::{People, PeopleOutcome, PeopleAcceptance};
+use crate::{People, PeopleAcceptance, PeopleOutcome};
 
 impl People {
     /// Handles [`PeopleCommand::ForgetOrders`](crate::PeopleCommand::ForgetOrders).

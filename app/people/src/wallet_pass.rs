@@ -8,7 +8,7 @@ use ledger::{BuyerId, TicketId, Timestamp};
 
 use crate::limits::PUSH_TOKEN_BYTES_MAX;
 use crate::owners::Record;
-use crate::{People, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
 
 /// A phone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,8 +6,8 @@ use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
 use people::limits::MEMBERS_PER_HOUSE_MAX;
 use people::{
-    HouseId, HouseRole, Invitation, NewSession, People, PeopleCommand, PeopleOutcome,
-    PeopleAcceptance, PeopleRejection, SessionId, StaffRole,
+    HouseId, HouseRole, Invitation, NewSession, People, PeopleAcceptance, PeopleCommand,
+    PeopleOutcome, PeopleRejection, SessionId, StaffRole,
 };
 
 const ANN: BuyerId = BuyerId(0xa11);

@@ -8,7 +8,7 @@ use people::limits::{
     CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, SESSION_MS,
 };
 use people::{
-    NewSession, Passkey, People, PeopleCommand, PeopleOutcome, PeopleAcceptance, PeopleRejection,
+    NewSession, Passkey, People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection,
     Roles, SessionId, SignInId, StaffRole,
 };
 

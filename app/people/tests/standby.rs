@@ -5,7 +5,7 @@ use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, Timestamp};
 use people::{
-    People, PeopleCommand, PeopleOutcome, PeopleAcceptance, PeopleRejection, StandbyResult,
+    People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, StandbyResult,
     StandbyRules, StandbyWish,
 };
 

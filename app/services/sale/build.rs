@@ -4,8 +4,11 @@
 const SHARED_MESSAGES: &[(&str, &str)] = &[
     ("documents/invoice", "number order replaces total"),
     ("documents/reminder", "pay pay-online seats subject"),
-    ("documents/reservation", "confirmation due invoice-subject no-tax no-ticket outdated pay-invoice pro-forma \
-         replaces-earlier subject total transfer"),
+    (
+        "documents/reservation",
+        "confirmation due invoice-subject no-tax no-ticket outdated pay-invoice pro-forma \
+         replaces-earlier subject total transfer",
+    ),
 ];
 
 fn main() {

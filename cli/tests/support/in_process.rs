@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use base::config::ChallengeMode;
 use http_client::{Request, bearer};
 use raft_node::entry_observer::{
     AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState,
@@ -17,7 +18,6 @@ use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, run_with};
-use base::config::ChallengeMode;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use uuid::Uuid;

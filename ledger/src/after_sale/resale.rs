@@ -7,7 +7,7 @@ use super::ReturnTerms;
 use super::returns::Returned;
 use crate::ids::*;
 use crate::orders::Order;
-use crate::outcome::{HeldLeg, LegSeats, Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, HeldLeg, LegSeats, Outcome, Rejection};
 use crate::payments::kept_part;
 use crate::seats::{Pins, Resale, Ticket};
 use crate::state::Ledger;

@@ -5,7 +5,7 @@
 use crate::change::Change;
 use crate::ids::*;
 use crate::limits::SEATS_PER_ORDER_MAX;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::quotas::Counter;
 use crate::scan::Movement;
 use crate::seats::{Ownership, Ticket, TicketOffer};

@@ -2,7 +2,7 @@
 
 use super::mark::{ArchiveMark, MarkState};
 use crate::ids::EventId;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

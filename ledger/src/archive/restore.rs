@@ -2,7 +2,7 @@
 
 use super::mark::MarkState;
 use crate::ids::{EventId, OrderId};
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::part::{Part, RestoreEvent};
 use crate::state::Ledger;
 

@@ -3,7 +3,7 @@
 use super::mark::{ArchiveMark, MarkState};
 use crate::due::Due;
 use crate::ids::{EventId, Timestamp};
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 

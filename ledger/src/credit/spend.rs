@@ -9,7 +9,7 @@ use super::accounts::{Account, Balances, OrderCredit};
 use crate::ids::*;
 use crate::messages::Message;
 use crate::orders::Order;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -4,7 +4,7 @@
 use crate::due::Due;
 use crate::ids::Timestamp;
 use crate::limits::DEADLINES_PER_TICK_MAX;
-use crate::outcome::{Outcome, Acceptance};
+use crate::outcome::{Acceptance, Outcome};
 use crate::state::Ledger;
 
 impl Ledger {

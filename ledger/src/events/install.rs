@@ -6,7 +6,7 @@ use super::{EventPlan, EventRules, Sale};
 use crate::change::Change;
 use crate::ids::*;
 use crate::limits::EVENTS_MAX;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -1,7 +1,7 @@
 //! Removes an event that was deleted from the catalogue, if this shard has nothing of it.
 
 use crate::ids::*;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -7,7 +7,7 @@ use crate::change::Change;
 use crate::due::Due;
 use crate::ids::*;
 use crate::messages::Message;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::queue::WaitingRoom;
 use crate::queue::beacon::Beacon;
 use crate::seats::Stock;

@@ -2,8 +2,8 @@
 
 use crate::credit::Credit;
 use crate::ids::*;
-use crate::payments::OfficeWay;
 use crate::order_types::LegWant;
+use crate::payments::OfficeWay;
 
 /// The content of [`Command::ExchangeTickets`](crate::Command::ExchangeTickets).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,7 +4,7 @@ use super::{ImportedRecord, ImportedTickets};
 use crate::change::Change;
 use crate::ids::*;
 use crate::limits::*;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::scan::ImportedTicket;
 use crate::state::Ledger;
 

@@ -3,7 +3,7 @@
 use super::decide::{Effect, Question, decide};
 use crate::change::Change;
 use crate::limits::{DOOR_NAME_BYTES_MAX, SCANS_PER_COMMAND_MAX};
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::scan::*;
 use crate::seats::TicketState;
 use crate::state::Ledger;

@@ -2,7 +2,7 @@
 
 use crate::change::Change;
 use crate::ids::*;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::seats::TicketState;
 use crate::shard_generation;
 use crate::state::Ledger;

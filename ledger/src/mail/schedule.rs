@@ -9,7 +9,7 @@ use super::state::{MailNumber, MailReason, MailResult, OrderMail};
 use crate::ids::*;
 use crate::journal::of_event;
 use crate::orders::{Order, OrderState};
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 

@@ -3,7 +3,7 @@
 use super::Message;
 use crate::ids::*;
 use crate::limits::MESSAGES_PER_DELIVERY_MAX;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -2,9 +2,9 @@
 
 use crate::credit::Account;
 use crate::ids::*;
+use crate::order_types::HoldLeg;
 use crate::outcome::{HeldLeg, Rejection};
 use crate::quotas::Counter;
-use crate::order_types::HoldLeg;
 use crate::seats::{FirstOrders, SeatMask};
 use crate::step::{Answer, Step};
 

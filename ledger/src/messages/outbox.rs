@@ -8,7 +8,7 @@ use probes::planted;
 use super::Message;
 use crate::ids::ShardId;
 use crate::limits::OUTBOX_MESSAGES_MAX;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::shard_generation::{self, rebase};
 
 /// Messages to one shard in order, numbered without gaps from 1.

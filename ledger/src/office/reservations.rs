@@ -8,7 +8,7 @@ use crate::events::EventPlan;
 use crate::ids::*;
 use crate::limits::OFFICE_HOLD_MS_MAX;
 use crate::orders::Order;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::seats::SeatMask;
 use crate::state::Ledger;
 use crate::version;

@@ -9,7 +9,7 @@ use crate::command::CloseReason;
 use crate::due::Due;
 use crate::ids::*;
 use crate::messages::Message;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 

@@ -3,8 +3,8 @@
 use super::remembered::{Ended, Remembered};
 use crate::ids::*;
 use crate::limits::{CLOSED_ORDER_RETENTION_MS, CLOSED_ORDERS_MAX};
-use crate::orders::Order;
 use crate::order_types::{CloseReason, OpenOrder, Pass, Want};
+use crate::orders::Order;
 use crate::slab::Keyed;
 
 /// What remains of a closed order.

@@ -12,7 +12,7 @@ use crate::due::Due;
 use crate::ids::*;
 use crate::limits::{HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS, OUTAGE_MS_MIN};
 use crate::messages::Message;
-use crate::outcome::{Outcome, Acceptance};
+use crate::outcome::{Acceptance, Outcome};
 use crate::seats::LegState;
 use crate::state::Ledger;
 

@@ -6,7 +6,7 @@ use crate::change::Change;
 use crate::command::{CloseReason, HoldLeg};
 use crate::ids::*;
 use crate::messages::Message;
-use crate::outcome::{HeldLeg, OrderPhase, Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, HeldLeg, OrderPhase, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -6,8 +6,8 @@
 
 use super::saved::{SavedOrderLeg, SavedWant};
 use crate::ids::*;
-use crate::outcome::{HeldLeg, LegSeats};
 use crate::order_types::{LegWant, Want};
+use crate::outcome::{HeldLeg, LegSeats};
 use crate::seats::SeatMask;
 use crate::stored_seats::StoredSeats;
 use crate::table::fingerprint_of;

@@ -16,7 +16,7 @@ use crate::command::{CloseReason, HoldLeg, OpenOrder};
 use crate::due::Due;
 use crate::ids::*;
 use crate::limits::PASS_DURATION_MS;
-use crate::outcome::{HeldLeg, Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, HeldLeg, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 

@@ -14,7 +14,7 @@ use crate::ids::*;
 use crate::invoices::FactsNumber;
 use crate::limits::OPENING_GRACE_MS;
 use crate::mail::{MailNumber, OrderMail};
-use crate::outcome::{HeldLeg, OrderPhase, Acceptance};
+use crate::outcome::{Acceptance, HeldLeg, OrderPhase};
 use crate::payments::BuyerAction;
 use crate::seats::{SeatMask, ticket_id};
 use crate::slab::Keyed;

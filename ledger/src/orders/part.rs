@@ -7,7 +7,7 @@ use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::due::Due;
 use crate::ids::*;
-use crate::outcome::{HeldLeg, LegSeats, Acceptance, Rejection};
+use crate::outcome::{Acceptance, HeldLeg, LegSeats, Rejection};
 use crate::seat_list::SeatList;
 use crate::state::Ledger;
 use crate::vouchers::VoucherUse;

@@ -9,7 +9,7 @@ use super::closed::request_hash;
 use super::refused::RefusedOrder;
 use crate::command::OpenOrder;
 use crate::ids::*;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 

@@ -252,7 +252,9 @@ impl Ledger {
     fn refund_acceptance(&self, key: AttemptKey) -> Outcome {
         match key.kind() == PaymentKind::Unclaimed {
             true => Ok(unclaimed_acceptance()),
-            false => self.payment_acceptance(key.order).or(Ok(unclaimed_acceptance())),
+            false => self
+                .payment_acceptance(key.order)
+                .or(Ok(unclaimed_acceptance())),
         }
     }
 }

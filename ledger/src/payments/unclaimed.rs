@@ -11,7 +11,7 @@ use super::rare_fields::RareFields;
 use super::{PaymentResult, PaymentStep};
 use crate::command::CloseReason;
 use crate::ids::*;
-use crate::outcome::{OrderPhase, Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, OrderPhase, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -9,7 +9,7 @@ use super::{Claimant, Counter};
 use crate::command::Command;
 use crate::ids::{EventId, ShardId};
 use crate::limits::CLAIMS_PER_COMMAND_MAX;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 
 impl Ledger {

@@ -6,7 +6,7 @@ use crate::ids::*;
 use crate::limits::{PAYMENT_ATTEMPTS_MAX, PROVIDER_REFERENCE_BYTES_MAX};
 use crate::messages::Message;
 use crate::orders::{Order, OrderState};
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::payments::{AttemptKey, AttemptState, Fee, WHOLE};
 use crate::seats::LegState;
 use crate::state::Ledger;

@@ -8,7 +8,7 @@ use crate::feed::Feed;
 use crate::ids::{OrderId, Timestamp};
 use crate::limits::PAYMENT_UNKNOWN_TIMEOUT_MS;
 use crate::orders::{Order, OrderState};
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::{shard_generation, version};
 

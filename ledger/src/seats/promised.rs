@@ -5,8 +5,8 @@
 use super::{LegState, SeatMask, SeatTable};
 use crate::due::DueIndex;
 use crate::ids::{EventId, Generation, LegKey, SeatNo, SectionKey, Timestamp};
-use crate::outcome::Rejection;
 use crate::order_types::{HeldLeg, HoldLeg, LegSeats, Want};
+use crate::outcome::Rejection;
 use crate::seat_list::SeatList;
 
 impl SeatTable {

@@ -14,7 +14,7 @@
 use super::{Ledger, tables};
 use crate::clock::Rewind;
 use crate::ids::Timestamp;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::version;
 
 impl Ledger {

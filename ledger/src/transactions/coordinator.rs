@@ -10,7 +10,7 @@ use crate::ids::{OrderId, ShardId, Timestamp};
 use crate::journal::Cause;
 use crate::limits::{DEADLINES_PER_TICK_MAX, TRANSACTION_TIMEOUT_MS, TRANSACTIONS_MAX};
 use crate::messages::Message;
-use crate::outcome::{Outcome, Acceptance, Rejection};
+use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step};
 use crate::version;

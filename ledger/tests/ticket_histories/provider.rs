@@ -3,8 +3,8 @@
 //! Property: a key always names the same amount, and no payment returns more than it has taken.
 
 use ledger::OrderId;
-use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::PaymentKind;
+use ledger::payments::{PaymentDue, PaymentResult, PaymentStep};
 use test_ledger::Rng;
 use test_ledger::commands::CASH;
 

@@ -3,8 +3,8 @@ use ledger::credit::{Account, Credit};
 use ledger::exchanges::{CarriedLoss, TicketValue};
 use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
-use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::payments::DisputeStatus;
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::scan::ScanAction;
 
 use crate::{messages, numbers, oneof};

@@ -7,8 +7,8 @@ use ledger::mail::{MailNumber, MailReason, MailResult};
 use ledger::messages::Message;
 use ledger::office::OfficeWay;
 use ledger::outcome::*;
-use ledger::payments::*;
 use ledger::payments::DisputeStatus;
+use ledger::payments::*;
 use ledger::queue::beacon::Beacon;
 use ledger::quotas::Claimant;
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
@@ -648,7 +648,9 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ("order_closed", Ok(Acceptance::OrderClosed)),
         (
             "order_refused",
-            Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats { left: 6 })),
+            Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats {
+                left: 6,
+            })),
         ),
         ("clock_reset", Ok(Acceptance::ClockReset)),
         ("version_set", Ok(Acceptance::VersionSet { version: 3 })),

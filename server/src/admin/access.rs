@@ -14,8 +14,8 @@ use axum::http::{HeaderValue, Method, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::MethodRouter;
-use catalogue::{Actor, AuditEntry};
 use base::identity::{Role, key};
+use catalogue::{Actor, AuditEntry};
 
 /// Ordered: a greater permission includes the smaller one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

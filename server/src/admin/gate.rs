@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use after_sale::gate;
 use api::extract::Json;
 use api_types::problem::Problem;
 use axum::Extension;
 use axum::extract::State;
 use catalogue::text;
 use serde::{Deserialize, Serialize};
-use after_sale::gate;
 
 use super::Admin;
 use super::access::Identity;

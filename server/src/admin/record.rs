@@ -9,11 +9,11 @@ use axum::extract::{Query, State};
 use axum::http::{Method, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use back_office::record;
+use base::Context;
 use catalogue::text;
 use ledger::ShardId;
 use serde::{Deserialize, Serialize};
-use back_office::record;
-use base::Context;
 
 use super::Admin;
 use super::access::{self, Route, read, write};

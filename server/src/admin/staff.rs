@@ -6,14 +6,14 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use base::identity::Role;
+use base::people::profile::Profile;
 use catalogue::backend::SYSTEM;
 use ledger::BuyerId;
 use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, PeopleRejection, Roles, StaffRole};
 use serde::{Deserialize, Serialize};
-use base::identity::Role;
-use base::people::profile::Profile;
 
 use super::access::Identity;
 use super::commit::COMMIT_TIMEOUT;

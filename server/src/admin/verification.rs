@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use after_sale::history::feed::ShardPage;
 use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
@@ -13,7 +14,6 @@ use catalogue::blobs::BlobKey;
 use ledger::ShardId;
 use raft_node::blobs::{BlobError, BlobKind};
 use serde::{Deserialize, Serialize};
-use after_sale::history::feed::ShardPage;
 use tokio::sync::Semaphore;
 
 use super::{Admin, problem};

@@ -9,9 +9,9 @@ mod sync;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use base::Context;
 use raft_node::Node;
 use raft_node::blobs::BlobKey;
-use base::Context;
 use tokio::task::JoinHandle;
 
 pub(crate) use self::port::NodeBlobs;

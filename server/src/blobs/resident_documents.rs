@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use base::Context;
+use base::caches::documents::DocumentPin;
 use catalogue::DocumentId;
 use catalogue::blobs::BlobKey;
 use cluster::SYSTEM_GROUP;
 use futures::stream::{FuturesUnordered, StreamExt};
 use raft_node::{Applied, Node, watch};
-use base::Context;
-use base::caches::documents::DocumentPin;
 use tokio::time::Instant;
 
 use super::node_key;

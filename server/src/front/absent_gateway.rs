@@ -6,8 +6,8 @@ use std::future::ready;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
 use payments::{
-    Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    NoticeError, NoticeRequest,
+    Checkout, GatewayAnswer, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall,
+    PaymentGateway, PaymentPage,
 };
 
 const REASON: &str = "a front has no payment provider";

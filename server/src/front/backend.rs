@@ -8,7 +8,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, Found};
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards};
+use catalogue::backend::{
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards,
+};
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};

@@ -15,6 +15,7 @@ use axum::body::Body;
 use axum::extract::Request;
 use axum::http::{StatusCode, header};
 use axum::response::Response;
+use base::address_block::AddressBlock;
 use bytes::Bytes;
 use futures::channel::oneshot;
 use futures::future::BoxFuture;
@@ -22,7 +23,6 @@ use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
 use prost::Message;
 use proto::v1;
 use raft_node::front::{FrontClient, Pieces};
-use base::address_block::AddressBlock;
 
 use super::cores::Cores;
 use super::wire;

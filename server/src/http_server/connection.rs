@@ -7,12 +7,12 @@ use std::time::Duration;
 use api::QueuePoll;
 use api::clients::Peer;
 use axum::http::{HeaderValue, Request, header};
+use base::input::BODY_BYTES_MAX;
 use hyper::body::{Body, Incoming};
 use hyper::server::conn::http1::Builder;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
 use raft_node::watch::Receiver;
-use base::input::BODY_BYTES_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::client_stream::ClientStream;

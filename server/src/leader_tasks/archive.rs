@@ -1,9 +1,9 @@
 //! Archives and restores events while this node leads the system group.
 
-use futures::future::BoxFuture;
-use raft_node::{LeaderTask, Leadership};
 use back_office::archive::worker::run_archive;
 use base::Context;
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
 
 pub struct ArchiveTask {
     pub context: Context,

@@ -7,14 +7,14 @@
 
 use std::time::Duration;
 
+use back_office::office::cancelled::record_cancelled_reservation;
+use base::Context;
 use catalogue::backend::read;
 use futures::future::{BoxFuture, join_all};
 use ledger::Command;
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use raft_node::{LeaderTask, Leadership};
-use back_office::office::cancelled::record_cancelled_reservation;
-use base::Context;
 
 use super::{ledger_shard, propose};
 

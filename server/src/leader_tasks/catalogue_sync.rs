@@ -10,7 +10,7 @@ use catalogue::{CatalogueCommand, EventRecord};
 use cluster::SYSTEM_GROUP;
 use futures::future::{BoxFuture, join, join_all};
 use ledger::events::EventState;
-use ledger::{Command, EventId, Acceptance, Rejection, ShardId, version};
+use ledger::{Acceptance, Command, EventId, Rejection, ShardId, version};
 use raft_node::{Client, LeaderTask, Leadership};
 
 use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard, propose};

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use back_office::halls::files::move_to_files;
+use base::Context;
 use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use back_office::halls::files::move_to_files;
-use base::Context;
 
 /// Pause between two looks at the catalogue. An upload that began before the upgrade may end after it.
 const PAUSE: Duration = Duration::from_secs(2);

@@ -8,14 +8,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use back_office::letters::LetterMails;
+use back_office::office::ReminderMails;
+use base::Context;
 use catalogue::backend::read_catalogue;
 use futures::future::BoxFuture;
 use ledger::ShardId;
 use mail::{Gate, MailSource, MailTransport, PeopleMails, serve_mails};
 use raft_node::{Client, LeaderTask, Leadership};
-use back_office::letters::LetterMails;
-use back_office::office::ReminderMails;
-use base::Context;
 use sale::mails::{HolderMails, OrderMails};
 
 use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard};

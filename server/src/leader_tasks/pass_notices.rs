@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use futures::future::BoxFuture;
-use raft_node::{LeaderTask, Leadership};
 use after_sale::wallet::{PassPushes, serve_notices};
 use base::Context;
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
 
 pub struct PassNoticeTask {
     pub pushes: Arc<dyn PassPushes>,

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use base::Context;
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
-use base::Context;
 
 use crate::config::Config;
 use crate::machines::Replicas;

@@ -1,9 +1,9 @@
 //! Erases personal data at the end of its retention period while this node leads the system group.
 
-use futures::future::BoxFuture;
-use raft_node::{LeaderTask, Leadership};
 use back_office::retention::{RetentionPeriods, run_retention};
 use base::Context;
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
 
 pub struct RetentionTask {
     pub context: Context,

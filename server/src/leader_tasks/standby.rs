@@ -1,9 +1,9 @@
 //! Offers seats of sold-out events to their waiting lists while this node leads the system group, which stores the lists.
 
-use futures::future::BoxFuture;
-use raft_node::{LeaderTask, Leadership};
 use after_sale::standby::serve_standby_lists;
 use base::Context;
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
 
 pub struct StandbyTask {
     pub context: Context,

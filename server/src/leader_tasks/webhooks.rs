@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use futures::future::BoxFuture;
-use raft_node::{LeaderTask, Leadership};
 use after_sale::subscriptions::{WebhookTransport, send_webhooks};
 use base::Context;
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
 
 pub struct WebhookTask {
     pub transport: Arc<dyn WebhookTransport>,

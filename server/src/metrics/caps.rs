@@ -3,6 +3,7 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use back_office::imported_tickets::ImportedBytes;
 use catalogue::Catalogue;
 use catalogue::backend::Backend;
 use ledger::Timestamp;
@@ -13,7 +14,6 @@ use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
-use back_office::imported_tickets::ImportedBytes;
 use tokio::time::Instant;
 
 use super::gauge;

@@ -2,6 +2,7 @@
 //! [`FORMAT`](super::keys::FORMAT). Functions that read return `None` for damaged data, which causes a
 //! rebuild.
 
+use base::read_model::OrderLine;
 use catalogue::AuditRecord;
 use catalogue::backend::SYSTEM;
 use catalogue::feed::{AuditFact, Fact, FeedLine, decode_facts, encode_audit_facts};
@@ -11,7 +12,6 @@ use ledger::{
     BuyerId, Change, EventId, OrderId, SeatNo, SectionKey, SectionNo, TicketId, Timestamp,
 };
 use proto::facts::{self, Reader};
-use base::read_model::OrderLine;
 
 pub fn numbers(numbers: impl IntoIterator<Item = u64>) -> Vec<u8> {
     numbers.into_iter().flat_map(u64::to_be_bytes).collect()

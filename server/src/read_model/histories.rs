@@ -2,10 +2,10 @@
 //!
 //! It holds copies, so its lines stay when the feed or the audit log no longer has them. Writing a line twice changes nothing.
 
+use base::read_model::{IndexedChanges, subject_of};
 use catalogue::feed::{Fact, FeedLine};
 use catalogue::{AuditRecord, text};
 use ledger::ShardId;
-use base::read_model::{IndexedChanges, subject_of};
 
 use super::progress::Progress;
 use super::store::{Store, StoreError};

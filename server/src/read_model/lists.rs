@@ -4,12 +4,12 @@
 
 use std::ops::Bound::{Excluded, Included};
 
+use base::read_model::{OrderLine, PageRequest};
 use catalogue::feed::FeedLine;
 use ledger::change::{Change, SeatChange};
 use ledger::outcome::LegSeats;
 use ledger::seats::{Ticket, TicketState, ticket_id};
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
-use base::read_model::{OrderLine, PageRequest};
 
 use super::store::{Store, StoreError};
 use super::{codec, keys};

@@ -37,13 +37,13 @@ mod writer;
 use std::sync::Arc;
 use std::time::Duration;
 
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use catalogue::AuditRecord;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use raft_node::Node;
 use raft_node::feed::Feed;
 use raft_node::platform::Platform;
-use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use tokio::sync::Semaphore;
 use tokio::task::JoinHandle;
 

@@ -9,12 +9,12 @@ use std::sync::LazyLock;
 use api::gzip::is_accepted;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
+use base::gzip::gzip;
+use base::houses::colour::Colour;
 use bytes::Bytes;
 use catalogue::text;
 use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use base::gzip::gzip;
-use base::houses::colour::Colour;
 use sha2::{Digest, Sha256};
 
 /// The path of all files, followed by hash and name.

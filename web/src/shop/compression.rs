@@ -7,10 +7,10 @@ use api::gzip::is_accepted;
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
+use base::gzip::gzip;
 use flate2::Compression;
 use http::{HeaderValue, header};
 use http_body_util::BodyExt;
-use base::gzip::gzip;
 
 use super::render::WithoutSecrets;
 

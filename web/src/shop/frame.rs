@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use api_types::events::EventView;
-use ledger::Timestamp;
 use back_office::houses::Workspace;
 use base::houses::colour::Colour;
 use base::houses::public::legal_links;
+use ledger::Timestamp;
 
 use super::format::{Show, Time};
 use super::navigation::{Heading, Navigation};

@@ -10,11 +10,11 @@ use api_types::halls::WayQuery;
 use askama::Template;
 use axum::extract::{Path, Query, Request, State};
 use axum::response::{IntoResponse, Response};
+use base::caches::halls::LoadedHall;
 use catalogue::{DocumentId, text};
 use charts::{Hall, MarkKind, Point, Section};
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
-use base::caches::halls::LoadedHall;
 
 use super::api_client::{Caller, Refusal};
 use super::poster::refused;

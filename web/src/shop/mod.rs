@@ -61,12 +61,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api_types::events::EventView;
-use catalogue::{DocumentId, text};
-use ledger::Timestamp;
 use api_types::problem::Code;
 use base::{Context, SaleContext};
+use catalogue::{DocumentId, text};
+use ledger::Timestamp;
 
-use visitor::Failure;
 use base::caches::halls::LoadedHall;
 
 use self::api_client::ApiClient;

@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
-use charts::{Chair, Point, Section};
 use base::caches::halls::LoadedHall;
+use charts::{Chair, Point, Section};
 
 use super::hall_drawing::{CHAIRS_MAX, ZONES, door_name, dots, outline, stages};
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use serde_json::{Value, json};
 use base::legal::{Legal, LegalPage, Statement};
+use serde_json::{Value, json};
 
 use crate::browser::{Browser, Page};
 use crate::shop;

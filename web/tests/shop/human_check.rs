@@ -1,7 +1,7 @@
 //! A waiting room whose operator has chosen a service that recognizes people.
 
-use serde_json::json;
 use base::config::ChallengeMode;
+use serde_json::json;
 
 use crate::signed_in;
 use crate::support::TestServer;

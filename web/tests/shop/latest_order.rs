@@ -2,11 +2,11 @@
 
 use std::sync::Mutex;
 
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use catalogue::backend::read;
 use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
-use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 
 use crate::support::TestServer;
 

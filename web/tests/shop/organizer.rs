@@ -1,10 +1,10 @@
 //! An organizer writes an event down, looks it over and publishes it, without scripts. Whatever is refused stays in the form.
 
+use base::people::profile::Profile;
 use catalogue::backend::Backend;
 use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, Roles, StaffRole};
-use base::people::profile::Profile;
 
 use crate::browser::{Browser, Page};
 use crate::support::TestServer;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use after_sale::standby::process_standby_list;
 use catalogue::text;
 use serde_json::{Value, json};
-use after_sale::standby::process_standby_list;
 
 use crate::browser::Browser;
 use crate::latest_order::LatestOrder;

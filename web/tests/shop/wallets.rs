@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use ::wallets::google::ServiceAccount;
 use axum::body::Body;
+use base::config::wallet_keys::WalletKeys;
 use http::Request;
 use serde_json::json;
-use base::config::wallet_keys::WalletKeys;
 
 use crate::support::TestServer;
 use crate::wallet_passes::Chain;

@@ -6,10 +6,10 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use serde_json::json;
 use after_sale::subscriptions::{WebhookAnswer, WebhookTransport, send_webhooks};
 use base::Context;
+use futures::future::BoxFuture;
+use serde_json::json;
 use services::{subscriptions::WebhookError, subscriptions::WebhookRequest};
 
 use crate::browser::{Browser, Page};

@@ -2,15 +2,15 @@
 
 pub mod pay;
 
+use after_sale::holders::answers;
 use api_types::orders::{AnswersRequest, AnswersView, RefundQuery, RefundRequest};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderValue, StatusCode, header};
-use after_sale::holders::answers;
 use back_office::office::refund;
 use base::auth::AuditContext;
 use base::idempotency::RequestKey;
 use base::identity::{Caller, Role};
+use http::{HeaderValue, StatusCode, header};
 
 use crate::CoreState;
 

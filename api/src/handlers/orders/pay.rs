@@ -3,9 +3,9 @@
 use api_types::orders::{PayAnswer, PayRequest, ResumeRequest};
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderValue, StatusCode, header};
 use base::identity::Caller;
-use sale::checkout::pay::{PayOutcome, self};
+use http::{HeaderValue, StatusCode, header};
+use sale::checkout::pay::{self, PayOutcome};
 
 use crate::CoreState;
 

@@ -2,10 +2,10 @@
 
 pub mod updates;
 
+use after_sale::wallet::files::{self, ApplePasses};
 use api_types::problem::Problem;
 use api_types::wallet::BundleQuery;
 use axum::response::{IntoResponse, Response};
-use after_sale::wallet::files::{ApplePasses, self};
 use base::identity::Caller;
 use wallets::apple::{PASS_TYPE, PASSES_TYPE};
 

@@ -1,10 +1,10 @@
 //! Handlers of the web service through which Apple Wallet updates passes.
 
+use after_sale::wallet::updates::{self, PassCredentials, Registration};
 use api_types::problem::Problem;
 use api_types::wallet::{DeviceLog, DevicePushToken, UpdatedSince};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
-use after_sale::wallet::updates::{PassCredentials, Registration, self};
 
 use super::pass_file;
 use crate::CoreState;

@@ -7,7 +7,7 @@ use ledger::{EventId, Timestamp};
 
 use super::{ArchiveCommand, ArchiveStatus, ArchivedEvent, Contents};
 use crate::events::{is_valid, numbered_seats};
-use crate::{Catalogue, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection, EventRecord};
+use crate::{Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, EventRecord};
 
 /// Restored events may exceed each cap by this part of it, so that a full cluster can still refund an order.
 const HEADROOM_PARTS: u64 = 4;

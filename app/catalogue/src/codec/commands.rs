@@ -6,7 +6,9 @@ use proto::wire::{Wire, cluster_version};
 use proto::{DecodeError, numbered, oneof, v1};
 
 use super::nodes::{decode_change, encode_change};
-use crate::{AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance, CatalogueRejection};
+use crate::{
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
+};
 
 oneof! { CatalogueCommand = catalogue_command::Kind {
     FixShards(shards),

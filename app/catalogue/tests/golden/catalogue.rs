@@ -5,7 +5,7 @@ use catalogue::codec::{
     decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save,
 };
 use catalogue::{
-    Actor, AuditEntry, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueAcceptance,
+    Actor, AuditEntry, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome,
     CatalogueRejection, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules,
     Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, KeyId,
     KeyRecord, KeyRole, Piece, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign,

@@ -6,8 +6,8 @@ use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
 use people::codec::{decode_outcome, encode_outcome, restore, save};
 use people::{
     AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart,
-    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleCommand, PeopleOutcome,
-    PeopleAcceptance, PeopleRejection, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole,
+    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleAcceptance, PeopleCommand,
+    PeopleOutcome, PeopleRejection, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole,
     StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
 };
 

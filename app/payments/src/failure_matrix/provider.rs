@@ -14,8 +14,8 @@ use test_stripe::Account;
 use super::stripe;
 use crate::model::{Payment, payment_id};
 use crate::{
-    AttemptName, Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    ProviderPayment, ProviderState, NoticeError, NoticeRequest, attempt_of_key,
+    AttemptName, Checkout, GatewayAnswer, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall,
+    PaymentGateway, PaymentPage, ProviderPayment, ProviderState, attempt_of_key,
 };
 
 pub(super) const CLUSTER: &str = "a cluster";

@@ -50,9 +50,9 @@ use self::settings::Keys;
 use crate::providers::{Provider, ProviderSettings, SettingError};
 use crate::transport::Transport;
 use crate::{
-    Checkout, Dispute, DisputeNotice, Finding, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
-    PaymentCall, PaymentForm, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment,
-    ProviderState, Purchase, NoticeError, NoticeRequest,
+    Checkout, Dispute, DisputeNotice, Finding, GatewayAnswer, LookUp, NotPayable, Notice,
+    NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentOrigin,
+    PaymentPage, ProviderPayment, ProviderState, Purchase,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {

@@ -11,7 +11,7 @@ use service_client::Request;
 use test_stripe::{Account, Call, Event, WebhookEndpoint, signature};
 
 use crate::transport::Transport;
-use crate::{Notice, PaymentGateway, ProviderSettings, NoticeRequest};
+use crate::{Notice, NoticeRequest, PaymentGateway, ProviderSettings};
 
 #[derive(Clone)]
 pub(crate) struct StandIn(Arc<Mutex<Account>>);

@@ -15,8 +15,8 @@ use tokio::net::TcpListener;
 
 use super::{KEY, ORDER, PROVIDER, VERSION};
 use crate::{
-    GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, ProviderSettings, ProviderState,
-    NoticeRequest, webhook_signature,
+    GatewayAnswer, LookUp, Notice, NoticeRequest, PaymentCall, PaymentGateway, ProviderSettings,
+    ProviderState, webhook_signature,
 };
 
 const THIS_ORDER: &str = "018f0000-0000-7000-8000-000000000001";

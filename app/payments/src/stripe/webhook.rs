@@ -9,8 +9,8 @@ use super::errors::reason_of;
 use super::refunds::has_failed;
 use super::{KEY, ORDER};
 use crate::{
-    DisputeNotice, FailedDashboardRefund, FailedRefund, Notice, PaymentNotice, ProviderPayment,
-    ProviderState, NoticeError, NoticeRequest, verify_webhook,
+    DisputeNotice, FailedDashboardRefund, FailedRefund, Notice, NoticeError, NoticeRequest,
+    PaymentNotice, ProviderPayment, ProviderState, verify_webhook,
 };
 
 const SIGNATURE_HEADER: &str = "stripe-signature";

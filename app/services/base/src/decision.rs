@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use catalogue::backend::{BackendError, Committed, NoReplica, Shards, read};
-use ledger::{Ledger, Outcome, Acceptance, Rejection, ShardId};
+use ledger::{Acceptance, Ledger, Outcome, Rejection, ShardId};
 use tokio::time::{Instant, sleep, timeout};
 
 type Proposed = Result<Committed<Outcome>, BackendError>;

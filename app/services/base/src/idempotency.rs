@@ -3,7 +3,7 @@
 //! The HTTP layer binds a key to its first request. Services derive the ids of what they create from it, so that they can be repeated.
 
 use api_types::problem::Problem;
-use catalogue::{CatalogueCommand, CatalogueAcceptance, CatalogueRejection, KeyBinding, text};
+use catalogue::{CatalogueAcceptance, CatalogueCommand, CatalogueRejection, KeyBinding, text};
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 

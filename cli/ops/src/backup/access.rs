@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use base::identity::{Role, key};
 use catalogue::{Catalogue, KeyRecord, text};
 use ledger::{BuyerId, Timestamp};
 use people::secrets::{PeopleSecrets, Purpose};
 use people::{HouseId, HouseRole, People};
 use serde::Deserialize;
-use base::identity::{Role, key};
 
 use super::cluster_state::ClusterState;
 

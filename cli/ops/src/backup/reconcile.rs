@@ -18,6 +18,8 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
+use base::config::ApiConfig;
+use base::people::profile::Profile;
 use ledger::journal::{Account, Totals};
 use ledger::orders::Order;
 use ledger::payments::PaymentStep;
@@ -37,8 +39,6 @@ use server::ledgers::Ledgers;
 use server::machines::{LedgerMachine, Replicas, SystemMachine};
 use server::origin_cluster;
 use server::providers::payment_provider;
-use base::config::ApiConfig;
-use base::people::profile::Profile;
 use tokio::net::TcpStream;
 
 use super::BackupError;

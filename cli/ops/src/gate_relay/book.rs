@@ -4,6 +4,9 @@ use std::collections::{HashMap, HashSet};
 
 use api_types::gate::FoundTicket;
 use api_types::tickets::TicketKeySet;
+use base::keys::code::{ShortCode, event_half};
+use base::keys::code_reader::{Code, CodeReader};
+use base::keys::one_time::{CodeKey, digits_behind, typed_with_digits};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::text;
@@ -11,12 +14,9 @@ use ledger::Timestamp;
 use ledger::gate::{Effect, Question, decide};
 use ledger::outcome::ScanResult;
 use ledger::scan::{DoorNo, FirstEntry, Movement, RecordedScan, ScanAction, ScanId};
+use sale::tickets::scans::{COPIED, change_by, refusal_of, result_name, scan_id, use_of};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use base::keys::code::{ShortCode, event_half};
-use base::keys::code_reader::{Code, CodeReader};
-use base::keys::one_time::{CodeKey, digits_behind, typed_with_digits};
-use sale::tickets::scans::{COPIED, change_by, refusal_of, result_name, scan_id, use_of};
 
 use super::details::{self, Details};
 use super::doors::Doors;

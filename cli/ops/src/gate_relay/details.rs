@@ -1,7 +1,7 @@
 //! The encrypted details of tickets, as `GET /api/v1/gate/tickets` has them. A scanned code opens those of its ticket.
 
-use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use base::keys::code::ShortCode;
+use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 
 /// What a steward sees; parts that are not known are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -50,8 +50,8 @@ impl Doors {
 
 #[cfg(test)]
 mod tests {
+    use sale::tickets::scans::refusal_of;
     use serde_json::json;
-use sale::tickets::scans::refusal_of;
 
     use super::*;
 

@@ -1,8 +1,8 @@
 //! Removes secrets from text: this node's secret settings, and credentials that are recognized by their
 //! format. Secrets are not logged in the first place; this is the second line of defence.
 
-use mail::ServerAddress;
 use base::identity::key;
+use mail::ServerAddress;
 use toml::Table;
 
 use crate::config::Config;

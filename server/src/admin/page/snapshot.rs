@@ -11,8 +11,8 @@ use api_types::events::EventSummary;
 use catalogue::EventRecord;
 use cluster::plan::{GroupObservation, dry_run};
 use ledger::ShardId;
-use serde::Serialize;
 use sale::events::browse::summaries;
+use serde::Serialize;
 use tokio::time::Instant;
 
 use crate::admin::{Admin, GroupView, MembersView, StatusView};

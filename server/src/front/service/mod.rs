@@ -5,6 +5,7 @@ mod views;
 
 use std::sync::Arc;
 
+use base::Context;
 use bytes::Bytes;
 use catalogue::backend::{Backend, SYSTEM, Shards};
 use cluster::SYSTEM_GROUP;
@@ -15,7 +16,6 @@ use proto::v1;
 use proto::v1::front_query::Kind;
 use raft_node::Node;
 use raft_node::front::{FrontService, Pieces};
-use base::Context;
 
 pub(crate) use self::forwarded::ForwardedRequests;
 pub(super) use self::views::house_revision;

@@ -14,7 +14,7 @@ use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use ledger::messages::Message;
 use ledger::messages::Outbox;
-use ledger::{Command, Ledger, Acceptance, Rejection, ShardId};
+use ledger::{Acceptance, Command, Ledger, Rejection, ShardId};
 use probes::planted;
 use raft_node::{Client, LeaderTask, Leadership, ProposeError};
 use tokio::time::{Instant, sleep_until};

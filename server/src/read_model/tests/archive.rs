@@ -1,10 +1,10 @@
 //! Goal: a model that was built while an event was archived gets its lines when the event is restored.
 
+use base::read_model::{History, PageRequest};
 use catalogue::archive::{ArchiveCommand, Contents};
 use catalogue::blobs::BlobId;
 use catalogue::{CatalogueCommand, EventDetails, EventRecord, version};
 use ledger::{Command, Ledger, Timestamp, examples};
-use base::read_model::{History, PageRequest};
 
 use super::replica::*;
 

@@ -6,6 +6,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use base::read_model::{History, PageRequest};
 use bytes::Bytes;
 use catalogue::backend::SYSTEM;
 use catalogue::{Actor, AuditEntry, CatalogueCommand, version};
@@ -16,7 +17,6 @@ use ledger::*;
 use raft_node::feed::{Facts, Feed};
 use raft_node::platform::Platform;
 use raft_node::{InitializeError, Node, NodeConfig};
-use base::read_model::{History, PageRequest};
 use tempfile::TempDir;
 
 use crate::machines::{self, Replicas};

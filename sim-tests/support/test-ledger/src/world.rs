@@ -140,7 +140,10 @@ impl World {
         let Some((command, first, through)) = self.delivery(from, to, limit) else {
             return 0;
         };
-        assert_eq!(self.apply(to, &command), Ok(Acceptance::Delivered { through }));
+        assert_eq!(
+            self.apply(to, &command),
+            Ok(Acceptance::Delivered { through })
+        );
         self.apply(from, &Command::Acknowledge { to, through })
             .expect("delivered messages were sent");
         (through - first) as usize + 1

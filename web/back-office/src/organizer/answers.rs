@@ -8,8 +8,8 @@ use askama::Template;
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{fill, place_name};
-use serde::Deserialize;
 use sale::tickets::words::order_name;
+use serde::Deserialize;
 use web::shop::event_facts::dated_name;
 use web::shop::{
     Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,

@@ -1,11 +1,11 @@
 //! Form fields of the after-sale rules: transfers, returns and resale.
 
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
+use back_office::events::resale_laws::LAWS_CHECKED_ON;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::fill;
 use serde_json::{Map, Value, json};
-use back_office::events::resale_laws::LAWS_CHECKED_ON;
 
 use super::amounts;
 use super::form_state::FormState;

@@ -4,10 +4,10 @@ use api_types::client::calls;
 use api_types::houses::{Face, HouseChange, HouseView};
 use api_types::problem::Code;
 use askama::Template;
+use base::houses::colour::Colour;
 use catalogue::version;
 use http::StatusCode;
 use serde::Deserialize;
-use base::houses::colour::Colour;
 use web::shop::{
     Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
 };

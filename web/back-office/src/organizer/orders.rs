@@ -6,8 +6,8 @@ use api_types::orders::OrderState;
 use api_types::problem::Code;
 use askama::Template;
 use catalogue::text;
-use serde::Deserialize;
 use sale::tickets::words::order_name;
+use serde::Deserialize;
 use web::shop::format::{event_time, ticket_price};
 use web::shop::texts::fill;
 use web::shop::{

@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 
 use api_types::problem::Code;
 use askama::Template;
+use base::caches::documents::DocumentPin;
 use catalogue::{DocumentId, text};
 use charts::Hall;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::CURRENCIES;
 use locale::format::fill;
 use serde_json::{Map, Value, json};
-use base::caches::documents::DocumentPin;
 use web::shop::categories::letter;
 use web::shop::format::number;
 use web::shop::{

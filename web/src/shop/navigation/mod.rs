@@ -4,13 +4,13 @@
 mod table;
 
 use askama::Template;
+use back_office::houses::{CurrentEvent, Workspace};
+use base::SaleContext;
+use base::auth::Task;
 use catalogue::text;
 use ledger::EventId;
 use locale::Language;
 use locale::format::LocalTime;
-use back_office::houses::{CurrentEvent, Workspace};
-use base::SaleContext;
-use base::auth::Task;
 
 use self::table::{COUNTER, EVENT, MENU, Need, Page, Section, locate};
 use crate::texts::NavigationTexts;
@@ -66,7 +66,12 @@ pub fn event_in(path: &str) -> Option<(EventId, &str)> {
 
 impl Navigation {
     /// `path` has no query.
-    pub fn new(context: &SaleContext, workspace: &Workspace, language: Language, path: &str) -> Self {
+    pub fn new(
+        context: &SaleContext,
+        workspace: &Workspace,
+        language: Language,
+        path: &str,
+    ) -> Self {
         let n = NavigationTexts::of(language);
         let in_house = |task: &Task| workspace.house.may.iter().any(|it| it == task.name());
         let house = Scope {

@@ -1,8 +1,8 @@
 //! The table of the back office's menu and tabs.
 
-use catalogue::version;
 use base::auth::Task;
 use base::auth::Task::{Doors, House, Orders, People, Sale};
+use catalogue::version;
 
 use self::Need::{AllEvents, Archive, Either, NotArchived, Right, Seats, Version};
 use crate::texts::NavigationTexts;

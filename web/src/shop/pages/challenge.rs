@@ -4,13 +4,13 @@
 use api_types::problem::Code;
 use askama::Template;
 use axum::response::Response;
+use base::config::human_check::Widget;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use catalogue::text;
 use locale::Message;
+use sale::queue::{CHALLENGE_HEADER, human_check};
 use serde_json::{Value, json};
-use base::config::human_check::Widget;
-use sale::queue::{CHALLENGE_HEADER as CHALLENGE_HEADER, human_check};
 
 use crate::shop::event_facts::EventFacts;
 use crate::shop::visitor::ProviderOrigins;

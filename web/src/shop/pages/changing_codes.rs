@@ -4,9 +4,9 @@
 use after_sale::wallet::signing::apple_wallet;
 use api_types::events::EventView;
 use api_types::tickets::ChangingCode;
+use base::keys::one_time::{CodeSecret, PERIOD_S};
 use catalogue::text;
 use ledger::Timestamp;
-use base::keys::one_time::{CodeSecret, PERIOD_S};
 
 use crate::shop::{Frame, Language, Shop};
 use crate::texts::ChangingTexts;

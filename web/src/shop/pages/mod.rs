@@ -50,8 +50,8 @@ mod wallets;
 
 use api_types::history::ListQuery;
 use axum::Router;
-use http::StatusCode;
 use base::legal::LegalPage;
+use http::StatusCode;
 
 use super::texts::problem_text;
 use crate::shop::{Failure, Language, Pages, Refusal, Shop};

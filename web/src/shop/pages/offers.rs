@@ -12,8 +12,8 @@ use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
 use locale::format::fill;
-use serde::Deserialize;
 use sale::accounts::codes::is_own_path;
+use serde::Deserialize;
 
 use super::explained;
 use super::holders::{self, Holders};

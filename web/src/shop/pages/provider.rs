@@ -5,7 +5,6 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-use sale::accounts::provider_session::start_provider_session;
 use api_types::problem::Code;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
@@ -14,6 +13,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{HeaderMap, header};
 use oidc::{Login, Provider, SignInError};
 use people::secrets::Purpose;
+use sale::accounts::provider_session::start_provider_session;
 use serde::{Deserialize, Serialize};
 
 use super::hand_over;

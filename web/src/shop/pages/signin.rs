@@ -6,7 +6,6 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-use sale::accounts::code_link;
 use api_types::accounts::{CodeRequest, PasskeySignIn, SignInRequest, StartedSession};
 use api_types::client::{Call, calls};
 use api_types::problem::Code;
@@ -19,6 +18,7 @@ use http::{HeaderMap, StatusCode, header};
 use oidc::Provider;
 use people::address::Address;
 use people::{NotAnAddress, SignInId};
+use sale::accounts::code_link;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 

@@ -1,12 +1,12 @@
 //! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because any person may
 //! have photographed the code.
 
-use sale::tickets::show::event_of_code;
 use api_types::client::calls;
 use api_types::events::SaleState;
 use askama::Template;
 use axum::extract::Path;
 use catalogue::text;
+use sale::tickets::show::event_of_code;
 
 use crate::shop::event_facts::EventFacts;
 use crate::shop::{Failure, Frame, PageResult, Visitor, private_html};

@@ -1,9 +1,9 @@
 //! `/o/{order}/apple-wallet` and `/t/{ticket}/google-wallet`: tickets for the wallets of phones, for browsers, which have a cookie
 //! instead of a token.
 
+use after_sale::wallet::BUNDLE_PASSES_MAX;
 use api_types::client::calls;
 use api_types::wallet::BundleQuery;
-use after_sale::wallet::BUNDLE_PASSES_MAX;
 
 use crate::shop::render::private_file;
 use crate::shop::{Id, PageResult, Params, Visitor, redirect};

@@ -9,9 +9,9 @@ pub(crate) mod svg;
 use api_types::client::calls;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
+use base::blocking;
 use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
-use base::blocking;
 
 pub use self::pixels::{DrawnPosters, HEIGHT, WIDTH};
 use super::Shop;

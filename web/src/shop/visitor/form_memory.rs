@@ -4,10 +4,10 @@ use std::sync::{Mutex, PoisonError};
 
 use axum::body::{Body, HttpBody};
 use axum::response::Response;
-use bytes::Bytes;
-use http_body_util::BodyExt;
 use base::input::BODY_BYTES_MAX;
 use base::pools::Permit;
+use bytes::Bytes;
+use http_body_util::BodyExt;
 
 #[derive(Default)]
 pub(super) struct FormMemory(Mutex<Vec<Permit>>);

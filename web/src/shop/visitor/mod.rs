@@ -22,13 +22,13 @@ use api_types::problem::Problem;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use back_office::houses::Workspace;
+use base::auth::{ChosenHouse, Task};
+use base::identity;
 use catalogue::text;
 use futures::FutureExt;
 use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
-use back_office::houses::Workspace;
-use base::identity;
-use base::auth::{ChosenHouse, Task};
 use sale::accounts::codes::stays_at_shop;
 
 pub use self::failure::Failure;
@@ -293,11 +293,13 @@ async fn read_form(visitor: &Visitor, request: &mut Request) -> Result<Form, Fai
         return Ok(Form::default());
     }
     let staff = visitor.staff();
-    let may_change = staff.zip(shop.state.core().ok()).is_some_and(|(caller, core)| {
-        let rights = core.rights(&caller);
-        let mut tasks = Task::ALL.into_iter();
-        tasks.any(|task| task != Task::Figures && rights.has_anywhere(task))
-    });
+    let may_change = staff
+        .zip(shop.state.core().ok())
+        .is_some_and(|(caller, core)| {
+            let rights = core.rights(&caller);
+            let mut tasks = Task::ALL.into_iter();
+            tasks.any(|task| task != Task::Figures && rights.has_anywhere(task))
+        });
     let rule = if may_change { form::LONG } else { form::USUAL };
     let sender = staff.map(|caller| (caller, visitor.house));
     let admitted = shop.http.admit_body(request, rule, sender, "");

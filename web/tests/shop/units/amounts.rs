@@ -1,13 +1,13 @@
 //! Unit tests of amounts, times and counts in the fields of the back office.
 
-use web_back_office::for_tests::{
-    FormState, add_up, from_field, midnight, piece_field, pieces, proposed_due, read_amount,
-    suggest_rate, tenders, to_field, whole, write_amount,
-};
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::Language;
+use web_back_office::for_tests::{
+    FormState, add_up, from_field, midnight, piece_field, pieces, proposed_due, read_amount,
+    suggest_rate, tenders, to_field, whole, write_amount,
+};
 
 #[test]
 fn amounts_are_read_as_people_write_them() {

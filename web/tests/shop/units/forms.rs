@@ -4,15 +4,15 @@ use api_types::after_sale::{ReseatedOrder, ReseatedTicket};
 use api_types::batches::TicketMove;
 use api_types::feed::FACT_TYPES;
 use api_types::subscriptions::DEFAULT_TYPES;
-use web_back_office::for_tests::{
-    FileForm, GERMAN, filter, meaning, move_value, query_fields, read_move, remember, remembered,
-};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue};
 use locale::Language;
 use web::for_tests::{ApiClient, Caller, Cookies};
+use web_back_office::for_tests::{
+    FileForm, GERMAN, filter, meaning, move_value, query_fields, read_move, remember, remembered,
+};
 
 const TYPE: &str = "multipart/form-data; boundary=----WebKitFormBoundaryAbc";
 

@@ -1,11 +1,11 @@
 //! Unit tests of halls and seats that organizers enter as text.
 
+use charts::Hall;
+use locale::Language;
 use web_back_office::for_tests::{
     FormState, HallTexts, held_back_ids, is_named, of_ids, read_hall, read_held_back, row_names,
     write_held_back,
 };
-use charts::Hall;
-use locale::Language;
 
 fn input(fields: &[(&str, &str)]) -> FormState {
     let mut input = FormState::default();

@@ -3,11 +3,11 @@
 use api_types::client::Refusal;
 use api_types::office::OrderHistory;
 use api_types::review::ReviewReason;
+use locale::Language;
+use serde_json::{Value, json};
 use web_back_office::for_tests::{
     ReasonLine, ReviewTexts, cash_difference, days, event_refusal, signed,
 };
-use locale::Language;
-use serde_json::{Value, json};
 
 #[test]
 fn a_refusal_is_translated_by_its_cause_and_stays_english_without_a_known_one() {

@@ -5,7 +5,7 @@ use api_types::tickets::{RenewRequest, TicketView};
 use base::auth::Task;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
-use ledger::{Command, Acceptance, version};
+use ledger::{Acceptance, Command, version};
 use sale::tickets::show::{self, REVISIONS_MAX};
 
 /// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.

@@ -18,7 +18,7 @@ use ledger::events::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, OrderPhase};
 use ledger::quotas::Claimant;
-use ledger::{BuyerId, EventId, OrderId, Acceptance, Rejection, ShardId};
+use ledger::{Acceptance, BuyerId, EventId, OrderId, Rejection, ShardId};
 use people::{PeopleCommand, StandbyEnd, StandbyEntry, StandbyOffer, StandbyResult, StandbyWish};
 
 use super::{end_mail, fitting, kept, offer_mail, terms};

@@ -10,7 +10,7 @@ use base::{Context, rejections};
 use catalogue::archive::{ArchiveCommand, ArchivedEvent};
 use catalogue::text;
 use futures::future::try_join_all;
-use ledger::{Command, Acceptance, Rejection, ShardId};
+use ledger::{Acceptance, Command, Rejection, ShardId};
 
 use super::seal::{DEADLINE, change_catalogue};
 

@@ -16,7 +16,7 @@ use catalogue::archive::file::EventFile;
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
-use catalogue::{CatalogueCommand, CatalogueAcceptance, EventRecord, text, version};
+use catalogue::{CatalogueAcceptance, CatalogueCommand, EventRecord, text, version};
 use futures::future::try_join_all;
 use ledger::archive::{ArchiveMark, MarkState};
 use ledger::{Command, EventId, Ledger, Outcome, Rejection};

@@ -18,7 +18,7 @@ use base::input::id_of_key;
 use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueAcceptance, DRAFT_BYTES_MAX, Draft, DraftId, text,
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, DRAFT_BYTES_MAX, Draft, DraftId, text,
 };
 use ledger::EventId;
 use people::HouseId;

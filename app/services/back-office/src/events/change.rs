@@ -11,7 +11,7 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::version::{PREVIOUS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, ChangeDetails,
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord, ProductionId, text,
 };
 use ledger::{EventId, Timestamp};

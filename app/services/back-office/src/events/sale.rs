@@ -8,7 +8,7 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::read_catalogue;
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventRecord, text,
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord, text,
 };
 use ledger::Timestamp;
 use ledger::events::{EventRules, Sale};

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobKind, Copies};
 use catalogue::version::{DOCUMENT_FILES, DOCUMENT_OWNERS};
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueAcceptance, DocumentId, Piece};
+use catalogue::{AuditEntry, CatalogueAcceptance, CatalogueCommand, DocumentId, Piece};
 use people::HouseId;
 
 use super::files::describe;

@@ -11,7 +11,7 @@ use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::OrderPhase;
-use ledger::{Command, Acceptance, TicketId, version};
+use ledger::{Acceptance, Command, TicketId, version};
 use people::{PeopleCommand, PrintedTicket};
 use sale::orders::held_tickets::find_to_hand_out;
 use sale::orders::{FoundOrder, answers_kept_until};

@@ -11,7 +11,7 @@ use catalogue::{EventRecord, text};
 use ledger::command::{Command, OfficeRefund, RefundScope};
 use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
-use ledger::outcome::{OrderPhase, Acceptance};
+use ledger::outcome::{Acceptance, OrderPhase};
 use ledger::{Rejection, TicketId, version};
 use sale::checkout::credit::gather_granted;
 use sale::orders::{FoundOrder, find_visible, status};

@@ -10,7 +10,7 @@ use base::rejections::unexpected_acceptance;
 use catalogue::backend::read_people;
 use ledger::BuyerId;
 use people::limits::ERASED_PER_COMMAND_MAX;
-use people::{AccountPeriods, PeopleCommand, PeopleAcceptance};
+use people::{AccountPeriods, PeopleAcceptance, PeopleCommand};
 
 use super::{Erased, claims};
 

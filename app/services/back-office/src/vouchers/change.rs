@@ -7,7 +7,9 @@ use base::auth::Task;
 use base::events::wait_until_installed;
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueAcceptance, CatalogueRejection, EventRecord};
+use catalogue::{
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord,
+};
 use ledger::events::EventRules;
 use ledger::vouchers::Voucher;
 use ledger::{EventId, version};

@@ -8,7 +8,7 @@ use catalogue::backend::{BackendError, read};
 use cluster::route::{fixed_home, registrar};
 use ledger::events::EventPlan;
 use ledger::quotas::{Claimant, Counter};
-use ledger::{BuyerId, Command, EventId, Acceptance, Rejection, ShardId, version};
+use ledger::{Acceptance, BuyerId, Command, EventId, Rejection, ShardId, version};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout};
 

@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use catalogue::backend::{BackendError, read_catalogue, take_turns};
 use catalogue::{AuditEntry, version};
 use ledger::{BuyerId, EventId, OrderId};
-use people::{HouseId, PeopleCommand, PeopleOutcome, PeopleAcceptance, PeopleRejection};
+use people::{HouseId, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection};
 
 use crate::auth::ChosenHouse;
 use crate::identity::{Caller, Role};

@@ -5,14 +5,17 @@ use std::sync::Arc;
 use api_types::problem::{Code, Problem};
 use catalogue::backend::{SYSTEM, read_people};
 use ledger::BuyerId;
-use people::{PeopleCommand, PeopleAcceptance, Person};
+use people::{PeopleAcceptance, PeopleCommand, Person};
 
 use crate::context::replicas::CURRENT_MS_MAX;
 use crate::{Context, rejections};
 
 impl Context {
     /// Proposes a command to the people's store. A rejection becomes a problem.
-    pub async fn propose_people(&self, command: PeopleCommand) -> Result<PeopleAcceptance, Problem> {
+    pub async fn propose_people(
+        &self,
+        command: PeopleCommand,
+    ) -> Result<PeopleAcceptance, Problem> {
         let deadline = self.config.limits.deadline;
         let committed = self.backend.propose_people(None, command, deadline).await?;
         let outcome = committed.outcome;

@@ -15,7 +15,7 @@ use people::limits::{
     CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
     STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
 };
-use people::{PeopleCommand, PeopleAcceptance, Roles, SignIn, SignInId};
+use people::{PeopleAcceptance, PeopleCommand, Roles, SignIn, SignInId};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 

@@ -15,7 +15,7 @@ use catalogue::text;
 use ledger::{BuyerId, Timestamp};
 use people::secrets::session_id;
 use people::{
-    NewSession, PeopleCommand, PeopleAcceptance, PeopleRejection, SessionId, SignIn, SignInId,
+    NewSession, PeopleAcceptance, PeopleCommand, PeopleRejection, SessionId, SignIn, SignInId,
     StaffRole,
 };
 use subtle::ConstantTimeEq;

@@ -22,10 +22,10 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::text;
 use http::HeaderMap;
-use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;
+use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::{Command, OrderId, Outcome, Rejection};
-use payments::{AttemptName, Notice, PaymentNotice, PaymentOrigin, NoticeRequest, attempt_of_key};
+use payments::{AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, attempt_of_key};
 
 use location::Location;
 

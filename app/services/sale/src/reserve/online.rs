@@ -84,9 +84,7 @@ pub async fn reserve(
     let mut plan = hold.plan()?;
     let pass = hold.pass()?;
     if home.is_none() {
-        let claim = hold
-            .seed
-            .claim_home(context, &record.plan, person, &plan);
+        let claim = hold.seed.claim_home(context, &record.plan, person, &plan);
         if Box::pin(claim).await? && plan.best_available {
             plan = hold.plan()?;
         }

@@ -10,7 +10,7 @@ use ledger::command::{
     CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, VoucherCode,
 };
 use ledger::orders::Order;
-use ledger::outcome::{HeldLeg, Acceptance};
+use ledger::outcome::{Acceptance, HeldLeg};
 use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, Timestamp};
 use tokio::time::Instant;
 

@@ -71,7 +71,10 @@ pub(crate) fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool 
 }
 
 /// Holds the seats in a new order that replaces `earlier`.
-pub(crate) async fn open_instead(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
+pub(crate) async fn open_instead(
+    attempts: &Attempts<'_>,
+    earlier: &Order,
+) -> Result<Opened, Problem> {
     let legs = attempts
         .plan
         .attempts

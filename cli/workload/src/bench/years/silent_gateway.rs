@@ -6,8 +6,8 @@ use std::sync::Arc;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
 use payments::{
-    Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    NoticeError, NoticeRequest,
+    Checkout, GatewayAnswer, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall,
+    PaymentGateway, PaymentPage,
 };
 
 /// Everything else is left to the configured provider.

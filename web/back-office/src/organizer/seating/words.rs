@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use api_types::client::calls;
 use api_types::events::{EventView, SeatMap, SectionSeats};
+use base::caches::halls::LoadedHall;
 use charts::{Chair, GridRow, Hall, HallBlock, Places, Point, Section};
 use locale::format::{fill, number};
-use base::caches::halls::LoadedHall;
 use web::shop::{Caller, Language, Refusal, Shop};
 
 use crate::organizer::held_back;

@@ -24,7 +24,7 @@ use base::identity::Caller;
 use base::input::{file_kind, id_of_key};
 use base::{Context, rejections};
 use catalogue::backend::catch_up_all;
-use catalogue::{CatalogueCommand, CatalogueAcceptance, Closing, text};
+use catalogue::{CatalogueAcceptance, CatalogueCommand, Closing, text};
 use people::HouseId;
 
 use content::Content;

@@ -8,7 +8,7 @@ use catalogue::backend::read_people;
 use ledger::command::{LegWant, OfficeOrder, OpenOrder, VoucherCode};
 use ledger::orders::Order;
 use ledger::quotas::Claimant;
-use ledger::{BuyerId, Command, OrderId, Acceptance, Rejection, ShardId, Timestamp};
+use ledger::{Acceptance, BuyerId, Command, OrderId, Rejection, ShardId, Timestamp};
 use people::PeopleCommand;
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::{answers_of, save_answers};
