@@ -52,7 +52,7 @@ const CLAIMS: &[Claim] = &[
     ("reference/hall-plan-formats.md", "corners, those of stages {}", "STAGE_CORNERS_MAX", 1),
     ("reference/hall-plan-formats.md", "Names have at most {} characters", "charts/src/limits::NAME_CHARS_MAX", 1),
     ("reference/hall-plan-formats.md", "labels of rows and chairs {}.", "charts/src/limits::LABEL_CHARS_MAX", 1),
-    ("reference/hall-plan-formats.md", "Files in other formats have at most {} MiB", "services/src/input::FILE_BYTES_MAX", MIB),
+    ("reference/hall-plan-formats.md", "Files in other formats have at most {} MiB", "base/src/input::FILE_BYTES_MAX", MIB),
     ("reference/scanner-api.md", "carries at most {} scans", "SCANS_PER_COMMAND_MAX", 1),
     ("organizers/waiting-room.md", "A waiting room takes up to {} people", "WAITING_ROOM_BUYERS_MAX", 1),
     ("organizers/waiting-room.md", "Each has {} minutes to choose seats", "PASS_DURATION_MS", MINUTE_MS),

@@ -340,7 +340,7 @@ async fn start(
     let fronts: Arc<dyn FrontService> = Arc::new(ServiceForFronts { core });
     node.serve_fronts(Arc::downgrade(&fronts));
 
-    let state = AppState::new(context);
+    let state = AppState::new(context.clone());
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {
         violations: violations.clone(),

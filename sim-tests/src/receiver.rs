@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
-use futures::future::BoxFuture;
 use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport};
+use futures::future::BoxFuture;
 
 use crate::seed::Stream;
 

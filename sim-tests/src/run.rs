@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use catalogue::backend::SYSTEM;
 use catalogue::text::parse_order;
-use ledger::events::Sale;
 use ledger::events::EventState;
+use ledger::events::Sale;
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;

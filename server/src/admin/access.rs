@@ -182,7 +182,7 @@ impl Guard {
                 }
             };
             self.require(of_role, role)?;
-            return Ok((self.api.actor(&caller), permission.min(of_role)));
+            return Ok((self.api.core()?.actor(&caller), permission.min(of_role)));
         }
         let actor = certificate.map_or(Actor::Unproven, |certificate| Actor::Certificate {
             name: certificate.name.clone(),

@@ -72,7 +72,7 @@ async fn was_interrupted(admin: &Admin) -> bool {
         .leader(SYSTEM_GROUP)
         .is_some_and(|leader| leader.borrow().node.is_some());
     let caught_up = admin
-        .api
+        .context
         .backend
         .catch_up(catalogue::backend::SYSTEM, COMMIT_TIMEOUT);
     has_leader
@@ -118,7 +118,7 @@ async fn change(
     command: &CatalogueCommand,
 ) -> Result<(), String> {
     let mut id = [0; 16];
-    admin.api.backend.entropy(&mut id);
+    admin.context.backend.entropy(&mut id);
     let entry = AuditEntry {
         id: u128::from_le_bytes(id),
         actor: Actor::Cluster,

@@ -35,6 +35,6 @@ async fn change(
     action: Action,
 ) -> Result<Json<ArchiveView>, Problem> {
     let entry = |action: &str, about: String| identity.audit_entry(action, about);
-    let view = carry_out(&admin.api, parse_event_id(id)?, action, entry);
+    let view = carry_out(&admin.context, parse_event_id(id)?, action, entry);
     view.await.map(Json)
 }

@@ -47,9 +47,9 @@ pub(super) async fn set_up(
     request: Result<Json<GateSetupRequest>, Problem>,
 ) -> Result<axum::Json<GateSetupView>, Problem> {
     let Json(request) = request?;
-    let record = gate::next_event(&admin.api, request.event.as_deref()).await?;
+    let record = gate::next_event(&admin.context, request.event.as_deref()).await?;
     let entry = |action: &str, about: String| identity.audit_entry(action, about);
-    let setup = gate::set_up(&admin.api, &record, &request.door, None, entry).await?;
+    let setup = gate::set_up(&admin.context, &record, &request.door, None, entry).await?;
     let details = &record.details;
     Ok(axum::Json(GateSetupView {
         event_id: text::id(record.plan.event.0),

@@ -54,7 +54,7 @@ pub struct KeyView {
 }
 
 pub(super) async fn list(State(admin): State<Arc<Admin>>) -> Json<Vec<KeyView>> {
-    let now = admin.api.backend.now();
+    let now = admin.context.backend.now();
     let views = admin.replicas.catalogue.read(|catalogue, _, _| {
         let keys = catalogue.keys();
         let view = keys.map(|(id, record)| KeyView {
@@ -106,7 +106,7 @@ pub(super) async fn create(
     {
         return invalid("expires_in_s", "must be from one second to ten years");
     }
-    let created_at = admin.api.backend.now();
+    let created_at = admin.context.backend.now();
     let record = KeyRecord {
         role,
         name: request.name,
@@ -134,7 +134,7 @@ pub(super) async fn revoke(
         return problem(StatusCode::BAD_REQUEST, "KEY_INVALID", detail);
     };
     let entry = identity.audit_entry("key.revoke", key.to_string());
-    let at = admin.api.backend.now();
+    let at = admin.context.backend.now();
     let command = CatalogueCommand::RevokeKey { key, at };
     respond(commit(&admin, &entry, &command).await, key)
 }

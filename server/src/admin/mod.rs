@@ -42,6 +42,7 @@ use axum::http::{Method, StatusCode};
 use axum::middleware::from_fn_with_state;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{delete, get, post};
+use base::Context;
 use raft_node::Node;
 use raft_node::scrub::Scrubber;
 
@@ -84,8 +85,9 @@ pub struct Admin {
     pub violations: Arc<BackupViolations>,
     pub backups: Arc<BackupStatus>,
     pub scrubber: Arc<Scrubber>,
-    /// State of the public API: authentication, request ids, metrics and the port to the cluster.
+    /// State of the public API: authentication and request ids.
     pub api: AppState,
+    pub context: Context,
 }
 
 impl Admin {

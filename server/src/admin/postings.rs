@@ -91,15 +91,19 @@ pub(super) async fn list(
         let detail = "after: must be the id of an order".to_owned();
         return problem(StatusCode::BAD_REQUEST, "QUERY_INVALID", detail);
     };
-    let (replica, mut api, mut slice) = (replica.clone(), admin.api.context.clone(), None);
+    let (replica, mut api, mut slice) = (replica.clone(), admin.context.clone(), None);
     if let Some(event) = &query.event {
         let Some(archived) = find_archived(&admin, event) else {
             return not_archived();
         };
-        let opened = admin.api.in_archive(&archived).await.and_then(|archive| {
-            let slice = archive.read(ShardId(query.group), |slice, _| slice.clone())?;
-            Ok((archive, Some(slice)))
-        });
+        let opened = admin
+            .context
+            .in_archive(&archived)
+            .await
+            .and_then(|archive| {
+                let slice = archive.read(ShardId(query.group), |slice, _| slice.clone())?;
+                Ok((archive, Some(slice)))
+            });
         (api, slice) = match opened {
             Ok(opened) => opened,
             Err(problem) => return problem.into_response(),

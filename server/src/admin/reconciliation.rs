@@ -31,7 +31,7 @@ pub(super) async fn skip(
     Extension(identity): Extension<Identity>,
     Query(options): Query<SkipOptions>,
 ) -> Response {
-    let backend = &admin.api.backend;
+    let backend = &admin.context.backend;
     if !backend.awaits_reconciliation() {
         return Json(ReconciliationSkipView { skipped: false }).into_response();
     }

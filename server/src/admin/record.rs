@@ -38,7 +38,7 @@ pub(super) const ROUTES: &[Route<Arc<Record>>] = &[
 pub(super) fn router(admin: Arc<Admin>) -> Router {
     access::router(ROUTES, &admin.api).with_state(Arc::new(Record {
         process: admin.api.random_id(),
-        reader: record::Reader::new(Context::clone(&admin.api)),
+        reader: record::Reader::new(admin.context.clone()),
         admin,
     }))
 }
@@ -65,7 +65,7 @@ impl RecordQuery {
 impl Record {
     /// The context, after it has caught up with the cluster from which the record was made.
     async fn context_for(&self, query: &RecordQuery) -> Result<&Context, Problem> {
-        let context: &Context = &self.admin.api;
+        let context: &Context = &self.admin.context;
         record::catch_up(context).await?;
         record::own_cursor(context, &query.cursor)?;
         Ok(context)
@@ -87,7 +87,7 @@ impl Record {
 }
 
 async fn start(State(state): State<Arc<Record>>) -> Result<Response, Problem> {
-    record::catch_up(&state.admin.api).await?;
+    record::catch_up(&state.admin.context).await?;
     let start = state.reader.run(|reader| record::start(&reader.context));
     state.respond(start.await?).await
 }

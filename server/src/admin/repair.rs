@@ -70,7 +70,11 @@ pub(super) struct RepairOptions {
 
 pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Result<Json<RepairView>, Problem> {
     // A replica that lags would take a running repair for one that has ended.
-    admin.api.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await?;
+    admin
+        .context
+        .backend
+        .catch_up(SYSTEM, COMMIT_TIMEOUT)
+        .await?;
     let repairs = admin
         .replicas
         .catalogue
@@ -110,7 +114,7 @@ pub(super) async fn begin(
             generation,
             restore,
             may_lack_tickets: !view.missing_cores.is_empty(),
-            at: admin.api.backend.now(),
+            at: admin.context.backend.now(),
         };
         if let Err(error) = commit(&admin, &entry, &command).await {
             return error.response(|rejection| refuse(rejection.to_string()));
@@ -240,7 +244,13 @@ fn new_series(admin: &Admin, shard: ShardId, mark: u32) -> Restore {
         .node
         .applied(shard.0.into())
         .map_or(0, |it| it.borrow().at_ms);
-    let cut_ms = admin.api.backend.now().0.saturating_sub(1_000).max(stamped);
+    let cut_ms = admin
+        .context
+        .backend
+        .now()
+        .0
+        .saturating_sub(1_000)
+        .max(stamped);
     let mut cuts_s = vec![u32::MAX; usize::from(shard.0) - 1];
     cuts_s.push((cut_ms / 1_000) as u32);
     Restore { mark, cuts_s }

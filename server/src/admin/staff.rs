@@ -56,7 +56,7 @@ pub(super) async fn list(State(admin): State<Arc<Admin>>) -> Json<Vec<StaffView>
         staff.map(|(id, person)| (id, person.clone())).collect()
     });
     let views = staff.into_iter().filter_map(|(id, person)| {
-        let profile = admin.api.open_profile(&person.profile).ok()?;
+        let profile = admin.context.open_profile(&person.profile).ok()?;
         Some(StaffView {
             email: profile.email,
             name: profile.name,
@@ -87,7 +87,7 @@ pub(super) async fn change(
         return invalid("role: must be organizer, operator or gate");
     };
     let person = admin.api.config.people.person_id(&address);
-    let backend = &admin.api.backend;
+    let backend = &admin.context.backend;
     // The new set of roles is computed from the present one.
     if let Err(error) = backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
         return not_committed(error.to_string());
@@ -105,7 +105,7 @@ pub(super) async fn change(
     let command = PeopleCommand::SetRoles {
         person,
         roles,
-        profile: admin.api.seal_profile(&profile),
+        profile: admin.context.seal_profile(&profile),
     };
     let committed = backend.propose_people(Some(entry), command, COMMIT_TIMEOUT);
     match committed.await {
@@ -139,7 +139,7 @@ fn not_committed(detail: String) -> Response {
 }
 
 pub(super) async fn erased(State(admin): State<Arc<Admin>>) -> Response {
-    if let Err(error) = admin.api.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
+    if let Err(error) = admin.context.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
         return not_committed(error.to_string());
     }
     // With retention periods the list is long, so it is formatted without the lock.

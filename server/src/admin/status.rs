@@ -115,7 +115,7 @@ impl StatusView {
             let warning = "a shard is being repaired, and sells nothing until that ends (usher cluster repair-shard)";
             health.warnings.push(warning.to_owned());
         }
-        if admin.api.backend.awaits_reconciliation() {
+        if admin.context.backend.awaits_reconciliation() {
             let warning =
                 "refunds wait until the restored cluster is reconciled with its payment provider";
             health.warnings.push(warning.to_owned());

@@ -130,7 +130,7 @@ pub(super) async fn archived_file(
 
 pub(super) fn find_archived(admin: &Admin, event: &str) -> Option<Arc<ArchivedEvent>> {
     admin
-        .api
+        .context
         .backend
         .archived_event(catalogue::text::parse_event(event)?)
 }
@@ -172,8 +172,8 @@ pub(super) async fn feed(
     }
     let limit = query.limit.min(CHANGES_MAX);
     let view = async {
-        let page = ShardPage::read(&admin.api, shard, query.from, limit).await?;
-        page.view(&admin.api, admin.shards(), None).await
+        let page = ShardPage::read(&admin.context, shard, query.from, limit).await?;
+        page.view(&admin.context, admin.shards(), None).await
     };
     match view.await {
         Ok(view) => Json(view).into_response(),

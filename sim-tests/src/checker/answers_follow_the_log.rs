@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use catalogue::text::parse_order;
 use ledger::change::Change;
-use ledger::{Command, OrderId, Acceptance};
+use ledger::{Acceptance, Command, OrderId};
 
 use super::RunRecord;
 use super::run_record::order_in;

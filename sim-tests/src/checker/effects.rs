@@ -1,7 +1,7 @@
 //! The effects of a replayed command. A deferred command appears where it was decided, so checkers need no case for transactions.
 
 use ledger::messages::Message;
-use ledger::{Change, Command, Ledger, Outcome, Acceptance, Rejection, Stamp};
+use ledger::{Acceptance, Change, Command, Ledger, Outcome, Rejection, Stamp};
 
 use super::run_record::AppliedCommand;
 

@@ -8,7 +8,7 @@ use ledger::journal::{Account, Posting, PostingKind};
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::{
-    BuyerId, Command, EventId, LegKey, OrderId, Acceptance, SeatNo, SectionKey, SectionNo, ShardId,
+    Acceptance, BuyerId, Command, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
     Timestamp,
 };
 use serde_json::Value;

@@ -16,7 +16,7 @@ use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::limits::{CLOCK_INTERVAL_MS_MAX, HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS};
 use ledger::messages::Message;
-use ledger::{Command, OrderId, Acceptance, ShardId, Timestamp};
+use ledger::{Acceptance, Command, OrderId, ShardId, Timestamp};
 
 use super::RunRecord;
 use super::run_record::{AppliedCommand, Entry};

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use after_sale::feed::{Cursor, fact_type};
 use catalogue::feed::{Fact, FeedLine};
 use catalogue::text;
 use ledger::ShardId;
 use serde_json::{Value, json};
-use after_sale::feed::{Cursor, fact_type};
 
 use super::RunRecord;
 use crate::client::Reply;

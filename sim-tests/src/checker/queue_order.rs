@@ -4,9 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use base::config::OWN_ISSUER;
 use ledger::change::Change;
 use ledger::{BuyerId, EventId};
-use base::config::OWN_ISSUER;
 
 use super::RunRecord;
 use crate::client::Reply;

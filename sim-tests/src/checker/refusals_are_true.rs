@@ -50,7 +50,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use ledger::outcome::OrderPhase;
-    use ledger::{BuyerId, Acceptance};
+    use ledger::{Acceptance, BuyerId};
 
     use super::*;
     use crate::checker::example::{entry, order, with};

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use ledger::{Command, Acceptance};
+use ledger::{Acceptance, Command};
 
 use super::RunRecord;
 

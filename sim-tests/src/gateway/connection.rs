@@ -8,8 +8,8 @@ use ledger::Timestamp;
 use ledger::payments::PaymentStep;
 use payments::model::payment_id;
 use payments::{
-    Checkout, DisputeNotice, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway,
-    PaymentPage, NoticeError, NoticeRequest, read_sandbox_webhook,
+    Checkout, DisputeNotice, GatewayAnswer, LookUp, Notice, NoticeError, NoticeRequest,
+    PaymentCall, PaymentGateway, PaymentPage, read_sandbox_webhook,
 };
 use tokio::sync::oneshot;
 

@@ -4,10 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use serde_json::json;
 use after_sale::wallet::{PassPushes, PushAnswer};
 use base::config::wallet_keys::WalletKeys;
+use futures::future::BoxFuture;
+use serde_json::json;
 use wallets::apple::PassCertificate;
 use wallets::google::ServiceAccount;
 

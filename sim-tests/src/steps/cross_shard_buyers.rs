@@ -12,7 +12,7 @@ use ledger::command::{LegWant, OpenOrder, Want};
 use ledger::events::Layout;
 use ledger::quotas::Claimant;
 use ledger::seat_list::SeatList;
-use ledger::{BuyerId, Command, EventId, OrderId, Outcome, Acceptance, SectionNo, ShardId};
+use ledger::{Acceptance, BuyerId, Command, EventId, OrderId, Outcome, SectionNo, ShardId};
 use serde_json::{Value, json};
 
 use super::planned_crash::{Behaviour, Plan};

@@ -8,14 +8,14 @@ use ledger::{Command, ShardId};
 use super::step::Step;
 
 #[derive(Default)]
-pub struct Exchanges {
+pub struct MessageSteps {
     /// The kinds of steps, by coordinator, transaction and the shard that was asked.
     kinds: BTreeMap<(ShardId, u64, ShardId), BTreeMap<u32, &'static str>>,
     /// The number of the latest such message, by sender and receiver.
     latest: BTreeMap<(ShardId, ShardId), u64>,
 }
 
-impl Exchanges {
+impl MessageSteps {
     /// The steps in a command of `shard`, each with the shard on its other side.
     pub fn steps_of(
         &mut self,

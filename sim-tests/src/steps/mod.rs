@@ -17,7 +17,7 @@
 
 pub mod cross_shard_buyers;
 pub(crate) mod due;
-pub mod exchanges;
 pub mod message_log;
+pub mod messages;
 pub mod planned_crash;
 pub mod step;

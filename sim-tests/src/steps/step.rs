@@ -39,7 +39,7 @@ pub enum Step {
     Deliver(MessageKind),
     /// The sender removes an acknowledged message.
     Acknowledge(MessageKind),
-    /// An entry of a claim, a report or a transaction: what it is about, and its phase (`exchanges.rs`).
+    /// An entry of a claim, a report or a transaction: what it is about, and its phase (`messages.rs`).
     Message(&'static str, &'static str),
 }
 

@@ -10,7 +10,7 @@ use catalogue::version::REPLICA_CHECKS;
 use cluster::SYSTEM_GROUP;
 use ledger::command::{HoldLeg, Want};
 use ledger::{
-    BuyerId, Command, Ledger, LegKey, OrderId, Acceptance, SectionNo, ShardId, Stamp, Timestamp,
+    Acceptance, BuyerId, Command, Ledger, LegKey, OrderId, SectionNo, ShardId, Stamp, Timestamp,
 };
 use people::PeopleCommand;
 use raft_node::feed::Facts;

@@ -1,6 +1,6 @@
 //! Observes the entries of all leaders and kills a leader when it reaches a planned step.
 
-mod exchanges;
+mod messages;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, Weak};
@@ -20,8 +20,8 @@ use crate::history::History;
 use crate::platform::elapsed;
 use crate::seed::Stream;
 use crate::steps::due::{is_due, was_swept};
-use crate::steps::exchanges::Exchanges;
 use crate::steps::message_log::MessageLog;
+use crate::steps::messages::MessageSteps;
 use crate::steps::planned_crash::{CrashedSide, Moment, PlannedCrash};
 use crate::steps::step::Step;
 
@@ -55,7 +55,7 @@ struct Inner {
     plans: BTreeMap<BuyerId, Vec<PlannedCrash>>,
     orders: BTreeMap<OrderId, Tracked>,
     message_log: MessageLog,
-    exchanges: Exchanges,
+    messages: MessageSteps,
     exchange_crashes: u64,
     delayed_kills: BTreeMap<u64, DelayedKill>,
     next_delayed_kill: u64,
@@ -251,7 +251,7 @@ impl CrashInjector {
         let commands = decoded(group, proposal.commands)
             .into_iter()
             .map(|it| (it, false));
-        self.disturb_exchanges(
+        self.disturb_messages(
             &mut inner,
             (node, group),
             commands,
@@ -366,7 +366,7 @@ impl CrashInjector {
         let commands = commands
             .into_iter()
             .zip(applied.outcomes.iter().map(is_deferred));
-        self.disturb_exchanges(&mut inner, (node, group), commands, None);
+        self.disturb_messages(&mut inner, (node, group), commands, None);
         let crashes = inner.matching(&touched, Moment::Applied);
         if let Some((victim, crashes)) = self.resolve(&world, &inner, node, crashes) {
             self.inject(&mut inner, victim, &crashes, Moment::Applied);

@@ -7,6 +7,7 @@ use axum::Router;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::routing::post;
+use base::config::ChallengeMode;
 use bytes::Bytes;
 use madsim::runtime::{Handle, NodeHandle};
 use raft_node::Node;
@@ -21,7 +22,6 @@ use server::config::{
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, RunError, WrapMachine};
-use base::config::ChallengeMode;
 use test_disks::sim_disk::{CrashMode, SimDisk};
 use tokio::sync::mpsc;
 

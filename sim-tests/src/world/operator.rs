@@ -5,11 +5,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use base::identity::key::ApiKey;
 use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
 use serde_json::{Value, json};
-use base::identity::key::ApiKey;
 use tokio::sync::oneshot;
 
 use super::{RunningNode, World};

@@ -7,10 +7,9 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use after_sale::subscriptions::{WebhookAnswer, WebhookTransport, send_webhooks};
-use base::Context;
+use after_sale::subscriptions::{WebhookError, WebhookRequest};
 use futures::future::BoxFuture;
 use serde_json::json;
-use services::{subscriptions::WebhookError, subscriptions::WebhookRequest};
 
 use crate::browser::{Browser, Page};
 use crate::organizer::{organizer, sign_in};
@@ -198,7 +197,7 @@ async fn a_failing_receiver_is_diagnosed_and_gets_its_messages_again() {
     let receiver = Arc::new(Receiver::default());
     receiver.status.store(503, Ordering::SeqCst);
     theatre(&server).await;
-    let context = Context::clone(&server.state);
+    let context = server.context.clone();
     let sender = tokio::spawn(send_webhooks(context, receiver.clone()));
 
     let list = await_text(&mut olga, LIST, "Failing since", 1).await;

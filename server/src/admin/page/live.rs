@@ -135,7 +135,11 @@ pub(super) async fn stream(
     events.mark_changed();
     let snapshots =
         unfold((events, subscription), next_snapshot).take(query.pictures.unwrap_or(usize::MAX));
-    event_stream(page.admin.api.backend.clone(), hello(&identity), snapshots)
+    event_stream(
+        page.admin.context.backend.clone(),
+        hello(&identity),
+        snapshots,
+    )
 }
 
 type Snapshots = (watch::Receiver<Bytes>, Subscription);

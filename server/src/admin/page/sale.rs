@@ -22,6 +22,6 @@ pub(super) async fn change(
     let Json(request) = request?;
     let entry = |action: &str, about: String| identity.audit_entry(action, about);
     // The route's permission is enough: no further check.
-    let sale = change_sale(&page.admin.api, &event, &request, |_| Ok(()), entry).await?;
+    let sale = change_sale(&page.admin.context, &event, &request, |_| Ok(()), entry).await?;
     Ok(axum::Json(sale))
 }

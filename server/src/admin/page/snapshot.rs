@@ -165,7 +165,7 @@ impl SnapshotBuilder {
         let messages_owed = scrape.sum("usher_ledger_messages_owed", &[]);
         let api = self.api(scrape);
         ClusterSnapshot {
-            at: catalogue::text::time(admin.api.backend.now()),
+            at: catalogue::text::time(admin.context.backend.now()),
             groups: groups(&admin, &node, observed.as_ref()),
             node,
             members,
@@ -274,19 +274,19 @@ fn replicas(seen: &GroupObservation) -> Vec<ReplicaSnapshot> {
 /// The newest events, and the number of older ones.
 fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
     // It fails before the cluster is initialized, and on nodes that lack a replica.
-    let mut records = admin.api.backend.events();
+    let mut records = admin.context.backend.events();
     let age = |record: &Arc<EventRecord>| (record.created_at, record.plan.event);
     let more = records.len().saturating_sub(EVENTS_MAX);
     if more > 0 {
         records.select_nth_unstable_by_key(more, age);
     }
     records[more..].sort_by_key(age);
-    let Ok(newest) = summaries(&admin.api, &records[more..]) else {
+    let Ok(newest) = summaries(&admin.context, &records[more..]) else {
         return (Vec::new(), 0);
     };
     let snapshots = newest.into_iter().map(|summary| {
         let event = catalogue::text::parse_event(&summary.event_id);
-        let record = event.and_then(|event| admin.api.backend.event(event));
+        let record = event.and_then(|event| admin.context.backend.event(event));
         EventSnapshot {
             pinned: record.as_ref().map_or(0, |record| pinned(admin, record)),
             queue: record.and_then(|record| queue(admin, &record)),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use base::Context;
 use bytes::Bytes;
-use catalogue::backend::{Backend, SYSTEM, Shards};
+use catalogue::backend::{SYSTEM, SaleBackend, Shards};
 use cluster::SYSTEM_GROUP;
 use futures::future::BoxFuture;
 use ledger::Command;

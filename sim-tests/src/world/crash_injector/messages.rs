@@ -11,7 +11,7 @@ const CRASHES_MAX: u64 = 5;
 
 impl CrashInjector {
     /// `commands`: those of one entry, and whether each was deferred. `proposed`: the random bytes of an entry that is not applied yet.
-    pub(super) fn disturb_exchanges(
+    pub(super) fn disturb_messages(
         &self,
         inner: &mut Inner,
         (node, group): (usize, u32),
@@ -26,7 +26,7 @@ impl CrashInjector {
         };
         let shard = ShardId(group as u16);
         let steps = commands.flat_map(|(command, is_deferred)| {
-            inner.exchanges.steps_of(shard, &command, is_deferred)
+            inner.messages.steps_of(shard, &command, is_deferred)
         });
         let steps: Vec<(Step, ShardId)> = steps.collect();
         let Some(&(step, other)) = steps.last() else {

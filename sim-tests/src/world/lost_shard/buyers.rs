@@ -11,7 +11,7 @@ use ledger::command::{HoldLeg, LegWant, MoveTickets, MovedPrice, OpenOrder, Want
 use ledger::outcome::OrderPhase;
 use ledger::seat_list::SeatList;
 use ledger::seats::ticket_id;
-use ledger::{BuyerId, Command, EventId, LegKey, OrderId, Acceptance, SeatNo, SectionNo, ShardId};
+use ledger::{Acceptance, BuyerId, Command, EventId, LegKey, OrderId, SeatNo, SectionNo, ShardId};
 use tokio::task::JoinHandle;
 use tokio::time::sleep;
 

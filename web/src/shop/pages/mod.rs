@@ -125,12 +125,10 @@ pub fn routes() -> Pages {
 
 /// Paths to which other sites send forms. They have no visitor: browsers send no cookies with such a form.
 pub fn foreign_forms() -> Router<Shop> {
-    let routes = Router::new();
-    let routes = routes.route(
+    Router::new().route(
         "/signin/oidc/{id}/callback",
         axum::routing::post(provider::finish_by_form),
-    );
-    routes
+    )
 }
 
 /// The status of a refusal, and its words for the page that was sent.
