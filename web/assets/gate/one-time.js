@@ -1,4 +1,4 @@
-// Checks the digits behind codes that change (RFC 6238). Servers check alike: `app/services/src/tickets/one_time.rs`.
+// Checks the digits behind codes that change (RFC 6238). Servers check alike: `app/services/base/src/keys/one_time.rs`.
 
 import { fromBase64Url, joined, utf8 } from "./bytes.js";
 

@@ -1,6 +1,6 @@
 // A waiting buyer's status, calculated from the queue's public document, which a CDN can cache.
 //
-// The rules are those of `GET /api/v1/queue/status` (`app/services/src/queue`); `api/tests/queue_document.rs` compares the two.
+// The rules are those of `GET /api/v1/queue/status` (`app/services/sale/src/queue`); `api/tests/queue_document.rs` compares the two.
 
 /** Buyers with fewer people ahead, or a shorter wait, poll their personal status. */
 const DISTANT_PEOPLE = 100;
