@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use api::AppState;
+use base::Context;
 use api_types::problem::{Code, Problem};
 use axum::Router;
 use catalogue::version;
@@ -92,6 +93,7 @@ pub struct Server {
     pub(super) replicas: Arc<Replicas>,
     #[cfg_attr(madsim, allow(dead_code, reason = "used to stop the listeners"))]
     pub(super) backend: Arc<NodeBackend>,
+    context: Context,
     pub(super) state: AppState,
     #[cfg_attr(madsim, allow(dead_code, reason = "stopped with the listeners"))]
     pub(super) read_model: Option<Arc<ReadModel>>,
@@ -385,6 +387,7 @@ async fn start(
         node,
         replicas,
         backend,
+        context,
         state,
         read_model,
         #[cfg(not(madsim))]
@@ -438,6 +441,7 @@ impl Server {
             scrubber: self.scrubber.clone(),
             backups: self.backups.clone(),
             api: self.state.clone(),
+            context: self.context.clone(),
         }
     }
 
