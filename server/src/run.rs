@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use api::AppState;
-use base::Context;
 use api_types::problem::{Code, Problem};
 use axum::Router;
+use base::Context;
 use catalogue::version;
 use cluster::members::NodeRole;
 use futures::future::BoxFuture;
