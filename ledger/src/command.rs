@@ -29,7 +29,7 @@ pub struct Stamp {
 
 /// A request to change the ledger; [`crate::Ledger::apply`] answers it with an [`crate::Outcome`].
 ///
-/// Every command may be repeated. The same content gets the same receipt; other content under the same id is
+/// Every command may be repeated. The same content gets the same acceptance; other content under the same id is
 /// rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {

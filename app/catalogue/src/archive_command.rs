@@ -5,7 +5,7 @@ use ledger::{EventId, Timestamp};
 use crate::EventRecord;
 use crate::archived_event::Contents;
 
-/// All have the receipt [`ArchiveUpdated`](crate::CatalogueAcceptance::ArchiveUpdated).
+/// All have the acceptance [`ArchiveUpdated`](crate::CatalogueAcceptance::ArchiveUpdated).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ArchiveCommand {
     /// Gives a live event a new seal, unless it has one or is archived. It cannot be changed from now on.

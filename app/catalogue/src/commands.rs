@@ -1,5 +1,5 @@
-//! The catalogue's commands, their receipts and their rejections. A repeated command with the same content
-//! gets the same receipt.
+//! The catalogue's commands, their acceptances and their rejections. A repeated command with the same content
+//! gets the same acceptance.
 
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole};
 use ledger::events::{EventPlan, EventRules, Layout, Sale, SectionPlan};
@@ -33,13 +33,13 @@ pub enum CatalogueCommand {
     CorrectEvent(Box<CorrectEvent>),
     /// Adds a piece of a hall plan or a picture.
     StorePiece(Piece),
-    /// Adds a document whose file is stored on a majority of the nodes, or a further owner of it. Has the receipt of a last piece.
+    /// Adds a document whose file is stored on a majority of the nodes, or a further owner of it. Has the acceptance of a last piece.
     RegisterDocument {
         document: DocumentId,
         file: DocumentFile,
         owner: u128,
     },
-    /// Drops the bytes of a document from the state, after its file is stored on three nodes. Has the receipt of a last piece.
+    /// Drops the bytes of a document from the state, after its file is stored on three nodes. Has the acceptance of a last piece.
     MoveDocument {
         document: DocumentId,
         file: DocumentFile,
@@ -179,7 +179,7 @@ pub enum CatalogueCommand {
         replication: u8,
         groups: Vec<(u32, GroupPlacement)>,
     },
-    /// Lets events use the shards that are being added, if the last one has this number. Has the receipt of [`Self::FixShards`].
+    /// Lets events use the shards that are being added, if the last one has this number. Has the acceptance of [`Self::FixShards`].
     FinishNewShards {
         shards: u16,
     },
@@ -195,9 +195,9 @@ pub enum CatalogueCommand {
     SetOriginCluster {
         origin_cluster_id: u128,
     },
-    /// Follows [`Self::SetOriginCluster`], and has the same receipt.
+    /// Follows [`Self::SetOriginCluster`], and has the same acceptance.
     RecordRestore(crate::Restore),
-    /// Allows refunds again after a restore. Has the receipt of [`Self::AddAuditEntry`].
+    /// Allows refunds again after a restore. Has the acceptance of [`Self::AddAuditEntry`].
     EndReconciliation,
     /// Starts a new generation of a shard that has lost its voters, and with it a new series of its document numbers.
     BeginRepair {
@@ -444,7 +444,7 @@ pub enum CatalogueAcceptance {
     InstallRecorded,
     /// The event is deleted; shards may still have to remove it.
     EventDeleted,
-    /// The receipt of all commands about the archive.
+    /// The acceptance of all commands about the archive.
     ArchiveUpdated {
         seal: u64,
     },
@@ -468,7 +468,7 @@ pub enum CatalogueAcceptance {
     TillClosed {
         number: u32,
     },
-    /// The receipt of all commands about subscriptions.
+    /// The acceptance of all commands about subscriptions.
     SubscriptionUpdated,
     /// The registry has the requested state of the node.
     NodeUpdated {

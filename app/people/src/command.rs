@@ -1,4 +1,4 @@
-//! The commands of the people's store, their receipts and their rejections. A repeated command gets the same receipt.
+//! The commands of the people's store, their acceptances and their rejections. A repeated command gets the same acceptance.
 
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};

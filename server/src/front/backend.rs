@@ -3,27 +3,19 @@
 //! Reads of a ledger fail with [`NoReplica`], after which the request is forwarded.
 
 use std::future::{pending, ready};
-use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::archive::{ArchiveKey, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards,
+    BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards,
 };
-use catalogue::blobs::BlobStore;
-use catalogue::feed::{FeedError, FeedLine};
-use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
-use catalogue::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord, Lookup, Restore,
-};
+use catalogue::{Catalogue, EventRecord, House, Lookup, Restore};
 use cluster::route::Router;
 use futures::future::BoxFuture;
 use ledger::queue::RoomView;
 use ledger::seats::SeatsView;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
-use people::{HouseId, People, PeopleCommand, PeopleOutcome};
+use people::HouseId;
 use prost::Message;
 use proto::v1;
 use proto::v1::front_query::Kind;
