@@ -570,6 +570,7 @@ pub fn commands() -> Vec<(&'static str, Command)> {
         ("record_dispute_after_exchange", Command::RecordDispute(Box::new(RecordDispute { order: ORDER, attempt: 2, opened_s: None, id: "dp_1".into(), status: DisputeStatus::Won, amount: 12, reason: String::new(), earlier_reports: 1, carried: vec![CARRIED] }))),
         ("record_returned_after_exchange", Command::RecordReturned { order: ORDER, attempt: 2, opened_s: None, total: 13, failures: 0, carried: vec![CARRIED] }),
         ("carry_loss", Command::CarryLoss(Box::new(CarryLoss { order: ORDER, earlier: Default::default(), loss: super::exchanges::LOSS, reason: "general".into(), carried: vec![CARRIED] }))),
+        ("carry_cancelled_refund", Command::CarryLoss(Box::new(CarryLoss { order: ORDER, earlier: super::exchanges::LOSS, loss: ledger::exchanges::CarriedLoss { cancelled: 5, ..super::exchanges::LOSS }, reason: "general".into(), carried: vec![CARRIED] }))),
         ("seal_event", Command::SealEvent { event: EVENT, seal: 15, ignores_mail: true }),
         ("unseal_event", Command::UnsealEvent { event: EVENT, seal: 16 }),
         ("drop_event", Command::DropEvent { event: EVENT, seal: 17 }),

@@ -40,7 +40,7 @@ pub const LOSS: CarriedLoss = CarriedLoss {
     charged_back: 18,
     failed: 19,
     refunded: 20,
-    cancelled: 5,
+    cancelled: 0,
     voids_tickets: true,
 };
 
