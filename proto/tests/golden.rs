@@ -4,6 +4,7 @@
 //! and snapshot part. If a file does not match any more, the format has changed: revert the change, or add a
 //! new version beside `v1` and keep decoding this one.
 
+use std::fmt::Debug;
 use std::path::PathBuf;
 
 use bytes::Bytes;
@@ -63,6 +64,43 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
 
 fn snapshot() -> Ledger {
     Ledger::from_parts(parts()).expect("valid parts")
+}
+
+/// Kinds that have no golden file of their own yet. This list may only shrink.
+#[rustfmt::skip] // a list of names
+const WITHOUT_EXAMPLE: &[&str] = &[
+    "claim_homes", "exchange_tickets", "doors", "ticket_records", "imported_tickets", "closed_since", "expired",
+];
+
+/// The fields of the `oneof` in `message` for which `examples` has no variant with the same name.
+fn without_example<'a>(schema: &'a str, message: &str, examples: &[impl Debug]) -> Vec<&'a str> {
+    let variant = |example| {
+        let text = format!("{example:?}").to_lowercase();
+        text.chars()
+            .take_while(char::is_ascii_alphanumeric)
+            .collect()
+    };
+    let variants: Vec<String> = examples.iter().map(variant).collect();
+    let lines = schema.lines().skip_while(|line| *line != message);
+    let lines = lines.skip_while(|line| !line.contains("oneof "));
+    lines
+        .take_while(|line| line.trim() != "}")
+        .filter(|line| !line.trim().starts_with("//"))
+        .filter_map(|line| line.split_once(" = ")?.0.rsplit(' ').next())
+        .filter(|field| !variants.contains(&field.replace('_', "")))
+        .collect()
+}
+
+#[test]
+fn every_kind_of_command_and_part_has_a_golden_file() {
+    let commands: Vec<_> = commands().into_iter().map(|it| it.1).collect();
+    let schema = include_str!("../proto/usher/v1/ledger.proto");
+    let mut missing = without_example(schema, "message Command {", &commands);
+    let mut parts = parts();
+    parts.extend(later_snapshots().into_iter().flat_map(|it| it.1));
+    let schema = include_str!("../proto/usher/v1/snapshot.proto");
+    missing.extend(without_example(schema, "message SnapshotPart {", &parts));
+    assert_eq!(missing, WITHOUT_EXAMPLE, "see `proto/tests/examples/`");
 }
 
 #[test]

@@ -8,9 +8,9 @@ use std::fs;
 use std::path::Path;
 
 /// The text of each file, by its path in `ledger/src`.
-type Sources = BTreeMap<String, String>;
+pub type Sources = BTreeMap<String, String>;
 
-fn sources() -> Sources {
+pub fn sources() -> Sources {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../ledger/src");
     let (mut sources, mut open) = (Sources::new(), vec![root.clone()]);
     while let Some(path) = open.pop() {
@@ -42,7 +42,7 @@ fn top(path: &str) -> &str {
 }
 
 /// Identifiers and single punctuation marks, without comments and strings.
-fn tokens(text: &str) -> Vec<&str> {
+pub fn tokens(text: &str) -> Vec<&str> {
     let is_word = |c: char| c.is_alphanumeric() || c == '_';
     let code = text.lines().flat_map(|line| {
         let code = line.split("//").next().unwrap_or_default();

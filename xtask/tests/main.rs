@@ -3,6 +3,7 @@
 mod alarms;
 mod architecture;
 mod ledger_hooks;
+mod ledger_lists;
 mod manifests;
 mod manual_links;
 mod replica_reads;
