@@ -233,6 +233,29 @@ async fn the_new_order_owes_the_money_of_a_cancelled_refund() {
 }
 
 #[tokio::test]
+async fn a_chargeback_that_has_covered_nothing_covers_a_refund_that_is_cancelled_later() {
+    for is_second_exchanged in [false, true] {
+        let dates = Dates::new(TestServer::start().await).await;
+        let new = dates.seat(&dates.order, &dates.second, &["A-1-2"]).await;
+        let new = order_id(new, 200);
+        if is_second_exchanged {
+            let second = dates.seat(&dates.order, &dates.second, &["A-1-3"]).await;
+            second.expect(200);
+        }
+        dates.refund(&new).await;
+        let payout = json!({"amount": {"amount": 5_000}, "method": "cash"});
+        dates.post(&new, "payout", &payout).await.expect(200);
+        dates.refund_in_dashboard(5_000).await;
+        dates.dispute("charged_back", 5_000).await;
+        dates.cancel_in_dashboard(5_000, 0).await;
+        assert_eq!(
+            dates.books().await,
+            json!({"provider": 5_000, "cash": -5_000})
+        );
+    }
+}
+
+#[tokio::test]
 async fn a_chargeback_that_is_won_in_part_stays_with_its_ticket() {
     let dates = Dates::new(TestServer::start().await).await;
     let new = order_id(

@@ -88,7 +88,7 @@ pub struct CarriedMoney {
 /// The content of [`Command::CarryLoss`](crate::Command::CarryLoss).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CarryLoss {
-    /// The new order of an exchange.
+    /// The new order of an exchange. If `loss` adds nothing to `earlier`: any order whose disputes have to be divided again.
     pub order: OrderId,
     /// The loss in its link, read before `loss`. With another one the command is refused, because `loss` may be outdated.
     pub earlier: CarriedLoss,

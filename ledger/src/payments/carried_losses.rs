@@ -109,17 +109,14 @@ impl Ledger {
     }
 
     /// Divides what banks have taken between an order and its exchanges, in the turns of [`Self::cover_disputes`]. As within one
-    /// order, an amount stays where it is covered: only an increase is set against the money that is left.
-    pub(crate) fn carry_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
+    /// order, an amount stays where it covers money, and the rest is set against the money that is left. Returns each exchange's loss.
+    fn divide_disputes(&self, order: &Order, carried: &[CarriedMoney]) -> Vec<CarriedLoss> {
         use AttemptState::{Captured, Kept, Owed, RefundAccepted, RefundFailed, Refunding};
-        let Some(order) = self.orders.get(&id) else {
-            return;
-        };
         let shares = self.shares(order, carried, false).into_iter();
         let shares = shares.zip(order.later_exchanges());
         let shares = shares.map(|(share, link)| share.split(link.loss.disputed()));
         let (covering, left): (Vec<_>, Vec<_>) = shares.unzip();
-        let bounces = self.disputes_of(id).iter();
+        let bounces = self.disputes_of(order.id).iter();
         let bounces = bounces.filter(|it| it.status == DisputeStatus::Bounced);
         let mut failed: u64 = bounces.map(|it| it.amount).sum();
         let sum = |states| self.sum_of_parts(order, states);
@@ -131,15 +128,37 @@ impl Ledger {
         ];
         let (owed, held) = self.undisputed_money(order);
         let own_covering = [owed - own_left[0], held - own_left[1], 0];
-        let (_, kept) = Share::divide(self.disputed_amount(id), own_covering, &covering);
-        let (_, added) = Share::divide(self.uncovered_disputes(order), own_left, &left);
-        let mut amounts = kept.into_iter().zip(added);
-        self.change_carried_losses(id, |loss| {
-            let amount = amounts.next().map_or(0, |(kept, added)| kept + added);
+        let disputed = self.disputed_amount(order.id);
+        let (own_kept, kept) = Share::divide(disputed, own_covering, &covering);
+        let uncovered = disputed - own_kept.iter().chain(&kept).sum::<u64>();
+        let (_, added) = Share::divide(uncovered, own_left, &left);
+        let amounts = kept
+            .into_iter()
+            .zip(added)
+            .map(|(kept, added)| kept + added);
+        let loss = |(amount, link): (u64, &ExchangeLink)| {
+            let mut loss = link.loss;
             loss.failed = amount.min(failed);
             loss.charged_back = amount - loss.failed;
             failed -= loss.failed;
-        });
+            loss
+        };
+        amounts.zip(order.later_exchanges()).map(loss).collect()
+    }
+
+    pub(crate) fn carry_disputes(&mut self, id: OrderId, carried: &[CarriedMoney]) {
+        let order = self.orders.get(&id);
+        let losses = order.map(|order| self.divide_disputes(order, carried));
+        let mut losses = losses.into_iter().flatten();
+        self.change_carried_losses(id, |loss| *loss = losses.next().unwrap_or(*loss));
+    }
+
+    /// Whether an order's disputes have to be divided again. An exchange can bear an amount that covers nothing there, and a refund
+    /// that fails elsewhere brings back money that it has to cover.
+    pub fn has_misplaced_dispute(&self, order: &Order, carried: &[CarriedMoney]) -> bool {
+        let losses = self.divide_disputes(order, carried).into_iter();
+        let mut links = losses.zip(order.later_exchanges());
+        links.any(|(loss, link)| loss != link.loss)
     }
 
     /// Takes a refund in the dashboard from the money of an order's exchanges; `amounts` has one for each.
@@ -244,6 +263,11 @@ impl Ledger {
         }
         let order = self.paid_order(report.order)?;
         let loss = report.earlier.followed_by(report.loss);
+        if loss == report.earlier && self.has_misplaced_dispute(order, &report.carried) {
+            self.begin_posting(report.order);
+            self.settle_disputes(report.order, &report.carried);
+            return self.payment_acceptance(report.order);
+        }
         let known = order.exchanged_from().map(|link| link.loss);
         if known != Some(report.earlier) || known == Some(loss) {
             return Err(Rejection::PaymentStale);

@@ -12,24 +12,21 @@ pub(crate) struct Share {
 }
 
 impl Share {
-    /// The first `amount` in the turns of [`Self::divide`], and what is left.
+    /// The debts and the money of tickets that a dispute of `amount` covers, and what is left.
     pub(crate) fn split(self, amount: u64) -> (Self, Self) {
-        let ([owed, held, credited], _) =
-            Self::divide(amount, [self.owed, self.held, self.credited], &[]);
-        let rest = self.rest.min(amount - owed - held - credited);
-        let first = Self {
+        let ([owed, held, _], _) = Self::divide(amount, [self.owed, self.held, 0], &[]);
+        let covered = Self {
             owed,
             held,
-            credited,
-            rest,
+            credited: 0,
+            rest: 0,
         };
         let left = Self {
             owed: self.owed - owed,
             held: self.held - held,
-            credited: self.credited - credited,
-            rest: self.rest - rest,
+            ..self
         };
-        (first, left)
+        (covered, left)
     }
 
     /// Takes `amount` from debts, then from the money of tickets, then from credit, and last from the rest. In the first three turns the

@@ -29,8 +29,18 @@ struct Origin {
     may_lack_money: bool,
 }
 
-/// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded.
+/// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded. The order
+/// itself if its exchanges still bear a dispute that its own money has to cover.
 pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
+    let event = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id).filter(|_| ledger.is_disputed(id))?;
+        order.later_exchanges().next().map(|_| order.event)
+    })?;
+    if let Some(event) = event
+        && misplaced_dispute(context, event, id).await?.is_some()
+    {
+        return Ok(Some(id));
+    }
     let mut origins = origins(context, id).await?.into_iter();
     Ok(origins.find(|it| it.may_lack_money).map(|it| it.order))
 }
@@ -74,10 +84,16 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
         // The orders of a deleted event get no more disputes.
         let (is_disputed, may_lack_money, others, earlier) = read.await?.unwrap_or_default();
         let others = money_of(context, others, Loss::Dispute).await?;
+        let is_misplaced = is_disputed
+            && misplaced_dispute(context, link.event, link.order)
+                .await?
+                .is_some();
         origins.push(Origin {
             order: link.order,
             is_disputed,
-            may_lack_money: may_lack_money || others.iter().any(|it| it.has_advance),
+            may_lack_money: may_lack_money
+                || is_misplaced
+                || others.iter().any(|it| it.has_advance),
         });
         (id, next) = (link.order, earlier);
     }
@@ -102,6 +118,19 @@ pub async fn carried_money(
         Some(later_exchanges(ledger, ledger.order(id)?))
     })?;
     money_of(context, links.unwrap_or_default(), loss).await
+}
+
+/// As [`carried_money`], if the order's disputes have to be divided again by it.
+pub(crate) async fn misplaced_dispute(
+    context: &Context,
+    event: EventId,
+    id: OrderId,
+) -> Result<Option<Vec<CarriedMoney>>, Problem> {
+    let links = read_order(context, event, id, later_exchanges).await?;
+    let carried = money_of(context, links.unwrap_or_default(), Loss::Dispute).await?;
+    let judge = |ledger: &Ledger, order: &Order| ledger.has_misplaced_dispute(order, &carried);
+    let is_misplaced = read_order(context, event, id, judge).await?;
+    Ok((is_misplaced == Some(true)).then_some(carried))
 }
 
 fn money_of(

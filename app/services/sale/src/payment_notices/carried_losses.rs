@@ -6,14 +6,15 @@ use api_types::problem::Problem;
 use base::Context;
 use futures::future::BoxFuture;
 use ledger::command::CarryLoss;
-use ledger::exchanges::ExchangeLink;
-use ledger::{Command, EventId, OrderId, Rejection};
+use ledger::exchanges::{CarriedLoss, ExchangeLink};
+use ledger::orders::Order;
+use ledger::{Command, EventId, Ledger, OrderId, Rejection};
 
 use super::location::Location;
 use super::refunds::report_unpaid_credit;
 use super::{propose, send_again};
 use crate::checkout::credit::gather_granted;
-use crate::orders::origin::{Loss, carried_money, later_exchanges, read_order};
+use crate::orders::origin::{Loss, carried_money, later_exchanges, misplaced_dispute, read_order};
 
 /// Commands for one order, if other reports change its loss meanwhile.
 const TRIES_MAX: usize = 4;
@@ -35,13 +36,44 @@ pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem>
 
 fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
     Box::pin(async move {
-        let links = read_order(live, event, id, later_exchanges).await?;
-        for link in links.unwrap_or_default() {
-            carry_along(live, (event, id), link).await?;
-            carry_from(live, link.event, link.order).await?;
+        let read = |ledger: &Ledger, order: &Order| {
+            (later_exchanges(ledger, order), ledger.is_disputed(id))
+        };
+        let (links, is_disputed) = read_order(live, event, id, read).await?.unwrap_or_default();
+        for _ in 0..TRIES_MAX {
+            for &link in &links {
+                carry_along(live, (event, id), link).await?;
+                carry_from(live, link.event, link.order).await?;
+            }
+            // Only now do the later orders show what a cancelled refund has brought back.
+            if !is_disputed || links.is_empty() || !divide_again(live, event, id).await? {
+                return Ok(());
+            }
         }
-        Ok(())
+        Err(send_again())
     })
+}
+
+/// Moves an order's disputes to the money that they have to cover. `false` if they are there.
+async fn divide_again(live: &Context, event: EventId, order: OrderId) -> Result<bool, Problem> {
+    let Some(carried) = misplaced_dispute(live, event, order).await? else {
+        return Ok(false);
+    };
+    let report = CarryLoss {
+        order,
+        earlier: CarriedLoss::default(),
+        loss: CarriedLoss::default(),
+        reason: String::new(),
+        carried,
+    };
+    let location = Location::find(live, order).await?;
+    let command = Command::CarryLoss(Box::new(report));
+    if let Err(rejection) = propose(&location.context, order, command).await? {
+        // The caller looks again.
+        tracing::debug!(%order, ?rejection, "another report has divided the disputes");
+    }
+    location.confirm()?;
+    Ok(true)
 }
 
 async fn carry_along(

@@ -13,6 +13,7 @@ use payments::{
     AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key,
 };
 
+use super::carried_losses::carry_losses;
 use super::location::Location;
 use super::{PaymentRef, propose, send_again};
 use crate::checkout::credit::gather_granted;
@@ -206,5 +207,5 @@ pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), 
         context.metrics.payments.count_alarm();
         tracing::error!(order = %named.order, reason, "a refund has failed");
     }
-    Ok(())
+    carry_losses(context, named.order).await
 }
