@@ -47,6 +47,6 @@ routes! {
     picture_show(id): GET "/api/v1/pictures/{id}" -> 200 Bytes {
         access: Public, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         response: handlers::halls::picture_show(id),
-        openapi: [file("image/jpeg")],
+        openapi: [file("image/jpeg").file("image/png").file("image/webp")],
     }
 }
