@@ -17,12 +17,13 @@ const FOLDERS_LEFT_OUT: [&str; 6] = [
 ];
 
 /// Names of other programs: Apple's, Python's, Caddy's, PostgreSQL's, Prometheus' and those of object stores.
-const FOREIGN: [&str; 21] = [
+const FOREIGN: [&str; 22] = [
     "compare_digest",
     "do_POST",
     "end_headers",
     "handle_request",
     "read_text",
+    "rust_xlsxwriter",
     "send_response",
     "server_port",
     "write_text",
