@@ -309,6 +309,7 @@ pub struct OrderHistory {
     pub refund_limits: Option<RefundLimitsView>,
     /// An earlier order whose tickets were exchanged for these, and whose payment has since been charged back, has failed, or was
     /// refunded in the provider's dashboard, as long as this order has not recorded its part of that or other valid tickets bear it.
+    /// It is the order itself while its exchanges still bear a dispute that its own money has to cover.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disputed_origin: Option<String>,
 }
