@@ -771,7 +771,7 @@ pub fn parts_with_scans() -> Vec<Part> {
         },
         scans: record.scans.clone(),
     };
-    let parts = parts_of_version_4().into_iter().flat_map(|part| {
+    let parts = parts().into_iter().flat_map(|part| {
         let is_tickets = matches!(part, Part::Tickets(_));
         let further = [
             Part::Doors(vec![(EVENT, doors.clone())]),
