@@ -227,6 +227,7 @@ async fn the_new_order_owes_the_money_of_a_cancelled_refund() {
         dates.books().await,
         json!({"provider": 4_000, "owed": -4_000})
     );
+    mail_to(&dates.server, ANN, "payment method was not possible").await;
 
     dates.dispute("charged_back", 4_000).await;
     assert_eq!(dates.books().await, json!({}));

@@ -32,6 +32,9 @@ impl<'a> MailMoney<'a> {
             if ledger.debts_of(order).is_empty() {
                 money.owed = 0;
             }
+            // After an exchange, only the link shows that a debt comes from a refund that has failed.
+            let cancelled = order.exchanged_from().map_or(0, |it| it.loss.cancelled);
+            money.stuck += cancelled.min(money.owed);
             (money, returned.refund(&ledger.postings(order)))
         })?;
         let places = returned.places();
