@@ -231,6 +231,8 @@ async fn the_new_order_owes_the_money_of_a_cancelled_refund() {
 
     dates.dispute("charged_back", 4_000).await;
     assert_eq!(dates.books().await, json!({}));
+    let mails = dates.server.get("/dev/mails", "").await.expect(200);
+    assert!(!mails.to_string().contains("back from the box office"));
 }
 
 #[tokio::test]

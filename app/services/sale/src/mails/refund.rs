@@ -149,7 +149,11 @@ impl<'a> MailMoney<'a> {
         if !words.is_for_buyer() {
             return self.for_holder().unwrap_or_default();
         }
-        let paid_out = latest.office.saturating_sub(self.notice.money.owed);
+        let mut paid_out = latest.office.saturating_sub(self.notice.money.owed);
+        // A debt that a dispute has covered is neither owed nor paid out.
+        if self.notice.is_disputed() {
+            paid_out = paid_out.min(self.notice.money.paid_out);
+        }
         paragraph([
             (latest.replaces_credit).then(|| t.credit_paid_out.to_owned()),
             self.notice.refunded(latest.online),
