@@ -43,6 +43,8 @@ struct OrderPage {
     exchanged_to: Option<String>,
     /// As in the order's history.
     disputed_origin: Option<String>,
+    /// The same, unless it is this order, whose disputes the page states anyway.
+    earlier_order: Option<String>,
     /// Text of the link to the answers, if the visitor can edit any.
     edit_answers: Option<&'static str>,
     id: String,
@@ -149,6 +151,7 @@ impl OrderPage {
             x: ExchangeTexts::of(language),
             exchanged_to: exchange.and_then(|it| it.order_id.clone()),
             disputed_origin: history.disputed_origin.clone(),
+            earlier_order: history.disputed_origin.clone().filter(|it| it != id),
             edit_answers: has_questions.then_some(AnswerTexts::of(language).edit),
             money: OrderMoney::of(language, &order, &history),
             warning: "",

@@ -328,7 +328,7 @@ async fn ask(visitor: &Visitor, draft: &Draft<'_>, amount: &str) -> PageResult {
     };
     let [action, title, effect] = draft.scope.words(language);
     let mut disputes = disputes(language, draft.order);
-    if history.disputed_origin.is_some() {
+    if history.disputed_origin.as_ref().is_some_and(|it| it != id) {
         disputes.push(ExchangeTexts::of(language).origin_disputed.to_owned());
     }
     let page = RefundPage {

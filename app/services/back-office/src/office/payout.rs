@@ -63,7 +63,7 @@ async fn check_origin(context: &Context, id: OrderId) -> Result<(), Problem> {
     if is_of_tills || disputed_origin(context, id).await?.is_none() {
         return Ok(());
     }
-    let detail = "the buyer may have got this money back for an earlier order; check `disputed_origin` of the history, and send `despite_dispute` to pay anyway";
+    let detail = "the buyer may have got this money back through the payment provider; check `disputed_origin` of the history, and send `despite_dispute` to pay anyway";
     Err(Problem::new(Code::PAYMENT_DISPUTED, detail))
 }
 
