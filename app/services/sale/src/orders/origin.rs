@@ -32,12 +32,14 @@ struct Origin {
 /// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded. The order
 /// itself if its exchanges still bear a dispute that its own money has to cover.
 pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
-    let event = context.read(id.home(), |ledger, _| {
-        let order = ledger.order(id).filter(|_| ledger.is_disputed(id))?;
-        order.later_exchanges().next().map(|_| order.event)
+    let own = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?;
+        Some((order.event, disputed_exchanges(ledger, order)))
     })?;
-    if let Some(event) = event
-        && misplaced_dispute(context, event, id).await?.is_some()
+    if let Some((event, links)) = own
+        && misplaced_dispute(context, event, id, &links)
+            .await?
+            .is_some()
     {
         return Ok(Some(id));
     }
@@ -78,21 +80,19 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
                 ledger.is_disputed(order.id),
                 may_lack_money,
                 others,
+                disputed_exchanges(ledger, order),
                 order.exchanged_from(),
             )
         });
         // The orders of a deleted event get no more disputes.
-        let (is_disputed, may_lack_money, others, earlier) = read.await?.unwrap_or_default();
+        let (is_disputed, may_lack_money, others, links, earlier) = read.await?.unwrap_or_default();
         let others = money_of(context, others, Loss::Dispute).await?;
-        let is_misplaced = is_disputed
-            && misplaced_dispute(context, link.event, link.order)
-                .await?
-                .is_some();
+        let misplaced = misplaced_dispute(context, link.event, link.order, &links).await?;
         origins.push(Origin {
             order: link.order,
             is_disputed,
             may_lack_money: may_lack_money
-                || is_misplaced
+                || misplaced.is_some()
                 || others.iter().any(|it| it.has_advance),
         });
         (id, next) = (link.order, earlier);
@@ -108,6 +108,14 @@ pub(crate) fn later_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLin
         .collect()
 }
 
+/// As [`later_exchanges`], if the order is disputed. It gets no further exchanges then.
+pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<ExchangeLink> {
+    match ledger.is_disputed(order.id) {
+        true => later_exchanges(ledger, order),
+        false => Vec::new(),
+    }
+}
+
 /// The state of the money of an order's exchanges, for a command that records a loss.
 pub async fn carried_money(
     context: &Context,
@@ -120,14 +128,17 @@ pub async fn carried_money(
     money_of(context, links.unwrap_or_default(), loss).await
 }
 
-/// As [`carried_money`], if the order's disputes have to be divided again by it.
+/// As [`carried_money`], if the order's disputes have to be divided again by it. `links`: its [`disputed_exchanges`].
 pub(crate) async fn misplaced_dispute(
     context: &Context,
     event: EventId,
     id: OrderId,
+    links: &[ExchangeLink],
 ) -> Result<Option<Vec<CarriedMoney>>, Problem> {
-    let links = read_order(context, event, id, later_exchanges).await?;
-    let carried = money_of(context, links.unwrap_or_default(), Loss::Dispute).await?;
+    if links.is_empty() {
+        return Ok(None);
+    }
+    let carried = money_of(context, links.to_vec(), Loss::Dispute).await?;
     let judge = |ledger: &Ledger, order: &Order| ledger.has_misplaced_dispute(order, &carried);
     let is_misplaced = read_order(context, event, id, judge).await?;
     Ok((is_misplaced == Some(true)).then_some(carried))

@@ -14,7 +14,9 @@ use super::location::Location;
 use super::refunds::report_unpaid_credit;
 use super::{propose, send_again};
 use crate::checkout::credit::gather_granted;
-use crate::orders::origin::{Loss, carried_money, later_exchanges, misplaced_dispute, read_order};
+use crate::orders::origin::{
+    Loss, carried_money, disputed_exchanges, later_exchanges, misplaced_dispute, read_order,
+};
 
 /// Commands for one order, if other reports change its loss meanwhile.
 const TRIES_MAX: usize = 4;
@@ -37,16 +39,19 @@ pub async fn carry_losses(context: &Context, id: OrderId) -> Result<(), Problem>
 fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
     Box::pin(async move {
         let read = |ledger: &Ledger, order: &Order| {
-            (later_exchanges(ledger, order), ledger.is_disputed(id))
+            (
+                later_exchanges(ledger, order),
+                disputed_exchanges(ledger, order),
+            )
         };
-        let (links, is_disputed) = read_order(live, event, id, read).await?.unwrap_or_default();
+        let (links, disputed) = read_order(live, event, id, read).await?.unwrap_or_default();
         for _ in 0..TRIES_MAX {
             for &link in &links {
                 carry_along(live, (event, id), link).await?;
                 carry_from(live, link.event, link.order).await?;
             }
             // Only now do the later orders show what a cancelled refund has brought back.
-            if !is_disputed || links.is_empty() || !divide_again(live, event, id).await? {
+            if !divide_again(live, event, id, &disputed).await? {
                 return Ok(());
             }
         }
@@ -55,8 +60,13 @@ fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Resu
 }
 
 /// Moves an order's disputes to the money that they have to cover. `false` if they are there.
-async fn divide_again(live: &Context, event: EventId, order: OrderId) -> Result<bool, Problem> {
-    let Some(carried) = misplaced_dispute(live, event, order).await? else {
+async fn divide_again(
+    live: &Context,
+    event: EventId,
+    order: OrderId,
+    links: &[ExchangeLink],
+) -> Result<bool, Problem> {
+    let Some(carried) = misplaced_dispute(live, event, order, links).await? else {
         return Ok(false);
     };
     let report = CarryLoss {
