@@ -96,6 +96,12 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     stranger.await_readiness(503, "another `secret`").await;
     drop(stranger);
 
+    // Only the nodes with a catalogue can check an API key.
+    let key = bearer(&format!("usher_{}_{}", "0".repeat(16), "0".repeat(64)));
+    let with_key = Request::get("/admin/status").with_headers(&key);
+    let (status, problem) = call(front.admin, &with_key).await;
+    assert_eq!(problem["error"], "CORE_NODE_NEEDED", "{status}");
+
     let section = |name: &str| requests::seated_section(name.to_owned(), 3, 5, 1_000);
     let event = CreateRequest {
         queue: Some(requests::waiting_room(6_000)),

@@ -17,6 +17,8 @@ use axum::routing::MethodRouter;
 use base::identity::{Role, key};
 use catalogue::{Actor, AuditEntry};
 
+use super::roles::CORE_NODE_NEEDED;
+
 /// Ordered: a greater permission includes the smaller one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Permission {
@@ -168,6 +170,10 @@ impl Guard {
         let bearer = bearer.and_then(|value| value.to_str().ok());
         let is_key = |text: &str| text.split(' ').any(|word| word.starts_with(key::PREFIX));
         if bearer.is_some_and(is_key) {
+            let Ok(core) = self.api.core() else {
+                let detail = "a front cannot check an API key: ask it without the key";
+                return Err(Problem::new(CORE_NODE_NEEDED, detail));
+            };
             let caller = self.api.caller(request.headers())?;
             caller.require_all_events()?;
             let role = caller.role.name();
@@ -182,7 +188,7 @@ impl Guard {
                 }
             };
             self.require(of_role, role)?;
-            return Ok((self.api.core()?.actor(&caller), permission.min(of_role)));
+            return Ok((core.actor(&caller), permission.min(of_role)));
         }
         let actor = certificate.map_or(Actor::Unproven, |certificate| Actor::Certificate {
             name: certificate.name.clone(),

@@ -9,7 +9,7 @@ use axum::response::Response;
 
 use crate::config::Role;
 
-const CORE_NODE_NEEDED: Code =
+pub(super) const CORE_NODE_NEEDED: Code =
     Code::new(StatusCode::CONFLICT, "CORE_NODE_NEEDED", "CORE_NODE_NEEDED");
 
 /// Routes that are about this node and its own replicas.
