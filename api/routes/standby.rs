@@ -24,7 +24,7 @@ routes! {
     }
     /// The size of an event's waiting list, and the outcome of its offers.
     standby_figures(id): GET "/api/v1/events/{id}/standby/figures" query standby::FiguresQuery -> 200 standby::StandbyFigures {
-        access: EVENT_READERS "`figures`", load: Browse, scope: Event, key: Unbound, body: SMALL,
+        access: EVENT_READERS "`figures`; with `list_from` also `people`", load: Browse, scope: Event, key: Unbound, body: SMALL,
         answer: services::after_sale::standby::manage::figures(caller, id, query),
     }
     /// Closes or opens the waiting list, or changes how long offers are valid.

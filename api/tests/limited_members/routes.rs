@@ -52,6 +52,13 @@ fn is_refused(answer: &Answer) -> bool {
     answer.status == 403 || hidden.contains(&answer.error().as_str())
 }
 
+/// The right in a route's row, if it is a single one. No member has sold the orders of the season.
+fn single_right(route: &Route) -> Option<&'static str> {
+    let right = route.member_right.trim_end_matches(", or own sale");
+    let right = right.strip_prefix('`')?.strip_suffix('`')?;
+    (!right.contains('`')).then_some(right)
+}
+
 async fn call(season: &Season, route: &Route, date: &Date, draft: &str, token: &str) -> Answer {
     let requests = std::fs::read_to_string(REQUESTS).expect("the project can be read");
     let requests = requests
@@ -90,9 +97,12 @@ async fn every_route_serves_the_events_of_a_member_and_no_others() {
     let (server, other) = (&season.server, &season.other);
     let draft = server.post("/api/v1/drafts", &season.olga, json!({})).await;
     let draft = text(&draft.expect(201)["draft_id"]);
-    let mut tokens = Vec::new();
+    let mut members = Vec::new();
     for role in ["sale", "box_office", "gate", "numbers"] {
-        tokens.push(season.member(role).await.1);
+        let (_, token) = season.member(role).await;
+        let house = server.get("/api/v1/house", &token).await.expect(200);
+        let rights = house["may"].as_array().expect("rights").clone();
+        members.push((role, token, rights));
     }
     let mut routes = api::routes();
     routes.retain(|route| {
@@ -103,7 +113,7 @@ async fn every_route_serves_the_events_of_a_member_and_no_others() {
     let mut faults = Vec::new();
     for route in &routes {
         let mut is_served = false;
-        for token in &tokens {
+        for (role, token, rights) in &members {
             let answer = call(&season, route, other, &draft, token).await;
             let body = String::from_utf8_lossy(&answer.bytes);
             let mut secrets = [&other.event, &other.order, &draft].into_iter();
@@ -113,8 +123,16 @@ async fn every_route_serves_the_events_of_a_member_and_no_others() {
             if !is_refused(&answer) && !is_filtered {
                 faults.push(format!("{} at another event: {body}", route.name));
             }
-            is_served =
-                is_served || !is_refused(&call(&season, route, &season.own, &draft, token).await);
+            let is_allowed = !is_refused(&call(&season, route, &season.own, &draft, token).await);
+            is_served |= is_allowed;
+            if let Some(right) = single_right(route)
+                && !is_in(OF_HOUSE, route)
+                && !is_in(FILTERED, route)
+                && is_allowed != rights.contains(&json!(right))
+            {
+                let name = route.name;
+                faults.push(format!("{name} needs {right}; for {role}: {is_allowed}"));
+            }
         }
         if is_served == is_in(OF_HOUSE, route) {
             faults.push(format!("{} at their event: {is_served}", route.name));
