@@ -181,3 +181,36 @@ fn every_row_agrees_with_its_path_and_its_types() {
         );
     }
 }
+
+/// Routes of staff that are no `GET` and write no audit entry: three that change nothing, the scans, and three that are made for buyers.
+#[rustfmt::skip] // a list of names
+const WITHOUT_AUDIT: &[&str] = &[
+    "guest_list_preview", "reseating", "review_trial", "gate_scans", "order_ticket_types", "order_voucher", "ticket_renew",
+];
+
+/// Routes whose service refuses an archived event, or opens its archive itself.
+#[rustfmt::skip] // a list of names
+const HANDLES_ARCHIVE: &[&str] = &[
+    "event_archive", "event_archive_show", "event_restore", "feed_read", "letter_create", "letters_list", "lists", "member_change",
+    "member_invite", "office_reserve", "queue_join", "queue_status", "reserve", "standby_join", "subscription_change",
+    "subscription_create",
+];
+
+/// The compiler warns of a service that does not use its argument `audit`.
+#[test]
+fn only_listed_rows_omit_the_audit_entry_or_the_archive() {
+    for Operation { row, .. } in rows::operations() {
+        let name = row.name;
+        let is_for_staff = ["ORGANIZERS", "ORDER_FILES", "DOORS"].contains(&row.access);
+        assert_eq!(
+            is_for_staff && row.method != "GET" && !row.arguments.contains(&"audit"),
+            WITHOUT_AUDIT.contains(&name),
+            "{name} needs either the argument `audit` or a place in WITHOUT_AUDIT"
+        );
+        assert_eq!(
+            row.scope == "Live",
+            HANDLES_ARCHIVE.contains(&name),
+            "with `scope: Live`, the service of {name} must handle archived events: list it in HANDLES_ARCHIVE once it does"
+        );
+    }
+}
