@@ -33,7 +33,6 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         api: ApiClient::new(api.clone()),
         state: SaleContext::clone(&state),
         http: state.clone(),
-        is_front: front.is_some(),
         api_segments,
         posters: Arc::default(),
     };

@@ -104,7 +104,6 @@ pub struct Shop {
     pub state: SaleContext,
     /// For the admission of forms.
     pub(crate) http: api::AppState,
-    pub(crate) is_front: bool,
     /// First segments of all paths that belong to the API.
     pub(crate) api_segments: Arc<BTreeSet<String>>,
     pub(crate) posters: Arc<DrawnPosters>,

@@ -146,7 +146,7 @@ impl Visitor {
 
     /// The sender of a form of the back office, if their token is valid. A front cannot tell, and takes only short forms of it.
     fn staff(&self) -> Option<identity::Caller> {
-        if self.area != Area::Organizer || self.shop.is_front {
+        if self.area != Area::Organizer || self.shop.http.is_front() {
             return None;
         }
         verified(&self.shop, self.caller.token.as_deref()?).ok()

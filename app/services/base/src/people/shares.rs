@@ -22,18 +22,19 @@ impl Context {
     /// A key of one event counts for its house, and a member for the house that they have chosen or else for their first one.
     /// Other staff count as a house each.
     pub fn tenant_of(&self, caller: &Caller, chosen: ChosenHouse) -> Tenant {
+        if caller.role == Role::Buyer {
+            return Tenant::of_buyer(caller.person);
+        }
         let of_member = || {
             let rights = self.rights(caller);
             let houses = || rights.houses().iter().map(|(house, _)| *house);
             let house = houses().find(|house| chosen.0 == Some(*house));
             house.or_else(|| houses().next())
         };
-        let house = (caller.role != Role::Buyer).then(|| {
-            let house = caller
-                .event
-                .map_or_else(of_member, |it| self.house_id_of(it));
-            house.unwrap_or(HouseId(caller.person.0))
-        });
+        let house = caller
+            .event
+            .map_or_else(of_member, |it| self.house_id_of(it));
+        let house = Some(house.unwrap_or(HouseId(caller.person.0)));
         let member = Member::Person(caller.person);
         Tenant { house, member }
     }
