@@ -4,8 +4,7 @@ use std::sync::atomic::Ordering;
 
 use axum::body::Body;
 use ledger::OrderId;
-use ledger::payments::DisputeStatus;
-use ledger::payments::PaymentStep;
+use ledger::payments::{DisputeStatus, PaymentStep};
 use payments::{
     AttemptName, FailedDashboardRefund, GatewayAnswer, Notice, PaymentOrigin, payment_key,
     webhook_signature,

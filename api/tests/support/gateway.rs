@@ -7,8 +7,7 @@ use std::sync::{Arc, Mutex};
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use ledger::Timestamp;
-use ledger::payments::DisputeStatus;
-use ledger::payments::{ActionUrl, PaymentStep};
+use ledger::payments::{ActionUrl, DisputeStatus, PaymentStep};
 use payments::model::{Payment, first_state_of};
 use payments::{
     Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, NoticeError,

@@ -15,8 +15,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::restores::{RECONCILE_ACTION, end_reconciliation};
 use catalogue::{Actor, AuditEntry, text};
-use ledger::payments::{AttemptKey, DisputeStatus, ReturnedSum};
-use ledger::payments::{PaymentResult, PaymentStep};
+use ledger::payments::{AttemptKey, DisputeStatus, PaymentResult, PaymentStep, ReturnedSum};
 use ledger::{Command, OrderId, Rejection, Timestamp, version};
 use payments::{
     AttemptName, Dispute, DisputeNotice, ListedPayment, PaymentOrigin, PaymentPage, attempt_of_key,

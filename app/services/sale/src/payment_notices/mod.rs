@@ -22,8 +22,7 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use catalogue::text;
 use http::HeaderMap;
-use ledger::payments::AttemptKey;
-use ledger::payments::{PaymentResult, PaymentStep};
+use ledger::payments::{AttemptKey, PaymentResult, PaymentStep};
 use ledger::{Command, OrderId, Outcome, Rejection};
 use payments::{AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, attempt_of_key};
 

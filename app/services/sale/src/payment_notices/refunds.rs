@@ -6,8 +6,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::exchanges::CarriedMoney;
-use ledger::payments::{AttemptState, ReturnedSum};
-use ledger::payments::{PaymentResult, PaymentStep};
+use ledger::payments::{AttemptState, PaymentResult, PaymentStep, ReturnedSum};
 use ledger::{Command, OrderId, Rejection, version};
 use payments::{
     AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key,
