@@ -63,12 +63,9 @@ const LONGEST_PAGE: ListQuery = ListQuery {
 };
 
 pub fn routes() -> Pages {
-    let mut pages = Pages::default();
-    {
-        pages = pages
-            .page("/signin/oidc/{id}", provider::begin)
-            .page("/signin/oidc/{id}/callback", provider::finish);
-    }
+    let mut pages = Pages::default()
+        .page("/signin/oidc/{id}", provider::begin)
+        .page("/signin/oidc/{id}/callback", provider::finish);
     for name in LegalPage::ALL.map(LegalPage::name) {
         pages = pages
             .page(&format!("/{name}"), legal::show)
