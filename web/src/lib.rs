@@ -1,4 +1,4 @@
-//! The pages that a sale waits for, and the assets and texts of all pages. The crate `back-office` has the other pages.
+//! The pages that a sale waits for, and the assets and texts of all pages. The crate `web-back-office` has the other pages.
 //!
 //! | module | for | gets its data |
 //! |---|---|---|
