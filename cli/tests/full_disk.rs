@@ -3,7 +3,7 @@
 //!
 //! Method: real processes, each with its data on a small memory file system of its own (`unshare --mount`),
 //! which the test fills through `/proc/PID/root` and empties again. Where the system does not permit this,
-//! the test counts as skipped; `raft-node/tests/unwell.rs` tests the same on simulated disks.
+//! the test counts as skipped; `raft-node/tests/node_health.rs` tests the same on simulated disks.
 
 use std::collections::BTreeSet;
 use std::fs::File;
