@@ -3,12 +3,11 @@
 use crate::{sim, test};
 
 /// The simulator has no pages and starts no command, and the others only compute.
-const NOT_SIMULATED: [&str; 8] = [
+const NOT_SIMULATED: [&str; 7] = [
     "charts",
     "ticket-files",
     "web",
     "web-back-office",
-    "ops",
     "export",
     "workload",
     "usher",
