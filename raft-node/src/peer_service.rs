@@ -66,26 +66,36 @@ pub(crate) struct ServiceContext {
 
 /// The tasks of the links that peers have opened.
 #[derive(Default)]
-pub(crate) struct AcceptedLinks {
-    /// The number of links accepted so far, and the running tasks by number.
-    tasks: Mutex<(u64, BTreeMap<u64, Task>)>,
+pub(crate) struct AcceptedLinks(Mutex<LinkTasks>);
+
+#[derive(Default)]
+struct LinkTasks {
+    accepted: u64,
+    running: BTreeMap<u64, Task>,
+    is_closed: bool,
 }
 
 impl AcceptedLinks {
+    /// Drops `run` after [`Self::close`]. A peer dials again at once, and would otherwise keep a link to the stopped node.
     fn start(&self, run: impl FnOnce(u64) -> BoxFuture<'static, ()>) {
-        let mut tasks = self.tasks.lock().expect(POISONED);
-        tasks.0 += 1;
-        let number = tasks.0;
-        tasks.1.insert(number, Task::spawn(run(number)));
+        let mut tasks = self.0.lock().expect(POISONED);
+        if !tasks.is_closed {
+            tasks.accepted += 1;
+            let number = tasks.accepted;
+            tasks.running.insert(number, Task::spawn(run(number)));
+        }
     }
 
     fn remove(&self, number: u64) {
         // Dropped outside the lock.
-        let _ended = self.tasks.lock().expect(POISONED).1.remove(&number);
+        let _ended = self.0.lock().expect(POISONED).running.remove(&number);
     }
 
     pub(crate) fn close(&self) {
-        let _all = std::mem::take(&mut self.tasks.lock().expect(POISONED).1);
+        let mut tasks = self.0.lock().expect(POISONED);
+        tasks.is_closed = true;
+        let _all = std::mem::take(&mut tasks.running);
+        drop(tasks);
     }
 }
 
@@ -476,6 +486,16 @@ fn check_snapshot(
 mod tests {
     use super::*;
     use crate::platform::tls::node_name;
+
+    #[tokio::test]
+    async fn a_stopped_node_accepts_no_further_link() {
+        let links = AcceptedLinks::default();
+        links.close();
+        let (queue, mut answers) = tokio::sync::oneshot::channel::<()>();
+        links.start(move |_| Box::pin(async move { drop(queue) }));
+        let closed = tokio::sync::oneshot::error::TryRecvError::Closed;
+        assert_eq!(answers.try_recv(), Err(closed));
+    }
 
     #[test]
     fn a_link_carries_only_frames_of_the_node_that_its_certificate_names() {
