@@ -1,5 +1,5 @@
 //! The metrics of a node's parts: consensus, log, links, health, ledgers, feeds, read model. The API's own counters
-//! are in `api/src/metrics.rs`.
+//! are in `app/services/base/src/metrics.rs`.
 //!
 //! Values are read from the parts at every scrape. Label `group`: 0 is the system group, the others are
 //! shards.

@@ -21,7 +21,7 @@ use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HouseId(pub u128);
 
-/// What a member does in a house. `api/src/auth/rights.rs` says what each role may do.
+/// What a member does in a house. `app/services/base/src/auth/rights.rs` says what each role may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HouseRole {
     /// Also changes the house and its members.
