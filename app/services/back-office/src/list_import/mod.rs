@@ -5,7 +5,7 @@
 //! | module | step |
 //! |---|---|
 //! | `choices` | the caller's corrections |
-//! | `source`, `sheets`, `layout`, `titles` | the sheet, its header and its rows |
+//! | `source`, `sheets`, `layout`, `titles`, `outline` | the sheet, its header and its rows |
 //! | `terms`, `headings` | the possible meanings of a heading |
 //! | `columns`, `column`, `content`, `dates` | one meaning per column, checked against its cells |
 //! | `status_words`, `validity` | valid, void or undecided |
@@ -28,6 +28,7 @@ mod headings;
 mod layout;
 mod odd_guests;
 mod odd_tickets;
+mod outline;
 mod parties;
 mod questions;
 mod repeats;

@@ -12,6 +12,7 @@ use super::content::{has_digit, tidy};
 use super::doubts::{Doubt, Inquiry};
 use super::findings::Fault;
 use super::guest_line::Line;
+use super::outline::Outline;
 use super::shape::few_groups;
 use super::subheadings::Subheadings;
 use super::validity::{Record, Verdict, valid_rows};
@@ -44,6 +45,7 @@ impl<'a> Seats<'a> {
             .iter()
             .filter(|(_, it)| it.meaning == Status && it.divides());
         let events: Vec<usize> = events.map(|(at, _)| at).collect();
+        let outline = Outline::of(columns, records);
         let mut seats = Vec::new();
         for (index, &(row, verdict)) in records.iter().enumerate() {
             let label = text(row, seat);
@@ -54,8 +56,9 @@ impl<'a> Seats<'a> {
                 continue;
             }
             let mut hasher = DefaultHasher::new();
-            for at in [section, row_at, seat] {
-                let label = text(row, at).trim_start_matches('0');
+            let section_row = outline.section_row(row);
+            for (source, at) in [(section_row, section), (row, row_at), (row, seat)] {
+                let label = text(source, at).trim_start_matches('0');
                 label
                     .replace([' ', '-'], "")
                     .to_lowercase()

@@ -12,6 +12,7 @@ use super::content::tidy;
 use super::doubts::Inquiry;
 use super::findings::{Fault, NAMED_MAX, fault, listing, on_line, unreadable};
 use super::layout::{COLUMNS_MAX, Layout};
+use super::outline::Outline;
 use super::questions;
 use super::source::open;
 use super::terms::Terms;
@@ -31,6 +32,7 @@ pub struct Table<'a> {
     pub is_json: bool,
     /// The columns with notes.
     pub notes: Vec<usize>,
+    pub outline: Outline<'a>,
     positions: BTreeMap<ColumnMeaning, usize>,
 }
 
@@ -167,6 +169,10 @@ impl<'a> Table<'a> {
                 .filter(|(_, it)| it.has_notes())
                 .map(|(at, _)| at)
                 .collect(),
+            outline: match is_json {
+                true => Outline::default(),
+                false => Outline::of(&columns, &records),
+            },
             positions,
         };
         Ok((table, records))

@@ -101,7 +101,7 @@ fn ticket(table: &Table<'_>, record: Record<'_>) -> Result<PreviewTicket, Fault>
             &label(&cell(ColumnMeaning::Row)?),
             &label(&cell(ColumnMeaning::Seat)?),
         )),
-        section: text(cell(ColumnMeaning::Section)?),
+        section: text(table.cell(table.outline.section_row(row), ColumnMeaning::Section)?),
         name: text(table.name(row)?),
         ticket_type: text(cell(ColumnMeaning::TicketType)?),
     };
