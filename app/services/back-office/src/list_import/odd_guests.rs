@@ -91,13 +91,13 @@ impl<'a> Entry<'a> {
         })
     }
 
-    /// As in `Ben Orr (maybe)`, `Ben Orr - ill` and `Ben Orr?`.
+    /// As in `Ben Orr (maybe)`, `Ben Orr - ill`, `Ben Orr?` and `Thanks! Ben`.
     fn has_remark(&self) -> bool {
         let parts = ["(", " - ", " – ", ": "].map(|sign| self.name.split_once(sign));
         let is_remark = |(_, remark): (&str, &str)| {
             remark.starts_with(char::is_lowercase) && !names_audience(remark)
         };
-        self.name.contains('?') || parts.into_iter().flatten().any(is_remark)
+        self.name.contains(['?', '!']) || parts.into_iter().flatten().any(is_remark)
     }
 }
 

@@ -136,7 +136,7 @@ impl<'a> TicketPattern<'a> {
         let (row, next) = (self.rows[at], self.rows.get(at + 1));
         let code = row.text(self.key);
         if self.form.has_several(code) {
-            return Some(false);
+            return Some(true);
         }
         let is_word = self.form.is_word(code);
         if !is_word && !self.form.differs(code, next.map(|row| row.text(self.key))) {
