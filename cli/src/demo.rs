@@ -17,7 +17,7 @@ use super::{interrupted, print_line};
 const EXIT_PROMISE_BROKEN: u8 = 1;
 const EXIT_NOT_SOLD_OUT: u8 = 4;
 /// The sale that a debug build finishes in about a minute on two cores.
-const DEBUG_SEATS: u32 = 6_000;
+const DEBUG_SEATS: u32 = 3_000;
 const DEBUG_BUYERS: u32 = 200;
 
 /// Starts a cluster, sells out a stadium, and verifies the result.
@@ -40,7 +40,7 @@ pub struct Args {
     /// Number of shards.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=64))]
     pub shards: u16,
-    /// Seats of the stadium, including those that are not for sale. A debug build takes 6000 instead of the default.
+    /// Seats of the stadium, including those that are not for sale. A debug build takes 3000 instead of the default.
     #[arg(long, default_value_t = 70_000, value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
     pub seats: u32,
     /// Concurrent buyers. A buyer who has finished is replaced by a new one. A debug build takes 200 instead of the default.
