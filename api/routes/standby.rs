@@ -4,7 +4,7 @@ routes! {
     /// Whether an event has a waiting list that is open.
     standby_show(id): GET "/api/v1/events/{id}/standby" -> 200 standby::StandbyView {
         access: Public, load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::after_sale::standby::join::show(id),
+        response: handlers::standby::standby_show(id),
     }
     /// Adds the caller to the waiting list of a sold-out event. A repeated request changes the requested tickets, and keeps the position.
     standby_join(id): POST "/api/v1/events/{id}/standby", json standby::StandbyRequest -> 201 standby::StandbyEntryView {

@@ -1,4 +1,5 @@
-//! The routes on a front node (ADR 0100). It answers those of [`crate::sale`] from its views, and forwards all others.
+//! The routes on a front node (ADR 0100). It answers those of [`crate::sale`] from its views, keeps the public answers of a few
+//! that many visitors call, and forwards all others.
 //!
 //! ```text
 //! request ─► of a buyer, for a sale's route? ── no ───────────────────────────────────► core node
@@ -23,10 +24,18 @@ use crate::auth::access::Access;
 use crate::auth::bearer;
 use crate::endpoint::Endpoint;
 use crate::event_stream::accepts_events;
-use crate::front::{EventList, Front};
+use crate::front::Front;
+use crate::front::recent_writes::changes_views;
 use crate::guard::Guard;
-use crate::sale::{EVENTS_LIST, list_response};
 use crate::{AppState, extract};
+
+/// Whether a front answers a route from its cache of the core nodes' responses (ADR 0133).
+pub(crate) fn is_cached(route: &str) -> bool {
+    matches!(
+        route,
+        "events_list" | "chart_map" | "picture_show" | "house_of_event" | "standby_show"
+    )
+}
 
 impl AppState {
     /// Returns the answer of a core node.
@@ -44,7 +53,7 @@ impl AppState {
         let client = self
             .clients
             .apparent(request.extensions(), request.headers());
-        let (front, is_write) = (self.front(), !request.method().is_safe());
+        let (front, is_write) = (self.front(), changes_views(&request));
         let response = front.cores.forward(request, client).await;
         if is_write {
             front.writes.record(Instant::now());
@@ -90,7 +99,7 @@ pub(crate) fn forwarded(
     handler.layer(from_fn_with_state(state.clone(), forward))
 }
 
-/// A route of the sale, with its guard.
+/// A route of the sale or a cached one, with its guard.
 pub(crate) fn from_views(
     guard: Arc<Guard>,
     handler: MethodRouter<AppState>,
@@ -127,14 +136,15 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
         if !guard.has_method(request.method()) {
             return endpoint.call(request).await;
         }
-        let is_read = request.method().is_safe();
+        if is_cached(guard.route) {
+            let forward = |request| state.try_forward(request);
+            return Box::pin(state.public_cache.get(request, forward)).await;
+        }
+        let (is_read, is_write) = (request.method().is_safe(), changes_views(&request));
         // A stream would stay at the core node.
         if is_read && !accepts_events(request.headers()) && front.writes.claim_read(Instant::now())
         {
             return Box::pin(state.try_forward(request)).await;
-        }
-        if guard.route == EVENTS_LIST {
-            return Box::pin(events_list(state, request)).await;
         }
         let (parts, body) = request.into_parts();
         let body = match is_read {
@@ -144,7 +154,7 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
         let copy = Request::from_parts(parts.clone(), Body::from(body.clone()));
         let problem = match endpoint.call(copy).await {
             Ok(response) => {
-                if !is_read {
+                if is_write {
                     front.writes.record(Instant::now());
                 }
                 return Ok(response);
@@ -161,13 +171,4 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
             false => Err(problem),
         }
     }
-}
-
-async fn events_list(state: &AppState, request: Request) -> Result<Response, Problem> {
-    let forward = |request| Box::pin(state.try_forward(request));
-    let (lists, deadline) = (&state.front().event_lists, state.config.limits.deadline);
-    Ok(match lists.get(request, deadline, forward).await? {
-        EventList::Json(list) => list_response(list),
-        EventList::Refused(response) => response,
-    })
 }

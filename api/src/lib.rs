@@ -12,6 +12,7 @@
 //! | `state` | [`AppState`]: the services' context, and the state of the HTTP layer |
 //! | `guard`, `endpoint`, `request_id` | the middleware around every route: access, load shedding, problems, metrics |
 //! | `front`, `front_routes` | which requests a front node answers, and which it forwards |
+//! | `public_cache` | responses that are the same for all clients |
 //! | `scope` | the state of a request that names an archived event |
 //! | `auth` | access rules, and the caller of a request |
 //! | `bodies` | size, right and memory of a request body, before it is read |
@@ -37,6 +38,7 @@ pub mod gzip;
 mod handlers;
 mod idempotency;
 mod openapi;
+mod public_cache;
 mod request_id;
 mod route;
 mod routers;
@@ -47,6 +49,7 @@ mod table;
 
 pub use event_stream::event_stream;
 pub use front::CoreNodes;
+pub use public_cache::PublicCache;
 pub use route::{KeyRule, Route};
 pub use routers::{admin_router, refusing_router, router, routes};
 pub use sale::{DirectRoutes, QueuePoll};

@@ -80,6 +80,9 @@ fn with_middleware(state: &AppState, route: &Route) -> MethodRouter<AppState> {
     if state.is_front() && !is_about_node {
         return match route.handler {
             Handler::Sale(_) => front_routes::from_views(guard, handler),
+            Handler::Generated(_) if front_routes::is_cached(route.name) => {
+                front_routes::from_views(guard, handler)
+            }
             Handler::Generated(_) => front_routes::forwarded(state, handler),
         };
     }

@@ -19,6 +19,7 @@ use sale::queue::Challenges;
 
 use crate::clients::Clients;
 use crate::front::{CoreNodes, Front};
+use crate::public_cache::PublicCache;
 use crate::request_id::RequestIds;
 use crate::sale::state::SaleState;
 
@@ -46,6 +47,7 @@ pub struct Inner {
     pub(crate) challenges: Arc<Challenges>,
     /// `None` unless this node is a front.
     pub(crate) front: Option<Arc<Front>>,
+    pub public_cache: Arc<PublicCache>,
     pub(crate) sale: Arc<SaleState>,
     pub(crate) exported_plans: Arc<ExportedPlans>,
     pub(crate) feed_followers: Arc<Followers>,
@@ -118,6 +120,7 @@ impl AppState {
                 &config.challenge_key,
             )),
             front,
+            public_cache: Arc::default(),
             sale: Arc::new(SaleState::new(config)),
             exported_plans: Arc::new(ExportedPlans::new(60_000, 8)),
             feed_followers: Arc::default(),

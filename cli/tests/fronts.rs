@@ -9,14 +9,15 @@ use api_types::client::calls;
 use api_types::events::CreateRequest;
 use api_types::queue::JoinQuery;
 use api_types::reserve::ReserveRequest;
-use http_client::{Connection, Request, bearer};
+use http_client::{Connection, FORM, Request, bearer};
+use serde_json::json;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::TcpStream;
-use workload::client::{Buyer, open_event, requests};
+use workload::client::{Buyer, ClusterClient, open_event, requests};
 use workload::local_cluster::{Cluster, Plan};
 
 use crate::support::front_process::FrontProcess;
-use crate::support::{USHER, call, eventually, metrics, usher};
+use crate::support::{USHER, call, eventually, metrics, succeed, usher};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// Settings whose files a front does not have.
@@ -84,6 +85,62 @@ async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> St
     .await
 }
 
+/// Creates an event in a hall, with a picture and a waiting room that admits no one.
+async fn event_in_hall(core: SocketAddr, other: &open_event::OpenedEvent) -> String {
+    let plan = succeed(&["chart", "example", "theatre"]).await;
+    let chart = open_event::store_chart(&[core], &plan).await.unwrap();
+    let (mut connection, poster) = (Connection::new(core), format!("/poster/{}.png", other.id));
+    let poster = Request::get(&poster);
+    let poster = connection.call(&poster, TIMEOUT).await.unwrap();
+    let upload = Request::post("/api/v1/pictures", poster.body);
+    let (_, picture) = call(core, &upload.with_headers(&other.organizer_header)).await;
+    let mut event = open_event::event_on_sale("Play", "Theatre", 600, (4, 4), json!(null));
+    event["chart"] = chart.into();
+    event["prices"] = json!({"A": 5_000, "B": 4_000, "C": 3_000, "D": 2_000, "E": 1_000});
+    event["about"] = json!({"picture": picture["picture_id"].as_str().unwrap()});
+    event["queue"] = json!(requests::waiting_room(0));
+    open_event::create(&[core], &event).await.unwrap().id
+}
+
+/// A new visitor's way to the waiting room, with all files that the pages link. Returns the paths of these.
+async fn arrive(front: SocketAddr, core: SocketAddr, event: &str, name: &str) -> Vec<String> {
+    let (mut browser, mut linked) = (Connection::new(front), Vec::new());
+    // The session stands for the code in the email.
+    let session = open_event::token(&ClusterClient::new(&[core], 1), name, "buyer").await;
+    let mut cookies = format!("usher_session={}", session.unwrap());
+    let (page, queue) = (format!("/e/{event}"), format!("/e/{event}/queue"));
+    let address = format!("action=address&email={name}%40example.org&key={name}");
+    let steps = [
+        (Request::get(&page), 200),
+        (Request::get("/imprint"), 200),
+        (Request::post("/signin", address.as_bytes()), 303),
+        (Request::get("/resume"), 303),
+        (Request::post(&queue, b"action=join"), 303),
+        (Request::get(&queue), 200),
+    ];
+    for (request, status) in steps {
+        let headers = format!("{FORM}Sec-Fetch-Site: same-origin\r\nCookie: {cookies}\r\n");
+        let request = request.with_headers(&headers);
+        let reply = browser.call(&request, TIMEOUT).await.unwrap();
+        let html = String::from_utf8_lossy(reply.body);
+        assert_eq!(reply.status, status, "{}: {html}", request.path);
+        if let Some(cookie) = reply.header("set-cookie") {
+            cookies = format!("{cookies}; {}", cookie.split(';').next().unwrap());
+        }
+        let is_file = |tag: &&str| {
+            ["link", "script", "img"]
+                .iter()
+                .any(|it| tag.starts_with(it))
+        };
+        let values = html.split('<').filter(is_file).flat_map(|it| it.split('"'));
+        linked.extend(values.filter(|it| it.starts_with('/')).map(str::to_owned));
+    }
+    for path in &linked {
+        assert_eq!(get(front, path).await.0, 200, "{path}");
+    }
+    linked
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let dir = tempfile::tempdir().unwrap();
@@ -114,7 +171,8 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
             vec![section("A"), section("B")],
         )
     };
-    let event = open_event::submit(&[front.http], &event).await.unwrap().id;
+    let gala = open_event::submit(&[front.http], &event).await.unwrap();
+    let event = gala.id.clone();
     let seats = format!("/api/v1/events/{event}/seats");
     let mut anna = Buyer::sign_in(&[front.http], "anna", &event).await.unwrap();
     let order = wait_and_reserve(&mut anna, front.http, "A-1-1").await;
@@ -135,6 +193,11 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         format!("{seats}?section=A"),
         format!("{seats}?section=none"),
         format!("/e/{event}"),
+        format!("/poster/{event}.svg"),
+        format!("/embed/e/{event}"),
+        calls::house_of_event(&event).target().to_owned(),
+        calls::standby_show(&event).target().to_owned(),
+        "/api/v1/events".to_owned(),
     ];
     for path in &busy_paths {
         eventually(async || {
@@ -149,9 +212,29 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         .await;
     }
     let unknown = "/api/v1/events/0190b1a0-0000-7000-8000-000000000001";
-    for path in ["/api/v1/events", "/openapi.json", "/no-such-page", unknown] {
+    for path in ["/openapi.json", "/no-such-page", unknown] {
         let answers = (lasting_answer(front.http, path), lasting_answer(core, path));
         assert_eq!(answers.0.await, answers.1.await, "{path}");
+    }
+
+    // Of an arrival, only the sign-in is forwarded. The join goes to the shard's leader.
+    let (play, mut visitors) = (event_in_hall(core, &gala).await, 0);
+    let linked = eventually(async || {
+        visitors += 1;
+        let before = forwarded(&front).await;
+        let linked = arrive(front.http, core, &play, &format!("visitor{visitors}")).await;
+        let count = forwarded(&front).await - before;
+        (count == 1.0)
+            .then_some(linked)
+            .ok_or(format!("{count} forwarded"))
+    })
+    .await;
+    for start in ["/hall/", "/api/v1/charts/", "/api/v1/pictures/"] {
+        let path = linked.iter().find(|it| it.starts_with(start)).expect(start);
+        assert!(
+            get(front.http, path).await == get(core, path).await,
+            "{path}"
+        );
     }
 
     // A stream from the front shows a seat that was reserved at a core node.

@@ -1,5 +1,5 @@
 //! Goal: event streams work through the proxies that operators use, with the configurations in `deploy/`, and the nodes
-//! see the addresses of the clients behind them.
+//! see the addresses of the clients behind them. nginx caches what is the same for all visitors.
 //!
 //! Method: real proxies in front of a real node. Only addresses are replaced in the configurations.
 
@@ -12,7 +12,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use http_client::{Request, bearer};
+use http_client::{Connection, Request, bearer};
 use serde_json::json;
 use support::{USHER, call};
 use test_programs::debian;
@@ -86,6 +86,7 @@ fn start_nginx(nginx: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
         "nginx/usher.conf",
         &[
             ("listen 443 ssl", &format!("listen {address}")),
+            ("/var/cache/nginx-usher", "cache"),
             ("ssl_certificate /etc/ssl/tickets.example.pem;", ""),
             ("ssl_certificate_key /etc/ssl/tickets.example.key;", ""),
         ],
@@ -304,6 +305,38 @@ async fn events_arrive_through_nginx_with_its_default_settings() {
     await_line(&mut stream, "changes");
     drop(proxy);
     sale.cluster.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn nginx_serves_public_files_without_a_node_and_no_page() {
+    let Some(nginx) = debian("nginx", "nginx") else {
+        return;
+    };
+    let dir = tempfile::tempdir().expect("a directory");
+    let mut sale = Sale::start(dir.path()).await;
+    let proxy = start_nginx(&nginx, dir.path(), &[sale.node]);
+    let get = async |path: &str, coding: &str| {
+        let headers = format!("Accept-Encoding: {coding}\r\n");
+        let request = Request::get(path).with_headers(&headers);
+        let mut connection = Connection::new(proxy.address);
+        let reply = connection.call(&request, TIMEOUT).await.expect("a reply");
+        (reply.status, reply.body.to_vec())
+    };
+    let poster = format!("/poster/{}.svg", sale.event);
+    let (plain, compressed) = (get(&poster, "identity").await, get(&poster, "gzip").await);
+    assert!(plain.1.starts_with(b"<svg"));
+    assert_eq!(base::gzip::gunzip(&compressed.1), plain.1);
+    let uncached = [&format!("/e/{}", sale.event), "/assets/older/shop.css"];
+    for path in uncached {
+        assert_eq!(get(path, "gzip").await.0, 200, "{path}");
+    }
+
+    sale.cluster.kill_node(0);
+    assert_eq!(get(&poster, "identity").await, plain);
+    assert_eq!(get(&poster, "gzip").await, compressed);
+    for path in uncached {
+        assert_eq!(get(path, "gzip").await.0, 502, "{path}");
+    }
 }
 
 /// A server that answers everything with status 200, except `GET /bad` with no HTTP at all, until its task is aborted.

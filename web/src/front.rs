@@ -11,6 +11,7 @@ use axum::body::{Body, Bytes};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
+use base::legal::LegalPage;
 use catalogue::text;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, Method, header};
@@ -72,16 +73,22 @@ impl FrontPages {
 
     fn is_local(&self, path: &str) -> bool {
         let mut segments = path.split('/').skip(1);
+        let is_legal = |name| LegalPage::ALL.iter().any(|page| page.name() == name);
         match [(); 4].map(|()| segments.next()) {
-            [Some("" | "service-worker.js"), None, ..] => true,
+            [Some("" | "language" | "resume"), None, ..]
+            | [
+                Some("assets" | "embed" | "embed.js" | "service-worker.js"),
+                ..,
+            ] => true,
             // A page reads the event's hall plan and pictures without the API.
-            [
-                Some("e"),
-                Some(id),
-                None | Some("queue" | "seats" | "reserve"),
-                None,
-            ] => text::parse_event(id).is_some_and(|id| self.state.backend.event(id).is_some()),
-            [Some(first), ..] => first == "assets" || self.api_segments.contains(first),
+            [Some("e"), Some(id), page, None] => {
+                let is_of_sale =
+                    |page| ["opening.ics", "queue", "seats", "reserve"].contains(&page);
+                page.is_none_or(|page| is_of_sale(page) || is_legal(page))
+                    && text::parse_event(id)
+                        .is_some_and(|id| self.state.backend.event(id).is_some())
+            }
+            [Some(first), ..] => is_legal(first) || self.api_segments.contains(first),
             [None, ..] => false,
         }
     }

@@ -15,7 +15,7 @@ use crate::shop::api_client::ApiClient;
 use crate::shop::visitor::{self, Failure};
 use crate::shop::{
     Pages, Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module,
-    poster,
+    poster, public_files,
 };
 
 /// The public HTTP API, the shop's pages and those of `back_office`. Unknown paths of the API are answered with a problem document, all others
@@ -57,6 +57,17 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
             false => ApiClient::new(unknown_page).forward(request).await,
         }
     };
+    let or_forwarded = |routes: Router| match front.clone() {
+        Some(pages_of_front) => routes.layer(from_fn_with_state(pages_of_front, front::run)),
+        None => routes,
+    };
+    let files = Router::new()
+        .route("/poster/{file}", get(poster::poster))
+        .route(hall_drawing::ROUTE, get(hall_drawing::picture))
+        .route(payment_module::ROUTE, get(payment_module::serve))
+        .layer(from_fn(compression::compress))
+        .with_state(shop.clone());
+    let files = or_forwarded(files).layer(from_fn_with_state(state, public_files::cache));
     let pages = Router::new()
         .merge(
             pages::routes()
@@ -65,8 +76,6 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
                 .layer(visitor),
         )
         .merge(pages::foreign_forms())
-        .route("/poster/{file}", get(poster::poster))
-        .route(hall_drawing::ROUTE, get(hall_drawing::picture))
         .route(embed::SCRIPT, get(embed::script))
         .route(embed::EVENT, get(embed::event))
         .route(embed::EVENTS, get(embed::events))
@@ -75,13 +84,8 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         .route(assets::ROUTE, get(assets::serve))
         .route(assets::COLOUR_ROUTE, get(assets::colour))
         .route("/service-worker.js", get(assets::service_worker))
-        .route(payment_module::ROUTE, get(payment_module::serve))
         .fallback(unknown)
         .with_state(shop);
-    let pages = match front {
-        Some(pages_of_front) => pages.layer(from_fn_with_state(pages_of_front, front::run)),
-        None => pages,
-    };
     // Requests to the API take the same way as without pages.
-    api.reset_fallback().merge(pages)
+    api.reset_fallback().merge(files).merge(or_forwarded(pages))
 }

@@ -21,7 +21,7 @@ use base::clients::{Budget, RequestRates, Sender};
 use base::config::ClientLimits;
 use base::load_class::LoadClass;
 use base::metrics::Metrics;
-use http::{Extensions, HeaderMap};
+use http::{Extensions, HeaderMap, HeaderName};
 use ledger::Timestamp;
 
 pub use self::limit::{Exceeded, Slot};
@@ -33,6 +33,23 @@ use crate::clients::limit::Limit;
 /// as in tests and in the simulator, are not limited.
 #[derive(Clone, Copy, Debug)]
 pub struct Peer(pub IpAddr);
+
+/// The headers that identify a request and its client, for a request that is made on its behalf.
+pub fn identifying_headers(request: &HeaderMap) -> HeaderMap {
+    let names = [
+        "x-forwarded-for",
+        "forwarded",
+        "x-request-id",
+        "traceparent",
+    ];
+    let mut headers = HeaderMap::new();
+    for name in names.map(HeaderName::from_static) {
+        for value in request.get_all(&name) {
+            headers.append(name.clone(), value.clone());
+        }
+    }
+    headers
+}
 
 pub struct Clients {
     /// `None` if the operator has not configured them. An empty list means that there is no proxy.

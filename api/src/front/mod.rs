@@ -1,6 +1,5 @@
 //! The state of the HTTP layer that only a front node has (ADR 0100).
 
-mod event_lists;
 pub(crate) mod recent_writes;
 
 use std::sync::Arc;
@@ -11,8 +10,6 @@ use axum::response::Response;
 use base::address_block::AddressBlock;
 use futures::future::BoxFuture;
 
-pub(crate) use self::event_lists::EventList;
-use self::event_lists::EventLists;
 use self::recent_writes::RecentWrites;
 
 /// The way from a front node to the core nodes.
@@ -31,7 +28,6 @@ pub trait CoreNodes: Send + Sync + 'static {
 pub(crate) struct Front {
     pub(crate) cores: Arc<dyn CoreNodes>,
     pub(crate) writes: RecentWrites,
-    pub(crate) event_lists: EventLists,
 }
 
 impl Front {
@@ -39,7 +35,6 @@ impl Front {
         Self {
             cores,
             writes: RecentWrites::default(),
-            event_lists: EventLists::default(),
         }
     }
 }

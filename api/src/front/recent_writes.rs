@@ -6,6 +6,7 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use axum::extract::Request;
 use tokio::time::Instant;
 
 /// Views are replaced several times within this time.
@@ -14,6 +15,20 @@ const WINDOW: Duration = Duration::from_millis(400);
 const READ_INTERVAL: Duration = Duration::from_millis(20);
 /// How far the reads may be ahead of that rate.
 const BURST: Duration = Duration::from_secs(4);
+
+/// Beginnings of the paths for signing in and joining. Views have no people, and give the right position also for a join that they lack.
+const ARRIVAL_PATHS: [&str; 4] = [
+    "/signin",
+    "/api/v1/signin/",
+    "/api/v1/sessions/",
+    "/api/v1/queue/join",
+];
+
+/// Whether a request is a write that the client's next read from a view could miss.
+pub(crate) fn changes_views(request: &Request) -> bool {
+    let is_start = |start: &&str| request.uri().path().starts_with(start);
+    !request.method().is_safe() && !ARRIVAL_PATHS.iter().any(is_start)
+}
 
 #[derive(Default)]
 pub struct RecentWrites(Mutex<Option<Times>>);

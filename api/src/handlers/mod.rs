@@ -22,6 +22,7 @@ pub mod queue;
 pub mod receipts;
 pub mod reservations;
 pub mod review;
+pub mod standby;
 pub mod statement;
 pub mod subscriptions;
 pub mod tickets;

@@ -1,11 +1,13 @@
 //! Handlers of the list of events and of a single event.
 
+use std::sync::Arc;
+
 use api_types::events::ListQuery;
 use api_types::problem::Problem;
+use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use base::clients::Client;
 use base::events;
-use bytes::Bytes;
 use http::header;
 use sale::events::browse::{EventSnapshot, page};
 use sale::events::filter::Filter;
@@ -28,27 +30,26 @@ pub async fn events_list(
         .event_pages
         .get(filter, now, (calculations, client), page)
         .await?;
-    Ok(list_response(page))
-}
-
-/// The response with a rendered page of the list of events.
-pub(crate) fn list_response(page: Bytes) -> Response {
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "public, max-age=1"),
     ];
-    (headers, page).into_response()
+    Ok((headers, page).into_response())
 }
 
+/// The response also has the event as an `Arc<EventView>` in its extensions, so that pages need not parse it.
 pub async fn event_show(
     State(state): State<AppState>,
     PathText(event_id): PathText,
 ) -> Result<Response, Problem> {
     let record = state.event(events::parse_event_id(&event_id)?)?;
     let snapshot = EventSnapshot::read(&state, &record)?;
-    let render = || json_bytes(&snapshot.view());
+    let render = || {
+        let view = snapshot.view();
+        json_bytes(&view).map(|document| (document, Arc::new(view)))
+    };
     let rendered = &state.sale.rendered_events;
-    let document = rendered.get(record.plan.event, &snapshot.revision, render)?;
+    let (document, view) = rendered.get(record.plan.event, &snapshot.revision, render)?;
     let kind = (header::CONTENT_TYPE, "application/json");
-    Ok(([kind], document).into_response())
+    Ok((Extension(view), [kind], document).into_response())
 }

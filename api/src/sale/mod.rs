@@ -31,12 +31,9 @@ use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
 
 pub use self::direct::DirectRoutes;
-pub(crate) use self::events::list_response;
 
 /// Name of the route that waiting buyers poll without a token. Its answer is rendered once for all of them.
 pub(crate) const QUEUE_DOCUMENT: &str = "queue_document";
-
-pub(crate) const EVENTS_LIST: &str = "events_list";
 
 /// Enough for a reservation of four seats.
 const USUAL_ANSWER_BYTES: usize = 1_024;

@@ -6,23 +6,27 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
-use bytes::Bytes;
 use ledger::EventId;
 use sale::events::browse::EventRevision;
 
 const EVENTS_MAX: usize = 256;
 
-#[derive(Default)]
-pub struct RenderedEvents(Mutex<HashMap<EventId, (EventRevision, Bytes)>>);
+pub struct RenderedEvents<D>(Mutex<HashMap<EventId, (EventRevision, D)>>);
 
-impl RenderedEvents {
+impl<D> Default for RenderedEvents<D> {
+    fn default() -> Self {
+        Self(Mutex::default())
+    }
+}
+
+impl<D: Clone> RenderedEvents<D> {
     /// The document that `render` returns, or has returned before for the same state of the event.
     pub fn get<E>(
         &self,
         event: EventId,
         revision: &EventRevision,
-        render: impl FnOnce() -> Result<Bytes, E>,
-    ) -> Result<Bytes, E> {
+        render: impl FnOnce() -> Result<D, E>,
+    ) -> Result<D, E> {
         let known = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((latest, document)) = known().get(&event)
             && latest == revision

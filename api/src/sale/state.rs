@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use api_types::events::EventView;
 use base::config::ApiConfig;
 use base::pools::SharedResults;
 use base::short_cache::ShortCache;
@@ -21,7 +22,7 @@ pub(crate) struct SaleState {
     pub(super) queue_documents: ShortCache<EventId, Bytes>,
     /// Rendered pages of the list of events.
     pub(super) event_pages: SharedResults<Filter, Bytes>,
-    pub(super) rendered_events: RenderedEvents,
+    pub(super) rendered_events: RenderedEvents<(Bytes, Arc<EventView>)>,
     pub(super) seat_maps: SeatMaps,
 }
 

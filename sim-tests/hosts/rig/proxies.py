@@ -40,6 +40,7 @@ class Proxies:
 
 def _write_nginx(nodes: list[str]) -> None:
     site = (DEPLOY / "nginx/usher.conf").read_text().replace(f"/etc/ssl/{SHOP}", "web")
+    site = site.replace("/var/cache/nginx-usher", "nginx-cache")
     site = re.sub(
         r"(?: +server n\d\.example:8080([^;]*);\n)+",
         lambda lines: "".join(f"    server {node}{lines[1]};\n" for node in nodes),

@@ -3,27 +3,24 @@
 //! Every change, and everything that depends on the visitor, goes through it. Access rules, load shedding, idempotency and refusals
 //! are therefore the same for a page and for a program that uses the API.
 
+use std::any::Any;
+use std::sync::Arc;
+
 use api::bodies::FromPage;
-use api::clients::Peer;
+use api::clients::{Peer, identifying_headers};
 use api_types::client::Call;
 pub use api_types::client::Refusal;
+use api_types::events::EventView;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
 use axum::response::Response;
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use http::response::Parts;
+use http::{HeaderMap, HeaderValue, header};
 use http_body_util::BodyExt;
 use tower::ServiceExt;
-
-/// Headers of the visitor's request that the API needs to identify the client and the request.
-const FORWARDED: [&str; 4] = [
-    "x-forwarded-for",
-    "forwarded",
-    "x-request-id",
-    "traceparent",
-];
 
 /// A client of the API that calls it on behalf of a visitor.
 #[derive(Clone)]
@@ -38,17 +35,11 @@ pub struct Caller {
 impl Caller {
     /// The sender of a request, not signed in.
     pub fn new(api: &ApiClient, request: &Request) -> Self {
-        let mut headers = HeaderMap::new();
-        for name in FORWARDED.map(HeaderName::from_static) {
-            for value in request.headers().get_all(&name) {
-                headers.append(name.clone(), value.clone());
-            }
-        }
         Self {
             api: api.clone(),
             token: None,
             peer: request.extensions().get().copied(),
-            headers,
+            headers: identifying_headers(request.headers()),
         }
     }
 
@@ -74,19 +65,19 @@ impl Caller {
         }
     }
 
-    pub async fn send<T, Q>(&self, call: Call<T, Q>) -> Result<T, Refusal> {
-        let (status, body) = self.fetch(call.request()).await?;
-        call.answer(status, &body).inspect_err(unreadable)
+    pub async fn send<T: 'static, Q>(&self, call: Call<T, Q>) -> Result<T, Refusal> {
+        let (head, body) = self.fetch(call.request()).await?;
+        match shared_event(&head) {
+            Some(event) => Ok(event),
+            None => call.answer(head.status, &body).inspect_err(unreadable),
+        }
     }
 
     /// The part of [`Self::send`] that is the same for all calls. It is boxed, so that it is compiled once.
-    fn fetch(
-        &self,
-        request: Request<Bytes>,
-    ) -> BoxFuture<'_, Result<(StatusCode, Bytes), Refusal>> {
+    fn fetch(&self, request: Request<Bytes>) -> BoxFuture<'_, Result<(Parts, Bytes), Refusal>> {
         Box::pin(async {
             let (parts, body) = self.open(request).await?.into_parts();
-            Ok((parts.status, collect(body).await?))
+            Ok((parts, collect(body).await?))
         })
     }
 
@@ -115,6 +106,14 @@ impl ApiClient {
             Err(impossible) => match impossible {},
         }
     }
+}
+
+/// A copy of the event that the API has attached to its response, if `T` is an event. Parsing a stadium costs more than the rest of
+/// its page. Responses of other nodes have none attached.
+fn shared_event<T: 'static>(head: &Parts) -> Option<T> {
+    let shared = head.extensions.get::<Arc<EventView>>()?;
+    let event: &mut dyn Any = &mut Some(EventView::clone(shared));
+    event.downcast_mut::<Option<T>>()?.take()
 }
 
 fn unreadable(refusal: &Refusal) {

@@ -50,6 +50,7 @@ pub(crate) mod payment_module;
 pub mod places;
 pub(crate) mod poster;
 mod productions;
+pub(crate) mod public_files;
 pub mod render;
 mod routing;
 mod seats_in_hall;
