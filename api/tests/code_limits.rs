@@ -6,11 +6,13 @@ use api::clients::Peer;
 use axum::body::Body;
 use catalogue::backend::read_people;
 use http::Request;
+use mail::{MailLimits, MailSource, NoMessage};
 use people::limits::{
-    CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_TRIES, CODES_PER_PERSON_MAX, STAFF_CODE_DIGITS,
-    WRONG_CODES_USUAL,
+    CODE_DELIVERY_MS, CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODE_TRIES,
+    CODES_PER_PERSON_MAX, STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
 };
-use people::{PeopleCommand, Roles, SignInId, StaffRole};
+use people::{CodePriority, PeopleCommand, Roles, SignInId, StaffRole};
+use sale::accounts::code_queue::{CodeMails, codes_per_second};
 use serde_json::{Value, json};
 use support::TestServer;
 use support::server::{Answer, with_json};
@@ -99,7 +101,7 @@ async fn a_key_that_is_used_again_after_a_code_has_expired_gets_another_code() {
     for _ in 0..4 {
         let body = json!({"email": "ann@example.org"});
         let first = server.keyed(CODES, "", "k", body.clone()).await.expect(202);
-        server.backend.advance(people::limits::CODE_MS * 9 / 10);
+        server.backend.advance(CODE_MS * 9 / 10);
         let again = server.keyed(CODES, "", "k", body).await.expect(202);
         assert_eq!(first, again, "the code is still valid");
         let code = newest_code(&server).await;
@@ -161,6 +163,7 @@ async fn codes_get_longer_for_staff_and_while_many_are_wrong() {
             mail: bytes::Bytes::new(),
             network: 0,
             digits: 0,
+            priority: None,
         });
         requested.await.expect("an address of its own");
         for _ in 0..CODE_TRIES {
@@ -183,4 +186,60 @@ async fn codes_get_longer_for_staff_and_while_many_are_wrong() {
     });
     finished.await.expect("a valid command");
     assert_eq!(length("bob@example.org").await, CODE_DIGITS_UNDER_ATTACK);
+}
+
+#[tokio::test]
+async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arrive_in_time() {
+    let limits = MailLimits {
+        connections: 1,
+        per_minute: None,
+    };
+    let server = TestServer::with_config(|config| config.mail_limits = Some(limits)).await;
+    let context = &server.context;
+    assert_eq!(codes_per_second(context), 10.0);
+    let early = PeopleCommand::RequestCode {
+        sign_in: SignInId(1),
+        person: ledger::BuyerId(1),
+        profile: bytes::Bytes::new(),
+        mail: bytes::Bytes::new(),
+        network: 0,
+        digits: 0,
+        priority: Some(CodePriority::Last),
+    };
+    for command in [early, PeopleCommand::SetMailTime { ms: 128_000 }] {
+        context
+            .propose_people(command)
+            .await
+            .expect("a valid command");
+    }
+    let ask = async |name: &str| {
+        let body = json!({"email": format!("{name}@example.org"), "return_to": "/e/1"});
+        server.post(CODES, "", body).await
+    };
+    for (name, wait_s) in [("ann", 0), ("ben", 128), ("cleo", 256)] {
+        assert_eq!(ask(name).await.expect(202)["email_wait_s"], wait_s);
+    }
+    assert_eq!(
+        ask("dora").await.refused(503, "OVERLOADED")["email_wait_s"],
+        384
+    );
+
+    let (ordinary, last) = (
+        CodeMails::<false> {
+            context: context.clone(),
+        },
+        CodeMails::<true> {
+            context: context.clone(),
+        },
+    );
+    assert_eq!(last.due(9, &|_| true).ids, [0]);
+    assert_eq!(ordinary.due(9, &|_| true).ids, [1, 2, 3]);
+    server.backend.advance(CODE_MS - 2 * CODE_DELIVERY_MS);
+    let message = ordinary.message(1).await.expect("it is in time");
+    assert_eq!(message.to, "ann@example.org");
+    server.backend.advance(CODE_DELIVERY_MS);
+    assert!(matches!(
+        ordinary.message(1).await,
+        Err(NoMessage::Never(_))
+    ));
 }

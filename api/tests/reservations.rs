@@ -331,7 +331,10 @@ async fn earlier_versions_of_a_reservation_do_not_stay_in_the_caps() {
     let office = Office::open(TestServer::start().await).await;
     let server = &office.server;
     let used = || {
-        let caps = People::caps(&|look| server.backend.read_people(&mut |it, _| look(it)));
+        let caps = People::caps(
+            &|look| server.backend.read_people(&mut |it, _| look(it)),
+            ledger::version::NEWEST,
+        );
         let used = |name| caps.iter().find(|cap| cap.name == name).map(|cap| cap.used);
         [
             "customers",

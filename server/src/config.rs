@@ -196,6 +196,20 @@ pub struct Mail {
     pub hello_name: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ca: Option<PathBuf>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub connections_max: Option<u16>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub emails_per_minute: Option<u32>,
+}
+
+impl Mail {
+    pub(crate) fn limits(&self) -> mail::MailLimits {
+        let connections = self.connections_max.map(usize::from);
+        mail::MailLimits {
+            connections: connections.unwrap_or(mail::MailLimits::default().connections),
+            per_minute: self.emails_per_minute,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -569,6 +583,8 @@ impl Config {
             (self.clients.streams_max > 0, "clients.streams_max", "must not be 0"),
             (otlp.is_empty() || is_collector, "telemetry.otlp", "must be host:port, as in 127.0.0.1:4318"),
             (self.mail.as_ref().is_none_or(|mail| mail.smtp.starts_with("smtp://") || mail.smtp.starts_with("smtps://")), "mail.smtp", "must start with smtp:// or smtps://"),
+            (self.mail.as_ref().is_none_or(|mail| (1..=1_024).contains(&mail.limits().connections)), "mail.connections_max", "must be from 1 to 1024"),
+            (self.mail.as_ref().is_none_or(|mail| mail.emails_per_minute != Some(0)), "mail.emails_per_minute", "must not be 0"),
             (health.clock_warn_ms > 0, "health.clock_warn_ms", "must not be 0"),
             (health.keep_free_mib <= 1 << 20, "health.keep_free_mib", "must be at most 1048576 (1 TiB)"),
             (health.stuck_after_s <= 86_400, "health.stuck_after_s", "must be at most 86400 (a day)"),

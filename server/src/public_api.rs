@@ -36,6 +36,8 @@ fn with_providers(config: &Config, providers: &Providers) -> Result<ApiConfig, C
     let sends_mail = providers.mail.is_some() || config.mail.is_some() || config.dev;
     let mut api_config = api_config(config, sends_mail)?;
     api_config.archive.delivers_mail = providers.mail.is_some();
+    let limits = config.mail.as_ref().map(|mail| mail.limits());
+    api_config.mail_limits = providers.mail.as_ref().map(|_| limits.unwrap_or_default());
     api_config.human_check = providers.human_check.clone();
     api_config.wallets = providers.wallets.clone();
     Ok(api_config)

@@ -315,7 +315,9 @@ async fn start(
         tasks.push(watch);
         let task = MailTask {
             transport,
-            gate: Arc::default(),
+            gate: Arc::new(mail::Gate::new(
+                context.config.mail_limits.unwrap_or_default(),
+            )),
             context: context.clone(),
         };
         leader_tasks.push(Arc::new(task));
@@ -456,6 +458,11 @@ impl Server {
 
     pub fn node(&self) -> &Arc<Node> {
         &self.node
+    }
+
+    /// The context of the services, for a benchmark that calls them without HTTP.
+    pub fn context(&self) -> &Context {
+        &self.context
     }
 
     pub fn replicas(&self) -> &Arc<Replicas> {

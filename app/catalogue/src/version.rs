@@ -12,7 +12,7 @@
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
 //! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
-//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks; erasure of single customers |
+//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks; erasure of single customers; queues of sign-in codes, and one sender of all emails |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -111,6 +111,8 @@ pub const WEBHOOKS: u16 = 5;
 pub const WEBHOOK_ADMINS: u16 = 6;
 /// The version from which on every node accepts a region in the `language` of a request.
 pub const LANGUAGE_REGIONS: u16 = 6;
+/// The version from which on sign-in codes have their own queues, and the system group's leader sends all emails (ADR 0134).
+pub const MAIL_QUEUES: u16 = people::CODE_QUEUE_VERSION;
 /// The version that introduced the archive.
 pub const ARCHIVE: u16 = ledger::version::ARCHIVE;
 /// The version that introduced shard nodes and added shards, and from which on an event is installed only in its own shards.

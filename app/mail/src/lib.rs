@@ -2,13 +2,14 @@
 //! the replicated state.
 //!
 //! A mail is due until it was sent, so it survives a change of the leader. It is then sent at least once; repetitions have the
-//! same `Message-ID`, by which mail programs recognise them. Mails come from two sources ([`MailSource`]): the outbox of the
-//! people's store ([`PeopleMails`]), and the orders of each shard.
+//! same `Message-ID`, by which mail programs recognise them. Mails come from sources ([`MailSource`]), such as the outbox of
+//! the people's store ([`PeopleMails`]) and the orders of each shard.
 //!
-//! A mail that the server does not accept stays due, unless its recipient certainly does not exist. While the server accepts no
-//! mail at all, for example because of a wrong password, a [`Gate`] lets only one try at a time pass.
+//! A mail that the server does not accept stays due, unless its recipient certainly does not exist. All sources share a [`Gate`],
+//! which keeps to the provider's [`MailLimits`], and lets only one try at a time pass while the server accepts no mail at all.
 
 mod gate;
+mod limits;
 mod message;
 mod metrics;
 mod people_mails;
@@ -16,16 +17,19 @@ mod queued;
 #[cfg(not(madsim))]
 mod smtp;
 mod source;
+mod turns;
 mod worker;
 
 pub use gate::Gate;
+pub use limits::MailLimits;
 pub use message::{Attachment, Message};
-pub use metrics::{DueMetrics, MailMetrics};
-pub use people_mails::PeopleMails;
+pub use metrics::MailMetrics;
+pub use people_mails::{PeopleMails, finish_mails};
 pub use queued::{Queued, TicketWriter};
 #[cfg(not(madsim))]
 pub use smtp::{Encryption, Finding, Secret, ServerAddress, Smtp, SmtpSettings};
 pub use source::{DueMails, MailSource, NoMessage};
+pub use turns::Lane;
 pub use worker::serve_mails;
 
 use futures::future::BoxFuture;

@@ -1,6 +1,8 @@
 //! Metrics of outgoing mail.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::AtomicI64;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::Counter;
@@ -8,7 +10,7 @@ use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
 
-use crate::Obstacle;
+use crate::{Lane, Obstacle};
 
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq, EncodeLabelSet)]
 struct Outcome {
@@ -35,50 +37,57 @@ pub struct MailMetrics {
     tries: Family<Outcome, Counter>,
     waiting: Family<Group, Gauge<i64, AtomicI64>>,
     blocked: Family<Blocked, Gauge<i64, AtomicI64>>,
+    /// The gauges of a group are the sums of its lanes.
+    lanes: Arc<Mutex<BTreeMap<(u16, Lane), Counts>>>,
 }
 
-/// Metrics of the mails that are due in a group. They end when it is dropped, because then another node has them.
-pub struct DueMetrics<'a> {
-    metrics: &'a MailMetrics,
-    group: u16,
+/// The number of mails that are due, and how many of them have met each of [`Obstacle::ALL`].
+type Counts = (usize, [usize; Obstacle::ALL.len()]);
+
+/// Metrics of the mails that are due in a source. They end when it is dropped, because then another node has them.
+pub(crate) struct DueMetrics<'a> {
+    pub metrics: &'a MailMetrics,
+    pub group: u16,
+    pub lane: Lane,
 }
 
 impl DueMetrics<'_> {
-    /// `waiting`: the number of mails that are due. `blocked`: how many of them have met an obstacle.
-    pub fn set(&self, waiting: usize, blocked: impl Fn(Obstacle) -> usize) {
+    /// `None` removes the source.
+    pub fn set(&self, counts: Option<Counts>) {
         let (metrics, group) = (self.metrics, self.group);
-        let gauge = metrics.waiting.get_or_create(&Group { group });
-        gauge.set(waiting as i64);
-        for obstacle in Obstacle::ALL {
-            let cause = obstacle.name();
-            let gauge = metrics.blocked.get_or_create(&Blocked { group, cause });
-            gauge.set(blocked(obstacle) as i64);
+        let mut lanes = metrics.lanes.lock().unwrap_or_else(PoisonError::into_inner);
+        match counts {
+            Some(counts) => lanes.insert((group, self.lane), counts),
+            None => lanes.remove(&(group, self.lane)),
+        };
+        let of_group = lanes.iter().filter(|((of, _), _)| *of == group);
+        let sum = |count: &dyn Fn(&Counts) -> usize| {
+            let counts = of_group.clone().map(|(_, counts)| count(counts) as i64);
+            counts.reduce(|sum, count| sum + count)
+        };
+        match sum(&|counts| counts.0) {
+            Some(sum) => _ = metrics.waiting.get_or_create(&Group { group }).set(sum),
+            None => _ = metrics.waiting.remove(&Group { group }),
+        }
+        for (at, cause) in Obstacle::ALL.map(Obstacle::name).into_iter().enumerate() {
+            let labels = Blocked { group, cause };
+            match sum(&|counts| counts.1[at]) {
+                Some(sum) => _ = metrics.blocked.get_or_create(&labels).set(sum),
+                None => _ = metrics.blocked.remove(&labels),
+            }
         }
     }
 }
 
 impl Drop for DueMetrics<'_> {
     fn drop(&mut self) {
-        let (metrics, group) = (self.metrics, self.group);
-        metrics.waiting.remove(&Group { group });
-        for obstacle in Obstacle::ALL {
-            let cause = obstacle.name();
-            metrics.blocked.remove(&Blocked { group, cause });
-        }
+        self.set(None);
     }
 }
 
 impl MailMetrics {
     pub fn count(&self, outcome: &'static str) {
         self.tries.get_or_create(&Outcome { outcome }).inc();
-    }
-
-    /// To be kept while this node leads the group.
-    pub fn lead(&self, group: u16) -> DueMetrics<'_> {
-        DueMetrics {
-            metrics: self,
-            group,
-        }
     }
 
     pub fn register(&self, registry: &mut Registry) {
@@ -89,7 +98,7 @@ impl MailMetrics {
         );
         registry.register(
             "mails_waiting",
-            "Mails that are due; only the leader of their group has them",
+            "Mails that are due; only the node that sends them has them",
             self.waiting.clone(),
         );
         registry.register(

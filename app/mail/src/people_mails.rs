@@ -1,4 +1,4 @@
-//! The outbox of the people's store as a source of mails.
+//! The outbox of the people's store as a source of mails, without the codes that are written when they are sent.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -6,10 +6,10 @@ use std::time::Duration;
 use catalogue::backend::{Backend, BackendError, SYSTEM, read_people, take_turns};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use people::PeopleCommand;
 use people::secrets::PeopleSecrets;
+use people::{CodePriority, PeopleCommand};
 
-use crate::{DueMails, MailSource, Message, NoMessage, Queued, TicketWriter};
+use crate::{DueMails, Lane, MailSource, Message, NoMessage, Queued, TicketWriter};
 
 const RECORD_DEADLINE: Duration = Duration::from_secs(5);
 
@@ -22,8 +22,7 @@ pub struct PeopleMails {
 impl MailSource for PeopleMails {
     type Id = u64;
 
-    const CONCURRENT_MAX: usize = 32;
-    const IS_URGENT: bool = true;
+    const LANE: Lane = Lane::Tickets;
 
     fn group(&self) -> u16 {
         SYSTEM.0
@@ -32,9 +31,11 @@ impl MailSource for PeopleMails {
     fn due(&self, max: usize, is_wanted: &dyn Fn(&u64) -> bool) -> DueMails<u64> {
         read_people(&*self.backend, |people, freshness| {
             let queues = people.mail_queues().map(|queue| queue.filter(is_wanted));
+            let codes =
+                [CodePriority::Ordinary, CodePriority::Last].map(|it| people.codes_waiting(it));
             DueMails {
                 ids: take_turns(&*self.backend, queues).take(max).collect(),
-                waiting: people.mails_waiting(),
+                waiting: people.mails_waiting() - codes.iter().sum::<usize>(),
                 applied: freshness.index,
             }
         })
@@ -67,13 +68,21 @@ impl MailSource for PeopleMails {
     }
 
     fn record(&self, finished: Vec<(u64, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
-        let numbers = finished.into_iter().map(|(number, _)| number).collect();
-        let command = PeopleCommand::FinishMails { numbers };
-        let recorded = self.backend.propose_people(None, command, RECORD_DEADLINE);
-        async move { recorded.await.map(drop) }.boxed()
+        finish_mails(&*self.backend, finished)
     }
 
     fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
         self.backend.changed(SYSTEM, applied)
     }
+}
+
+/// [`MailSource::record`] for mails in the outbox.
+pub fn finish_mails(
+    backend: &dyn Backend,
+    finished: Vec<(u64, bool)>,
+) -> BoxFuture<'_, Result<(), BackendError>> {
+    let numbers = finished.into_iter().map(|(number, _)| number).collect();
+    let command = PeopleCommand::FinishMails { numbers };
+    let recorded = backend.propose_people(None, command, RECORD_DEADLINE);
+    async move { recorded.await.map(drop) }.boxed()
 }

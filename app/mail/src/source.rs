@@ -6,19 +6,14 @@ use std::hash::Hash;
 use catalogue::backend::BackendError;
 use futures::future::BoxFuture;
 
-use crate::Message;
+use crate::{Lane, Message};
 
-/// Mails that are due in the replicated state of a group, whose leader sends them.
+/// Mails that are due in the replicated state of a group.
 pub trait MailSource: Send + Sync + 'static {
     /// Identifies a mail for as long as it is due.
     type Id: Copy + Eq + Hash + Debug + Send + Sync + 'static;
 
-    /// Mails that are written and sent at the same time.
-    const CONCURRENT_MAX: usize;
-    /// Whether people wait for these mails. While any of them are being sent, the others go one by one.
-    const IS_URGENT: bool = false;
-    /// Whether the metrics of the group say how many mails are due. Each group has one such source.
-    const IS_COUNTED: bool = true;
+    const LANE: Lane;
 
     /// The Raft group in whose state the mails are.
     fn group(&self) -> u16;
@@ -55,18 +50,8 @@ pub enum NoMessage {
 
 pub struct DueMails<Id> {
     pub ids: Vec<Id>,
-    /// Number of all mails that are due.
+    /// Number of all mails that are due, for metrics. [`Lane::Bulk`] has none.
     pub waiting: usize,
     /// Log index of the state from which they were read.
     pub applied: u64,
-}
-
-impl<Id> Default for DueMails<Id> {
-    fn default() -> Self {
-        Self {
-            ids: Vec::new(),
-            waiting: 0,
-            applied: 0,
-        }
-    }
 }

@@ -1,18 +1,19 @@
 //! Sends the mails of a source: reads from the replicated state which are due, sends them, and records which are finished.
 //!
-//! Runs on the leader of the source's group. It keeps no state that matters, so a new leader simply starts one.
+//! Runs on a leader. It keeps no state that matters, so a new leader simply starts one.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, VecDeque};
 use std::fmt::Debug;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::StreamExt;
 use futures::stream::FuturesUnordered;
+use futures::{FutureExt, StreamExt};
 use tokio::time::{Instant, sleep_until};
 
 use crate::gate::{Gate, pause};
-use crate::{MailAnswer, MailMetrics, MailSource, MailTransport, NoMessage, Obstacle};
+use crate::metrics::DueMetrics;
+use crate::{Lane, MailAnswer, MailMetrics, MailSource, MailTransport, NoMessage, Obstacle};
 
 /// Longest pause before a mail is tried again that would meet the same obstacle as all others.
 const PAUSE_MAX: Duration = Duration::from_secs(60);
@@ -20,6 +21,10 @@ const PAUSE_MAX: Duration = Duration::from_secs(60);
 const OWN_PAUSE_MAX: Duration = Duration::from_secs(3_600);
 /// Longest time between two looks at the mails, after which the metrics are correct again.
 const LOOK_EVERY: Duration = Duration::from_secs(15);
+/// Results in one command.
+const RECORDED_MAX: usize = 1_000;
+/// Pause after results could not be recorded.
+const RECORD_PAUSE: Duration = Duration::from_secs(1);
 
 /// What this worker has done about a mail so far.
 enum Progress {
@@ -31,11 +36,10 @@ enum Progress {
         until: Instant,
         obstacle: Obstacle,
     },
-    /// Sent, or certainly undeliverable. `is_recorded`: the log says so, but the local replica may still have the mail.
-    Finished {
-        is_sent: bool,
-        is_recorded: bool,
-    },
+    /// Sent, or certainly undeliverable, and not yet in the log.
+    Finished,
+    /// Finished according to the log, but the local replica may still have the mail.
+    Recorded,
 }
 
 impl Progress {
@@ -57,9 +61,19 @@ pub async fn serve_mails<S: MailSource>(
     metrics: MailMetrics,
 ) {
     let (source, transport, gate) = (&source, &*transport, &*gate);
-    let due_metrics = S::IS_COUNTED.then(|| metrics.lead(source.group()));
+    // The organizer's page shows how far an announcement is.
+    let due_metrics = (S::LANE != Lane::Bulk).then(|| DueMetrics {
+        metrics: &metrics,
+        group: source.group(),
+        lane: S::LANE,
+    });
+    // More than can be sent, so that the lane does not lose a turn between two looks at the source.
+    let (sending_min, sending_max) = (gate.limits.connections + 1, gate.limits.connections * 2);
     let mut progress: HashMap<S::Id, Progress> = HashMap::new();
     let mut sending = FuturesUnordered::new();
+    let mut finished: VecDeque<(S::Id, bool)> = VecDeque::new();
+    // At most one command.
+    let mut recording = FuturesUnordered::new();
     let mut look_at_all = Instant::now();
     loop {
         let now = Instant::now();
@@ -68,16 +82,25 @@ pub async fn serve_mails<S: MailSource>(
         if looks_at_all {
             look_at_all = now + LOOK_EVERY;
         }
-        progress.retain(|id, known| {
-            let waits = matches!(known, Progress::Waiting { until, .. } if *until > now);
-            waits && !looks_at_all || source.is_due(id)
+        progress.retain(|id, known| match known {
+            Progress::Sending { .. } | Progress::Finished => true,
+            Progress::Waiting { .. } if !looks_at_all => true,
+            Progress::Waiting { .. } | Progress::Recorded => source.is_due(id),
         });
+        if recording.is_empty() && !finished.is_empty() {
+            let results = finished.drain(..finished.len().min(RECORDED_MAX));
+            recording.push(record(source, results.collect()));
+        }
         let is_wanted = |id: &S::Id| match progress.get(id) {
             None => true,
             Some(Progress::Waiting { until, .. }) => *until <= now,
-            Some(Progress::Sending { .. } | Progress::Finished { .. }) => false,
+            Some(_) => false,
         };
-        let due = source.due(S::CONCURRENT_MAX - sending.len(), &is_wanted);
+        let wanted = match sending.len() <= sending_min {
+            true => sending_max - sending.len(),
+            false => 0,
+        };
+        let due = source.due(wanted, &is_wanted);
         let blocked = |obstacle| match gate.obstacle() {
             Some(closed) if closed == obstacle => due.waiting,
             Some(_) => 0,
@@ -87,7 +110,7 @@ pub async fn serve_mails<S: MailSource>(
             }
         };
         if let Some(metrics) = &due_metrics {
-            metrics.set(due.waiting, blocked);
+            metrics.set(Some((due.waiting, Obstacle::ALL.map(blocked))));
         }
         for id in due.ids {
             let tries = match progress.get(&id) {
@@ -95,24 +118,7 @@ pub async fn serve_mails<S: MailSource>(
                 _ => 1,
             };
             progress.insert(id, Progress::Sending { tries });
-            let name = format!("{}.{origin}", source.name(&id));
-            sending.push(async move {
-                let pass = gate.pass(S::IS_URGENT).await;
-                let answer = match source.message(id).await {
-                    Ok(message) => {
-                        let answer = transport.send(&name, &message).await;
-                        pass.report(&answer);
-                        answer
-                    }
-                    Err(NoMessage::Never(reason)) => MailAnswer::Undeliverable { reason },
-                    Err(NoMessage::NotWanted) => return (id, None),
-                    Err(NoMessage::NotNow(reason)) => MailAnswer::Later {
-                        obstacle: Obstacle::Unwritten,
-                        reason,
-                    },
-                };
-                (id, Some(answer))
-            });
+            sending.push(send(source, transport, gate, &origin, id).map(move |it| (id, it)));
         }
         // Those whose pause has ended wait for one of the others, not for a time.
         let waiting = progress.values().filter_map(|known| match known {
@@ -122,52 +128,100 @@ pub async fn serve_mails<S: MailSource>(
         let wake = waiting.min().unwrap_or(now + LOOK_EVERY);
         tokio::select! {
             biased;
+            Some((results, is_recorded)) = recording.next(), if !recording.is_empty() => {
+                for (id, is_sent) in results {
+                    // A part of the results may be in the log after an error.
+                    match is_recorded || !source.is_due(&id) {
+                        true => _ = progress.insert(id, Progress::Recorded),
+                        false => finished.push_back((id, is_sent)),
+                    }
+                }
+            }
             Some(answered) = sending.next(), if !sending.is_empty() => {
                 // What has been answered meanwhile is recorded with the same command.
                 let mut next = Some(answered);
-                while let Some((id, answer)) = next {
-                    let tries = match progress.get(&id) {
-                        Some(Progress::Sending { tries }) => *tries,
+                while let Some((id, attempt)) = next {
+                    let tries = match progress.remove(&id) {
+                        Some(Progress::Sending { tries }) => tries,
                         _ => 1,
                     };
-                    progress.insert(id, after(&id, tries, answer.as_ref(), &metrics));
-                    next = futures::FutureExt::now_or_never(sending.next()).flatten();
+                    let known = after(&id, tries, &attempt, &metrics);
+                    if matches!(known, Some(Progress::Finished)) {
+                        finished.push_back((id, attempt == Attempt::Answered(MailAnswer::Sent)));
+                    }
+                    progress.extend(known.map(|known| (id, known)));
+                    next = sending.next().now_or_never().flatten();
                 }
             }
-            () = source.changed(due.applied) => {}
+            () = source.changed(due.applied), if sending.len() <= sending_min => {}
             () = sleep_until(wake.min(now + LOOK_EVERY)) => {}
-        }
-        let finished = progress.iter_mut().filter_map(|(id, known)| match known {
-            Progress::Finished {
-                is_sent,
-                is_recorded,
-            } if !*is_recorded => Some(((*id, *is_sent), is_recorded)),
-            _ => None,
-        });
-        let (finished, marks): (Vec<(S::Id, bool)>, Vec<&mut bool>) = finished.unzip();
-        if !finished.is_empty() {
-            match source.record(finished).await {
-                Ok(()) => marks.into_iter().for_each(|mark| *mark = true),
-                // The next loop proposes them again. If another node leads by then, it sends the mails once more.
-                Err(error) => tracing::debug!(%error, "sent mails could not be recorded"),
-            }
         }
     }
 }
 
-/// What is next for a mail after the mail server's answer; `None` for a mail that is not wanted.
+/// The result of one try.
+#[derive(PartialEq)]
+enum Attempt {
+    Answered(MailAnswer),
+    NotWanted,
+    /// The mail was deleted or replaced while it waited for its turn.
+    NotDue,
+}
+
+async fn send<S: MailSource>(
+    source: &S,
+    transport: &dyn MailTransport,
+    gate: &Gate,
+    origin: &str,
+    id: S::Id,
+) -> Attempt {
+    let mut pass = gate.pass(S::LANE).await;
+    if !source.is_due(&id) {
+        return Attempt::NotDue;
+    }
+    let name = format!("{}.{origin}", source.name(&id));
+    Attempt::Answered(match source.message(id).await {
+        Ok(message) => {
+            pass.begin_sending();
+            let answer = transport.send(&name, &message).await;
+            pass.report(&answer);
+            answer
+        }
+        Err(NoMessage::Never(reason)) => MailAnswer::Undeliverable { reason },
+        Err(NoMessage::NotWanted) => return Attempt::NotWanted,
+        Err(NoMessage::NotNow(reason)) => MailAnswer::Later {
+            obstacle: Obstacle::Unwritten,
+            reason,
+        },
+    })
+}
+
+/// Returns the results, and whether all of them are in the log.
+async fn record<S: MailSource>(
+    source: &S,
+    results: Vec<(S::Id, bool)>,
+) -> (Vec<(S::Id, bool)>, bool) {
+    let Err(error) = source.record(results.clone()).await else {
+        return (results, true);
+    };
+    // They are proposed again. If another node leads by then, it sends the mails once more.
+    tracing::debug!(%error, "sent mails could not be recorded");
+    tokio::time::sleep(RECORD_PAUSE).await;
+    (results, false)
+}
+
+/// What is next for a mail after a try; `None` if it is forgotten.
 fn after(
     id: &impl Debug,
     tries: u32,
-    answer: Option<&MailAnswer>,
+    attempt: &Attempt,
     metrics: &MailMetrics,
-) -> Progress {
-    let finished = Progress::Finished {
-        is_sent: matches!(answer, Some(MailAnswer::Sent)),
-        is_recorded: false,
-    };
-    let Some(answer) = answer else {
-        return finished;
+) -> Option<Progress> {
+    let finished = Some(Progress::Finished);
+    let answer = match attempt {
+        Attempt::Answered(answer) => answer,
+        Attempt::NotWanted => return finished,
+        Attempt::NotDue => return None,
     };
     match answer {
         MailAnswer::Sent => {
@@ -196,11 +250,11 @@ fn after(
                 false => OWN_PAUSE_MAX,
             };
             let until = Instant::now() + pause(tries, max);
-            Progress::Waiting {
+            Some(Progress::Waiting {
                 tries,
                 until,
                 obstacle,
-            }
+            })
         }
     }
 }

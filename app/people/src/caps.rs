@@ -71,8 +71,8 @@ pub fn visit_in_pages<T, K: Ord + Copy, V>(
 }
 
 impl People {
-    /// The caps of the store. A cap of each house has the use of the fullest one.
-    pub fn caps(read: Reader<'_, Self>) -> Vec<Cap> {
+    /// The caps of the store at a cluster version. A cap of each house has the use of the fullest one.
+    pub fn caps(read: Reader<'_, Self>, version: u16) -> Vec<Cap> {
         let mut members: BTreeMap<HouseId, usize> = BTreeMap::new();
         visit_in_pages(
             read,
@@ -83,7 +83,7 @@ impl People {
         );
         let members = members.into_values().max().unwrap_or(0);
         let mut caps = Vec::new();
-        read(&mut |people| caps = people.counted_caps(members));
+        read(&mut |people| caps = people.counted_caps(members, version));
         for (store, all, house) in SHARED {
             read(&mut |people| {
                 let (total, size) = people.total_and_size(store);
@@ -96,13 +96,13 @@ impl People {
     }
 
     #[rustfmt::skip] // one cap a line
-    fn counted_caps(&self, members_of_house: usize) -> Vec<Cap> {
+    fn counted_caps(&self, members_of_house: usize, version: u16) -> Vec<Cap> {
         let limits = &self.limits;
         let longest_list = self.standby_lists_in_use().map(|(_, list)| list.len()).max();
         vec![
             Cap::new("people", self.persons.len(), limits.persons),
             Cap::new("sessions", self.sessions.len(), limits.sessions),
-            Cap::new("sign_in_codes", self.sign_ins.len(), limits.sign_ins),
+            Cap::new("sign_in_codes", self.sign_ins.len(), limits.sign_ins_at(version)),
             Cap::new("members", self.members.len(), limits.house_members),
             Cap::new("house_members", members_of_house, limits.members_per_house),
             Cap::new("event_waiting_list", longest_list.unwrap_or(0), limits.standby_per_event),

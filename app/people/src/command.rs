@@ -4,9 +4,9 @@ use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
 use crate::{
-    AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterPart, LetterResult, Note,
-    PassNotice, Passkey, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole,
-    StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterPart,
+    LetterResult, Note, PassNotice, Passkey, PrintedTicket, Reminder, Roles, SessionId, SignInId,
+    StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
 };
 
 /// The cluster version that introduced the people's store.
@@ -53,6 +53,8 @@ pub const RETENTION_VERSION: u16 = 5;
 pub const PROFILE_HISTORY_VERSION: u16 = 6;
 /// The cluster version from which on records count towards the shares of houses, and those of ended reservations are deleted.
 pub const SHARES_VERSION: u16 = 6;
+/// The cluster version from which on codes have priorities and a higher cap, and their mails are written when they are sent.
+pub const CODE_QUEUE_VERSION: u16 = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -68,6 +70,8 @@ pub enum PeopleCommand {
         network: u64,
         /// See [`crate::SignIn`].
         digits: u8,
+        /// `None` below cluster version 6: `mail` is the whole mail.
+        priority: Option<CodePriority>,
     },
     /// A person has entered a code. The API server that received it has compared it, because only servers have the key from
     /// which codes are derived; the log counts the tries.
@@ -315,6 +319,10 @@ pub enum PeopleCommand {
     FinishMails {
         numbers: Vec<u64>,
     },
+    /// Records the measurement for [`crate::People::mail_time_ms`].
+    SetMailTime {
+        ms: u32,
+    },
     /// Writes to many people.
     WriteLetter(LetterPart),
     /// These mails of letters were sent, or can never be delivered.
@@ -358,6 +366,10 @@ impl PeopleCommand {
             | Self::AddPasskey {
                 session: Some(_), ..
             } => PASSKEY_SESSIONS_VERSION,
+            Self::RequestCode {
+                priority: Some(_), ..
+            }
+            | Self::SetMailTime { .. } => CODE_QUEUE_VERSION,
             Self::SetCustomer { .. } => CUSTOMERS_VERSION,
             Self::ForgetOrders { .. } => SHARES_VERSION,
             Self::ForHouse { command, .. } => command.min_version().max(SHARES_VERSION),

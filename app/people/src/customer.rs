@@ -79,8 +79,9 @@ impl People {
     }
 
     pub(crate) fn forget_customers_of(&mut self, person: BuyerId) {
-        for (_, profile) in self.customers.range_mut(all_of(person)) {
-            *profile = Bytes::new();
+        let keys = self.customers.range(all_of(person)).map(|(key, _)| *key);
+        for key in Vec::from_iter(keys) {
+            self.customers.insert(key, Bytes::new());
         }
     }
 }

@@ -178,12 +178,13 @@ impl People {
     /// Whether only existing records have a house, and the counts and queues follow from them.
     pub(crate) fn are_owners_consistent(&self) -> bool {
         let mut rebuilt = Owners::default();
-        let mails = self.mails.keys().copied().map(Record::mail);
+        let mails = self.mails().filter(|(_, mail)| mail.code.is_none());
+        let mails = mails.map(|(number, _)| Record::mail(number));
         let reminders = self.reminders_waiting.iter().copied().map(Record::reminder);
         for record in mails.chain(reminders) {
             rebuilt.enqueue(record);
         }
-        for (&record, &house) in &self.owners.houses {
+        for (&record, &house) in self.owners.houses.iter() {
             if self.has_record(record) {
                 rebuilt.assign(record, house);
             }

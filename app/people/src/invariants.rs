@@ -30,7 +30,6 @@ impl People {
     }
 
     fn check_indexes(&self) -> Checked {
-        let (sign_ins, sessions) = (self.sign_ins.iter(), self.sessions.iter());
         let (addresses, passes) = (self.invoice_addresses.iter(), self.wallet_passes.iter());
         let members = self
             .members
@@ -40,10 +39,9 @@ impl People {
         let unsent = self.letters.iter().filter(|(_, it)| !it.due.is_empty());
         let in_use = self.standby.iter().filter(|(_, list)| !list.is_empty());
         let indexes = [
-            is_index(
-                &self.mails_by_person,
-                self.mails.iter().map(|(id, it)| (it.person, *id)),
-            ),
+            self.sign_ins.is_consistent(),
+            self.sessions.is_consistent(),
+            self.mails.is_consistent(),
             is_index(&self.reminders_waiting, waiting.map(|(it, _)| *it)),
             is_index(
                 &self.reminders_by_person,
@@ -51,26 +49,6 @@ impl People {
             ),
             is_index(&self.letters_unsent, unsent.map(|(id, _)| *id)),
             is_index(&self.standby_in_use, in_use.map(|(event, _)| *event)),
-            is_index(
-                &self.sign_ins_by_person,
-                sign_ins.clone().map(|(id, it)| (it.person, *id)),
-            ),
-            is_index(
-                &self.sign_ins_by_time,
-                sign_ins.map(|(id, it)| (it.requested_at, *id)),
-            ),
-            is_index(
-                &self.sessions_by_person,
-                sessions.clone().map(|(id, it)| (it.person, *id)),
-            ),
-            is_index(
-                &self.sessions_by_end,
-                sessions.map(|(id, it)| (it.until, *id)),
-            ),
-            is_index(
-                &self.mails_by_end,
-                self.mails.iter().map(|(id, it)| (it.until, *id)),
-            ),
             is_index(
                 &self.answers_by_end,
                 self.answers
@@ -125,7 +103,7 @@ impl People {
             self.wrong_codes == wrong.sum::<usize>(),
             "wrong codes are the tries that sign-ins have lost",
         )?;
-        let last_mail = self.mails.last_key_value();
+        let last_mail = self.mails.iter().next_back();
         require(
             last_mail.is_none_or(|(number, _)| *number < self.next_mail),
             "no number of a mail is used twice",
@@ -170,7 +148,7 @@ impl People {
     }
 
     fn check_accounts(&self) -> Checked {
-        for (id, person) in &self.persons {
+        for (id, person) in self.persons.iter() {
             let passkeys: BTreeSet<_> = person.passkeys.iter().map(|passkey| &passkey.id).collect();
             require(
                 passkeys.len() == person.passkeys.len(),
@@ -184,7 +162,7 @@ impl People {
                 "passkeys and sessions of a person are within their limits",
             )?;
         }
-        for (id, activity) in &self.activity {
+        for (id, activity) in self.activity.iter() {
             let has_data =
                 self.persons.contains_key(id) || self.first_customer_from(*id) == Some(*id);
             require(

@@ -38,13 +38,14 @@ mod sign_in;
 mod standby;
 mod standby_list;
 mod state;
+mod table;
 mod typed_address;
 mod unpaid_orders;
 mod wallet_pass;
 
 pub use answers::Answers;
 pub use command::{
-    CUSTOMERS_ERASED_VERSION, CUSTOMERS_VERSION, LETTERS_VERSION, NewSession,
+    CODE_QUEUE_VERSION, CUSTOMERS_ERASED_VERSION, CUSTOMERS_VERSION, LETTERS_VERSION, NewSession,
     PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION, PROFILE_HISTORY_VERSION, PeopleAcceptance,
     PeopleCommand, PeopleOutcome, PeopleRejection, RETENTION_VERSION, SHARES_VERSION,
     STANDBY_VERSION, WALLET_PASSES_VERSION,
@@ -52,7 +53,7 @@ pub use command::{
 pub use house::{HouseId, HouseRole, Invitation, Member};
 pub use invoice_address::InvoiceAddress;
 pub use letters::{Letter, LetterId, LetterPart, LetterResult};
-pub use mail::Mail;
+pub use mail::{CodePriority, Mail, QueuedCode};
 pub use order_file::{Note, OrderFile, PrintedTicket};
 pub use passkey::Passkey;
 pub use person::{Person, Roles, StaffRole};

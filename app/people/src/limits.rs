@@ -13,6 +13,8 @@ pub const CODE_DIGITS_UNDER_ATTACK: u8 = 9;
 pub const WRONG_CODES_USUAL: usize = 1_000;
 /// Wrong codes that can be entered for one sign-in. Five tries guess a code of six digits with a probability of 1 in 200,000.
 pub const CODE_TRIES: u8 = 5;
+/// A code is not sent any more when it is valid for less than this: it has to arrive, and to be typed.
+pub const CODE_DELIVERY_MS: u64 = 60_000;
 /// Codes that one address can request from one network within [`CODES_WINDOW_MS`].
 pub const CODES_PER_PERSON_MAX: usize = 6;
 /// The same for all networks together. Above it, a network that has not asked before still gets one code, so that nobody can
@@ -20,7 +22,9 @@ pub const CODES_PER_PERSON_MAX: usize = 6;
 pub const CODES_PER_PERSON_OF_ALL: usize = 30;
 pub const CODES_WINDOW_MS: u64 = 30 * 60_000;
 /// Sign-ins within the window, of all people.
-pub const SIGN_INS_MAX: usize = 2_000_000;
+pub const SIGN_INS_MAX: usize = 6_000_000;
+/// The same below cluster version 6.
+const EARLIER_SIGN_INS_MAX: usize = 2_000_000;
 /// How long a session can be renewed.
 pub const SESSION_MS: u64 = 30 * 24 * 3_600_000;
 /// How long the store knows a session that has ended. A repetition of the command that started it can arrive late, and must
@@ -110,6 +114,8 @@ pub const LETTERS_MAX: usize = 20_000;
 pub const LETTERS_WAITING_MAX: usize = 2_000_000;
 /// Expired entries removed by one command, so that no command blocks the group for long.
 pub const EXPIRED_PER_COMMAND_MAX: usize = 64;
+/// The same for a command that does not advance the clock, from cluster version 6 on.
+pub const EXPIRED_PER_FURTHER_COMMAND_MAX: usize = 2;
 /// Accounts that one command erases at the end of their retention period.
 pub const ERASED_PER_COMMAND_MAX: usize = 200;
 /// How long the store lists an erased person. Backups that are older must not be restored.
@@ -153,6 +159,15 @@ pub struct Limits {
     pub letters: usize,
     pub letters_waiting: usize,
     pub expired_per_command: usize,
+}
+
+impl Limits {
+    pub(crate) fn sign_ins_at(&self, version: u16) -> usize {
+        match version >= crate::CODE_QUEUE_VERSION {
+            true => self.sign_ins,
+            false => self.sign_ins.min(EARLIER_SIGN_INS_MAX),
+        }
+    }
 }
 
 impl Default for Limits {

@@ -6,16 +6,56 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::limits::MAIL_BYTES_MAX;
 use crate::owners::{Record, Store};
-use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection};
+use crate::state::BY_PERSON;
+use crate::table::Row;
+use crate::{People, PeopleAcceptance, PeopleOutcome, PeopleRejection, SignInId};
+
+/// The third of a mail's [`Row::INDEXES`].
+const BY_PRIORITY: usize = 2;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CodePriority {
+    /// The person cannot continue without the code.
+    Ordinary,
+    /// The person verifies their address early. The code is sent only when no ordinary one waits.
+    Last,
+}
+
+impl CodePriority {
+    /// The use of a limit from which on such codes are refused. Ordinary codes always have half of it for themselves.
+    pub fn part_of(self, limit: usize) -> usize {
+        match self {
+            Self::Ordinary => limit,
+            Self::Last => limit.div_ceil(2),
+        }
+    }
+}
+
+/// The code in a mail that is written when it is sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QueuedCode {
+    pub sign_in: SignInId,
+    pub priority: CodePriority,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mail {
     /// The recipient. The mail is deleted if the person is erased before it is sent.
     pub person: BuyerId,
-    /// Address, subject and text, encrypted by [`crate::secrets::PeopleSecrets::seal`].
+    /// Address, subject and text, encrypted by [`crate::secrets::PeopleSecrets::seal`]. With `code`, only what its sign-in lacks.
     pub content: Bytes,
     /// The mail is of no use after this time, and is deleted.
     pub until: Timestamp,
+    /// `None` for other mails, and for codes from before cluster version 6.
+    pub code: Option<QueuedCode>,
+}
+
+impl Row for Mail {
+    const INDEXES: &'static [fn(&Self) -> u128] = &[
+        |it| it.person.0,
+        |it| it.until.0.into(),
+        |it| it.code.map_or(u128::MAX, |code| code.priority as u128),
+    ];
 }
 
 impl People {
@@ -24,11 +64,27 @@ impl People {
         self.mails.iter().map(|(number, mail)| (*number, mail))
     }
 
-    /// The numbers of the mails of each house, and of those without one. The newest are first: a person who has just asked is waiting,
-    /// and an older code may be too late anyway.
+    /// The numbers of the mails of each house, and of those without one, except [`Self::codes`]. The newest are first: a person who has
+    /// just asked is waiting.
     pub fn mail_queues(&self) -> impl Iterator<Item = impl Iterator<Item = u64>> {
         let queues = self.owners.queues(Store::Mails);
         queues.map(|queue| queue.iter().rev().map(|record| record.number))
+    }
+
+    /// The numbers of the mails with a [`Mail::code`] of this priority, oldest first.
+    pub fn codes(&self, priority: CodePriority) -> impl Iterator<Item = u64> {
+        let mails = self.mails.with(BY_PRIORITY, priority as u128);
+        mails.map(|(number, _)| *number)
+    }
+
+    /// The length of [`Self::codes`].
+    pub fn codes_waiting(&self, priority: CodePriority) -> usize {
+        self.mails.count_with(BY_PRIORITY, priority as u128)
+    }
+
+    /// How long the mail server has lately taken for a code. It is in the state so that every node can estimate waits.
+    pub fn mail_time_ms(&self) -> Option<u32> {
+        Some(self.mail_time_ms).filter(|ms| *ms > 0)
     }
 
     /// `None` when it was finished or has become useless.
@@ -38,8 +94,8 @@ impl People {
 
     /// Numbers of the mails that wait to be sent to a person.
     pub fn mails_to(&self, person: BuyerId) -> impl Iterator<Item = u64> {
-        let mails = self.mails_by_person.range((person, 0)..=(person, u64::MAX));
-        mails.map(|(_, number)| *number)
+        let mails = self.mails.with(BY_PERSON, person.0);
+        mails.map(|(number, _)| *number)
     }
 
     pub fn mails_waiting(&self) -> usize {
@@ -58,27 +114,30 @@ impl People {
         if self.mails.len() >= self.limits.mails {
             return Err(PeopleRejection::Full);
         }
-        let mail = Mail {
+        self.push_mail(Mail {
             person,
             content: content.clone(),
             until,
-        };
-        self.insert_mail(self.next_mail, mail);
-        self.next_mail += 1;
+            code: None,
+        });
         Ok(())
     }
 
+    /// The caller has checked the limits.
+    pub(crate) fn push_mail(&mut self, mail: Mail) {
+        self.insert_mail(self.next_mail, mail);
+        self.next_mail += 1;
+    }
+
     pub(crate) fn insert_mail(&mut self, number: u64, mail: Mail) {
-        self.mails_by_end.insert((mail.until, number));
-        self.mails_by_person.insert((mail.person, number));
+        if mail.code.is_none() {
+            self.owners.enqueue(Record::mail(number));
+        }
         self.mails.insert(number, mail);
-        self.owners.enqueue(Record::mail(number));
     }
 
     pub(crate) fn remove_mail(&mut self, number: u64) {
-        if let Some(mail) = self.mails.remove(&number) {
-            self.mails_by_end.remove(&(mail.until, number));
-            self.mails_by_person.remove(&(mail.person, number));
+        if self.mails.remove(&number).is_some() {
             self.owners.note_removal(Record::mail(number));
         }
     }

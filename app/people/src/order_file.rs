@@ -271,7 +271,7 @@ mod tests {
         assert!(people.order_file(ANN, OrderId(2)).is_some());
         let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
         assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
-        assert!(people.order_files.is_empty() && people.order_files_by_end.is_empty());
+        assert!(people.order_files.iter().next().is_none() && people.order_files_by_end.is_empty());
     }
 
     #[test]

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
+use crate::table::Table;
 use crate::{HouseId, LetterId, Reminder, WalletDeviceId};
 
 /// A table of which each house has a share.
@@ -90,7 +91,7 @@ impl Record {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Owners {
     /// Only this is part of snapshots.
-    pub houses: BTreeMap<Record, HouseId>,
+    pub houses: Table<Record, HouseId>,
     /// Numbers of the records in `houses`, without zeros.
     counts: BTreeMap<(Store, HouseId), usize>,
     /// Emails and reminders that are still to be sent, without empty sets.

@@ -3,8 +3,6 @@
 //! Staff and members of houses who have a passkey get their role only with a passkey: a mailbox alone must not be enough to refund
 //! a stadium. Taking the last role away also removes the passkeys, for people who have lost theirs.
 
-use std::sync::Arc;
-
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 use sha2::{Digest, Sha256};
@@ -34,12 +32,11 @@ impl Passkey {
 
 impl Person {
     pub(crate) fn remove_passkeys(&mut self, which: impl Fn(&Passkey) -> bool) {
-        let removed = self.passkeys.extract_if(.., |passkey| which(passkey));
-        let removed = removed.map(|passkey| passkey.short_hash());
-        self.removed_passkeys.extend(removed);
-        let older = self.removed_passkeys.len();
-        let older = older.saturating_sub(REMOVED_PASSKEYS_MAX);
-        self.removed_passkeys.drain(..older);
+        let (removed, kept): (Vec<_>, Vec<_>) = self.passkeys.iter().cloned().partition(which);
+        let mut hashes = self.removed_passkeys.to_vec();
+        hashes.extend(removed.iter().map(Passkey::short_hash));
+        let older = hashes.len().saturating_sub(REMOVED_PASSKEYS_MAX);
+        (self.passkeys, self.removed_passkeys) = (kept.into(), hashes[older..].into());
     }
 }
 
@@ -64,7 +61,7 @@ impl People {
             return Err(PeopleRejection::TooLarge);
         }
         let record = self.persons.get_mut(&person);
-        let record = Arc::make_mut(record.ok_or(PeopleRejection::PersonUnknown)?);
+        let record = record.ok_or(PeopleRejection::PersonUnknown)?;
         if record.passkeys.iter().any(|known| known.id == passkey.id) {
             return Ok(PeopleAcceptance::PersonSaved);
         }
@@ -74,10 +71,11 @@ impl People {
         if record.passkeys.len() >= self.limits.passkeys_per_person {
             return Err(PeopleRejection::PasskeysMax);
         }
-        record.passkeys.push(Passkey {
+        let added = Passkey {
             created_at: self.now,
             ..passkey.clone()
-        });
+        };
+        record.passkeys = record.passkeys.iter().cloned().chain([added]).collect();
         let session = session.and_then(|id| self.sessions.get_mut(&id));
         if let Some(session) = session.filter(|session| session.person == person) {
             session.has_passkey = true;
@@ -100,12 +98,12 @@ impl People {
             .profile
             .clone();
         // 0 stands for sessions without a challenge.
-        self.start_session(person, &profile, session, Some(challenge.max(1)))
+        self.start_session(person, profile, session, Some(challenge.max(1)))
     }
 
     pub(crate) fn remove_passkey(&mut self, person: BuyerId, id: &Bytes) -> PeopleOutcome {
         if let Some(record) = self.persons.get_mut(&person) {
-            Arc::make_mut(record).remove_passkeys(|known| known.id == *id);
+            record.remove_passkeys(|known| known.id == *id);
         }
         Ok(PeopleAcceptance::PersonSaved)
     }

@@ -1,6 +1,5 @@
 //! Profiles, staff roles and erasure.
 
-use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -73,16 +72,23 @@ impl Roles {
     }
 }
 
-/// A person who has signed in at least once, or to whom staff roles were given.
+/// A person who has signed in at least once, or to whom staff roles were given. There are millions, so the fields have the smallest types.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Person {
     /// E-mail address, name, language and consents, encrypted by [`crate::secrets::PeopleSecrets::seal`].
-    pub profile: Bytes,
+    pub profile: Arc<[u8]>,
     pub roles: Roles,
     pub created_at: Timestamp,
-    pub passkeys: Vec<Passkey>,
+    pub passkeys: Box<[Passkey]>,
     /// [`Passkey::short_hash`] of those removed last, the newest at the end.
-    pub removed_passkeys: Vec<u64>,
+    pub removed_passkeys: Box<[u64]>,
+}
+
+impl Person {
+    /// [`Self::profile`] in the form that commands have.
+    pub fn sealed_profile(&self) -> Bytes {
+        Bytes::from_owner(self.profile.clone())
+    }
 }
 
 impl People {
@@ -90,21 +96,26 @@ impl People {
     pub(crate) fn remember(
         &mut self,
         person: BuyerId,
-        profile: &Bytes,
-    ) -> Result<&mut Arc<Person>, PeopleRejection> {
-        let is_full = self.persons.len() >= self.limits.persons;
-        match self.persons.entry(person) {
-            Entry::Occupied(known) => Ok(known.into_mut()),
-            Entry::Vacant(_) if profile.len() > PROFILE_BYTES_MAX => Err(PeopleRejection::TooLarge),
-            Entry::Vacant(_) if is_full => Err(PeopleRejection::Full),
-            Entry::Vacant(new) => Ok(new.insert(Arc::new(Person {
-                profile: profile.clone(),
+        profile: Arc<[u8]>,
+    ) -> Result<&mut Person, PeopleRejection> {
+        if !self.persons.contains_key(&person) {
+            if profile.len() > PROFILE_BYTES_MAX {
+                return Err(PeopleRejection::TooLarge);
+            }
+            if self.persons.len() >= self.limits.persons {
+                return Err(PeopleRejection::Full);
+            }
+            let new = Person {
+                profile,
                 roles: Roles::default(),
                 created_at: self.now,
-                passkeys: Vec::new(),
-                removed_passkeys: Vec::new(),
-            }))),
+                passkeys: Box::default(),
+                removed_passkeys: Box::default(),
+            };
+            self.persons.insert(person, new);
         }
+        let record = self.persons.get_mut(&person);
+        record.ok_or(PeopleRejection::PersonUnknown)
     }
 
     /// An erased person stays erased: a new profile would give their earlier orders an address again.
@@ -116,7 +127,7 @@ impl People {
     ) -> PeopleOutcome {
         if version < ERASURE_FINAL_VERSION || !self.erased.contains_key(&person) {
             let kind = self.account_kind(person);
-            self.remember(person, profile)?;
+            self.remember(person, profile[..].into())?;
             self.record_activity(person, kind);
         }
         Ok(PeopleAcceptance::PersonSaved)
@@ -133,7 +144,7 @@ impl People {
         }
         let record = self.persons.get_mut(&person);
         let record = record.ok_or(PeopleRejection::PersonUnknown)?;
-        Arc::make_mut(record).profile = profile.clone();
+        record.profile = profile[..].into();
         Ok(PeopleAcceptance::PersonSaved)
     }
 
@@ -143,7 +154,7 @@ impl People {
         roles: Roles,
         profile: &Bytes,
     ) -> PeopleOutcome {
-        let record = Arc::make_mut(self.remember(person, profile)?);
+        let record = self.remember(person, profile[..].into())?;
         record.roles = roles;
         let loses_passkeys = roles == Roles::default();
         if loses_passkeys {

@@ -66,7 +66,7 @@ impl People {
 
     /// The oldest reminder, if it is of no use any more.
     pub(crate) fn expired_reminder(&self) -> Option<Reminder> {
-        let (first, _) = self.reminders.first_key_value()?;
+        let (first, _) = self.reminders.iter().next()?;
         (first.at.plus_ms(REMINDER_KNOWN_MS) <= self.now).then_some(*first)
     }
 

@@ -20,9 +20,7 @@ impl People {
                 member.changed_at = member.changed_at.min(to);
             }
             self.activity_since = self.activity_since.min(to);
-            for activity in self.activity.values_mut() {
-                activity.at = activity.at.min(to);
-            }
+            self.activity.change_all(|it| it.at = it.at.min(to));
         }
         Ok(PeopleAcceptance::ClockReset)
     }
@@ -30,7 +28,8 @@ impl People {
     /// Each code keeps its age.
     fn rewind_sign_ins(&mut self, rewind: Rewind) {
         let by_ms = rewind.from.since_ms(rewind.to);
-        for (id, mut sign_in) in self.sign_ins.clone() {
+        for (&id, sign_in) in self.sign_ins.clone().iter() {
+            let mut sign_in = sign_in.clone();
             sign_in.requested_at = Timestamp(sign_in.requested_at.0.saturating_sub(by_ms));
             self.remove_sign_in(id);
             self.insert_sign_in(id, sign_in);
@@ -38,7 +37,7 @@ impl People {
     }
 
     fn rewind_sessions(&mut self, rewind: Rewind) {
-        for (id, mut session) in self.sessions.clone() {
+        for (&id, &(mut session)) in self.sessions.clone().iter() {
             let left_ms = match session.until > rewind.from {
                 true => SESSION_MS,
                 false => 0,
@@ -47,8 +46,7 @@ impl People {
             if until != session.until {
                 session.until = until;
                 session.started_at = session.started_at.min(rewind.to);
-                self.remove_session(id);
-                self.insert_session(id, session);
+                self.sessions.insert(id, session);
             }
         }
     }

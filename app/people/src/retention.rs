@@ -84,11 +84,11 @@ impl People {
         let record = self.persons.get(&person);
         // A session that has just ended can have placed an order after the proposer read the ledgers.
         let mut sessions = self.known_sessions_of(person);
-        let mut codes = self.sign_ins_of(person).filter_map(|id| self.sign_in(id));
+        let mut codes = self.sign_ins_of(person);
         record.is_some_and(|record| record.roles != Roles::default())
             || self.memberships(person).next().is_some()
             || sessions.any(|(_, session)| session.until.plus_ms(ENDED_SESSION_MS) > now)
-            || codes.any(|code| code.is_open(now))
+            || codes.any(|(_, code)| code.is_open(now))
             || self.standby_of(person).next().is_some()
     }
 
@@ -264,6 +264,7 @@ mod tests {
             mail: PROFILE,
             network: 0,
             digits: 0,
+            priority: None,
         };
         apply(&mut people, (now, 5), sign_in(4, 40, None));
         apply(&mut people, (now, 5), code);

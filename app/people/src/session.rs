@@ -1,10 +1,14 @@
 //! Sessions. A session lets its holder get short-lived tokens until it is ended; the tokens themselves are verified by
 //! their signature alone.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
 use crate::limits::SESSION_MS;
+use crate::state::BY_PERSON;
+use crate::table::Row;
 use crate::{
     AccountKind, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole,
 };
@@ -28,6 +32,10 @@ pub struct Session {
     pub has_passkey: bool,
     /// A hash of the challenge whose signature started the session; 0 if no passkey started it.
     pub challenge: u64,
+}
+
+impl Row for Session {
+    const INDEXES: &'static [fn(&Self) -> u128] = &[|it| it.person.0, |it| it.until.0.into()];
 }
 
 impl People {
@@ -60,9 +68,8 @@ impl People {
         &self,
         person: BuyerId,
     ) -> impl Iterator<Item = (SessionId, &Session)> {
-        let ids = (person, SessionId(0))..=(person, SessionId(u128::MAX));
-        let ids = self.sessions_by_person.range(ids);
-        ids.filter_map(|(_, id)| Some((*id, self.sessions.get(id)?)))
+        let known = self.sessions.with(BY_PERSON, person.0);
+        known.map(|(id, session)| (*id, session))
     }
 
     /// `challenge` is what a passkey has signed. It starts one session, whatever the role and the encoding of the signature: ended
@@ -70,7 +77,7 @@ impl People {
     pub(crate) fn start_session(
         &mut self,
         person: BuyerId,
-        profile: &Bytes,
+        profile: Arc<[u8]>,
         new: NewSession,
         challenge: Option<u64>,
     ) -> PeopleOutcome {
@@ -125,7 +132,7 @@ impl People {
             has_passkey: challenge.is_some(),
             challenge: challenge.unwrap_or(0),
         };
-        self.insert_session(new.id, session);
+        self.sessions.insert(new.id, session);
         Ok(self.session_started(&session))
     }
 
@@ -133,30 +140,16 @@ impl People {
         let person = self.persons.get(&session.person);
         PeopleAcceptance::SessionStarted {
             person: session.person,
-            profile: person.map_or(Bytes::new(), |person| person.profile.clone()),
+            profile: person.map_or(Bytes::new(), |person| person.sealed_profile()),
             until: session.until,
         }
-    }
-
-    pub(crate) fn insert_session(&mut self, id: SessionId, session: Session) {
-        self.sessions_by_person.insert((session.person, id));
-        self.sessions_by_end.insert((session.until, id));
-        self.sessions.insert(id, session);
     }
 
     /// Ends a session now. It is removed after [`crate::limits::ENDED_SESSION_MS`].
     pub(crate) fn end_session(&mut self, id: SessionId) {
         if let Some(session) = self.session(id, self.now).copied() {
-            self.remove_session(id);
             let until = self.now;
-            self.insert_session(id, Session { until, ..session });
-        }
-    }
-
-    pub(crate) fn remove_session(&mut self, id: SessionId) {
-        if let Some(session) = self.sessions.remove(&id) {
-            self.sessions_by_person.remove(&(session.person, id));
-            self.sessions_by_end.remove(&(session.until, id));
+            self.sessions.insert(id, Session { until, ..session });
         }
     }
 

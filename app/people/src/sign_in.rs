@@ -2,6 +2,8 @@
 //!
 //! The tries are counted here, in the replicated state, so that asking several nodes does not give more of them.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 use probes::planted;
@@ -9,7 +11,12 @@ use probes::planted;
 use crate::limits::{
     CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX,
 };
-use crate::{NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, SessionId};
+use crate::state::BY_PERSON;
+use crate::table::Row;
+use crate::{
+    CODE_QUEUE_VERSION, CodePriority, Mail, NewSession, People, PeopleAcceptance, PeopleOutcome,
+    PeopleRejection, QueuedCode,
+};
 
 /// Chosen by the API server. The code is derived from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,8 +26,8 @@ pub struct SignInId(pub u128);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignIn {
     pub person: BuyerId,
-    /// The profile of a new person, encrypted.
-    pub profile: Bytes,
+    /// The profile of a new person, encrypted. The code's mail goes to its address. It can be empty once the code was used.
+    pub profile: Arc<[u8]>,
     pub requested_at: Timestamp,
     /// A keyed hash of the network that asked for the code ([`crate::secrets::PeopleSecrets::network`]); 0 if it is not known.
     pub network: u64,
@@ -28,8 +35,13 @@ pub struct SignIn {
     pub digits: u8,
     /// 0: too many wrong codes were entered.
     pub tries_left: u8,
-    /// The session that the code has started.
-    pub session: Option<SessionId>,
+    /// The id of the session that the code has started, big-endian. As a number it would add 16 bytes of padding.
+    pub session: Option<[u8; 16]>,
+}
+
+impl Row for SignIn {
+    const INDEXES: &'static [fn(&Self) -> u128] =
+        &[|it| it.person.0, |it| it.requested_at.0.into()];
 }
 
 impl SignIn {
@@ -41,7 +53,7 @@ impl SignIn {
     ) -> Self {
         Self {
             person,
-            profile: profile.clone(),
+            profile: Arc::from(&profile[..]),
             requested_at,
             network,
             digits,
@@ -92,18 +104,19 @@ impl People {
     fn recent_codes(&self, person: BuyerId) -> impl Iterator<Item = &SignIn> {
         let window_start = self.now.0.saturating_sub(CODES_WINDOW_MS);
         self.sign_ins_of(person)
-            .filter_map(|id| self.sign_ins.get(&id))
+            .map(|(_, sign_in)| sign_in)
             .filter(move |sign_in| sign_in.requested_at.0 > window_start)
     }
 
     /// When the next code may be requested; `None` if that is now.
-    fn code_retry_at(&self, asked: &SignIn) -> Option<Timestamp> {
+    fn code_retry_at(&self, asked: &SignIn, priority: CodePriority) -> Option<Timestamp> {
         let of_network = self
             .recent_codes(asked.person)
             .filter(|recent| asked.network == 0 || recent.network == asked.network);
         let of_network: Vec<Timestamp> = of_network.map(|recent| recent.requested_at).collect();
-        let is_over = of_network.len() >= self.limits.codes_per_person
-            || self.codes_requested(asked.person) >= self.limits.codes_per_person_of_all;
+        let is_over = of_network.len() >= priority.part_of(self.limits.codes_per_person)
+            || self.codes_requested(asked.person)
+                >= priority.part_of(self.limits.codes_per_person_of_all);
         let oldest = of_network.into_iter().min();
         let retry_at = oldest.map(|oldest| oldest.plus_ms(CODES_WINDOW_MS));
         retry_at.filter(|_| is_over)
@@ -111,9 +124,11 @@ impl People {
 
     pub(crate) fn request_code(
         &mut self,
+        version: u16,
         id: SignInId,
         asked: SignIn,
         mail: &Bytes,
+        priority: Option<CodePriority>,
     ) -> PeopleOutcome {
         let person = asked.person;
         if let Some(known) = self.sign_ins.get(&id) {
@@ -127,20 +142,33 @@ impl People {
         if mail.len() > MAIL_BYTES_MAX || asked.profile.len() > PROFILE_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
-        if let Some(retry_at) = self.code_retry_at(&asked) {
+        let code = priority.map(|priority| QueuedCode {
+            sign_in: id,
+            priority,
+        });
+        let priority = priority.unwrap_or(CodePriority::Ordinary);
+        if let Some(retry_at) = self.code_retry_at(&asked, priority) {
             return Err(PeopleRejection::TooManyCodes { retry_at });
         }
-        if self.sign_ins.len() >= self.limits.sign_ins {
+        if self.sign_ins.len() >= priority.part_of(self.limits.sign_ins_at(version))
+            || self.mails.len() >= priority.part_of(self.limits.mails)
+        {
             return Err(PeopleRejection::Full);
         }
         let until = asked.until();
-        self.queue_mail(person, mail, until)?;
+        self.push_mail(Mail {
+            person,
+            content: mail.clone(),
+            until,
+            code,
+        });
         self.insert_sign_in(id, asked);
         Ok(PeopleAcceptance::CodeRequested { until })
     }
 
     pub(crate) fn enter_code(
         &mut self,
+        version: u16,
         id: SignInId,
         is_right: bool,
         session: NewSession,
@@ -148,7 +176,7 @@ impl People {
         let now = self.now;
         let known = self.sign_ins.get_mut(&id);
         let sign_in = known.ok_or(PeopleRejection::SignInOver)?;
-        let is_repeated = is_right && sign_in.session == Some(session.id);
+        let is_repeated = is_right && sign_in.session == Some(session.id.0.to_be_bytes());
         if !is_repeated && !sign_in.is_open(now) {
             return Err(PeopleRejection::SignInOver);
         }
@@ -165,35 +193,37 @@ impl People {
         if self.needs_passkey(person, &session) {
             return Err(PeopleRejection::PasskeyRequired);
         }
-        let started = self.start_session(person, &profile, session, None)?;
+        let started = self.start_session(person, profile, session, None)?;
+        let is_mail_due = self.mails_to(person).next().is_some();
         if let Some(sign_in) = self.sign_ins.get_mut(&id) {
-            sign_in.session = Some(session.id);
+            sign_in.session = Some(session.id.0.to_be_bytes());
+            if version >= CODE_QUEUE_VERSION && !is_mail_due {
+                sign_in.profile = Arc::default();
+            }
         }
         Ok(started)
     }
 
-    pub(crate) fn sign_ins_of(&self, person: BuyerId) -> impl Iterator<Item = SignInId> {
-        let ids = (person, SignInId(0))..=(person, SignInId(u128::MAX));
-        self.sign_ins_by_person.range(ids).map(|(_, id)| *id)
+    pub(crate) fn sign_ins_of(
+        &self,
+        person: BuyerId,
+    ) -> impl Iterator<Item = (&SignInId, &SignIn)> {
+        self.sign_ins.with(BY_PERSON, person.0)
     }
 
     pub(crate) fn insert_sign_in(&mut self, id: SignInId, sign_in: SignIn) {
-        self.sign_ins_by_person.insert((sign_in.person, id));
-        self.sign_ins_by_time.insert((sign_in.requested_at, id));
         self.wrong_codes += wrong_codes(&sign_in);
         self.sign_ins.insert(id, sign_in);
     }
 
     pub(crate) fn remove_sign_in(&mut self, id: SignInId) {
         if let Some(sign_in) = self.sign_ins.remove(&id) {
-            self.sign_ins_by_person.remove(&(sign_in.person, id));
-            self.sign_ins_by_time.remove(&(sign_in.requested_at, id));
             self.wrong_codes -= wrong_codes(&sign_in);
         }
     }
 
     pub(crate) fn forget_sign_ins_of(&mut self, person: BuyerId) {
-        let ids: Vec<SignInId> = self.sign_ins_of(person).collect();
+        let ids: Vec<SignInId> = self.sign_ins_of(person).map(|(id, _)| *id).collect();
         ids.into_iter().for_each(|id| self.remove_sign_in(id));
     }
 }

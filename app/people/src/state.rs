@@ -1,18 +1,36 @@
 //! The state, its only entrance [`People::apply`], and the removal of what has expired.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
-use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, Limits};
-use crate::owners::Owners;
-use crate::{
-    Activity, Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile,
-    OrderReview, PeopleAcceptance, PeopleCommand, PeopleOutcome, Person, Reminder, Session,
-    SessionId, SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
+use crate::limits::{
+    CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, EXPIRED_PER_FURTHER_COMMAND_MAX, Limits,
 };
+use crate::owners::Owners;
+use crate::table::{Row, Table};
+use crate::{
+    Activity, Answers, CODE_QUEUE_VERSION, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member,
+    OrderFile, OrderReview, PeopleAcceptance, PeopleCommand, PeopleOutcome, Person, Reminder,
+    Session, SessionId, SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
+};
+
+/// The indexes of sign-ins, sessions and mails, as places in [`Row::INDEXES`].
+pub(crate) const BY_PERSON: usize = 0;
+pub(crate) const BY_EXPIRY: usize = 1;
+
+impl Row for Activity {}
+impl Row for Answers {}
+impl Row for bool {}
+impl Row for Bytes {}
+impl Row for HouseId {}
+impl Row for InvoiceAddress {}
+impl Row for OrderFile {}
+impl Row for OrderReview {}
+impl Row for Person {}
+impl Row for Timestamp {}
+impl Row for WalletPass {}
 
 /// Everything that the cluster stores about people.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,43 +39,39 @@ pub struct People {
     pub(crate) now: Timestamp,
     /// Not part of snapshots.
     pub(crate) limits: Limits,
-    pub(crate) persons: BTreeMap<BuyerId, Arc<Person>>,
-    pub(crate) erased: BTreeMap<BuyerId, Timestamp>,
+    pub(crate) persons: Table<BuyerId, Person>,
+    pub(crate) erased: Table<BuyerId, Timestamp>,
     /// Time of the first command at [`crate::RETENTION_VERSION`]; 0 before it.
     pub(crate) activity_since: Timestamp,
     /// Of the people who were active since then.
-    pub(crate) activity: BTreeMap<BuyerId, Activity>,
-    pub(crate) sign_ins: BTreeMap<SignInId, SignIn>,
-    pub(crate) sessions: BTreeMap<SessionId, Session>,
-    pub(crate) mails: BTreeMap<u64, Mail>,
+    pub(crate) activity: Table<BuyerId, Activity>,
+    pub(crate) sign_ins: Table<SignInId, SignIn>,
+    pub(crate) sessions: Table<SessionId, Session>,
+    pub(crate) mails: Table<u64, Mail>,
     /// By buyer and order.
-    pub(crate) answers: BTreeMap<(BuyerId, OrderId), Answers>,
+    pub(crate) answers: Table<(BuyerId, OrderId), Answers>,
     /// Encrypted profiles that box offices have entered, by person and order. Empty after the person's erasure.
-    pub(crate) customers: BTreeMap<(BuyerId, OrderId), Bytes>,
+    pub(crate) customers: Table<(BuyerId, OrderId), Bytes>,
     pub(crate) letters: BTreeMap<LetterId, Letter>,
     /// By house and person.
     pub(crate) members: BTreeMap<(HouseId, BuyerId), Member>,
     /// By buyer and order.
-    pub(crate) invoice_addresses: BTreeMap<(BuyerId, OrderId), InvoiceAddress>,
+    pub(crate) invoice_addresses: Table<(BuyerId, OrderId), InvoiceAddress>,
     pub(crate) standby: BTreeMap<EventId, StandbyList>,
     /// By buyer and order.
-    pub(crate) order_files: BTreeMap<(BuyerId, OrderId), OrderFile>,
-    pub(crate) order_reviews: BTreeMap<OrderId, OrderReview>,
+    pub(crate) order_files: Table<(BuyerId, OrderId), OrderFile>,
+    pub(crate) order_reviews: Table<OrderId, OrderReview>,
     /// Whether each was finished.
-    pub(crate) reminders: BTreeMap<Reminder, bool>,
-    pub(crate) wallet_passes: BTreeMap<(WalletDeviceId, TicketId), WalletPass>,
+    pub(crate) reminders: Table<Reminder, bool>,
+    pub(crate) wallet_passes: Table<(WalletDeviceId, TicketId), WalletPass>,
     /// Numbers of mails are never used twice.
     pub(crate) next_mail: u64,
+    /// See [`Self::mail_time_ms`]; 0 if it is not known.
+    pub(crate) mail_time_ms: u32,
     pub(crate) owners: Owners,
     // Indexes of the maps above.
-    pub(crate) sign_ins_by_person: BTreeSet<(BuyerId, SignInId)>,
-    pub(crate) sign_ins_by_time: BTreeSet<(Timestamp, SignInId)>,
     /// Wrong codes that were entered for the sign-ins.
     pub(crate) wrong_codes: usize,
-    pub(crate) sessions_by_person: BTreeSet<(BuyerId, SessionId)>,
-    pub(crate) sessions_by_end: BTreeSet<(Timestamp, SessionId)>,
-    pub(crate) mails_by_end: BTreeSet<(Timestamp, u64)>,
-    pub(crate) mails_by_person: BTreeSet<(BuyerId, u64)>,
     /// Reminders that were not finished.
     pub(crate) reminders_waiting: BTreeSet<Reminder>,
     pub(crate) reminders_by_person: BTreeSet<(BuyerId, Reminder)>,
@@ -87,9 +101,14 @@ impl People {
     ///
     /// No command panics. A rejected one changes nothing, except that time passes and a wrong code counts.
     pub fn apply(&mut self, at: Timestamp, version: u16, command: &PeopleCommand) -> PeopleOutcome {
+        // The commands of an entry have the same time, and there can be thousands.
+        let expired_max = match at <= self.now && version >= CODE_QUEUE_VERSION {
+            true => EXPIRED_PER_FURTHER_COMMAND_MAX,
+            false => usize::MAX,
+        };
         self.now = self.now.max(at);
         self.begin_recording_activity(version);
-        self.remove_expired();
+        self.remove_expired(expired_max.min(self.limits.expired_per_command));
         let outcome = self.decide(at, version, command);
         self.release_removed();
         outcome
@@ -109,20 +128,21 @@ impl People {
                 mail,
                 network,
                 digits,
+                priority,
             } => {
                 let asked = SignIn::new(*person, profile, self.now, (*network, *digits));
-                self.request_code(*sign_in, asked, mail)
+                self.request_code(version, *sign_in, asked, mail, *priority)
             }
             PeopleCommand::EnterCode {
                 sign_in,
                 is_right,
                 session,
-            } => self.enter_code(*sign_in, *is_right, *session),
+            } => self.enter_code(version, *sign_in, *is_right, *session),
             PeopleCommand::StartSession {
                 person,
                 profile,
                 session,
-            } => self.start_session(*person, profile, *session, None),
+            } => self.start_session(*person, profile[..].into(), *session, None),
             PeopleCommand::EndSession { session } => {
                 self.end_session(*session);
                 Ok(PeopleAcceptance::SessionsEnded)
@@ -272,6 +292,10 @@ impl People {
                 Ok(PeopleAcceptance::MailQueued)
             }
             PeopleCommand::FinishMails { numbers } => self.finish_mails(numbers),
+            PeopleCommand::SetMailTime { ms } => {
+                self.mail_time_ms = *ms;
+                Ok(PeopleAcceptance::MailsFinished)
+            }
             PeopleCommand::WriteLetter(part) => self.write_letter(version, part),
             PeopleCommand::ResetClock => self.reset_clock(at),
             PeopleCommand::FinishLetters { results } => self.finish_letters(results),
@@ -297,17 +321,17 @@ impl People {
         self.now == Timestamp(0)
     }
 
-    pub fn person(&self, person: BuyerId) -> Option<&Arc<Person>> {
+    pub fn person(&self, person: BuyerId) -> Option<&Person> {
         self.persons.get(&person)
     }
 
     /// All people in the order of their ids.
-    pub fn persons(&self) -> impl Iterator<Item = (BuyerId, &Arc<Person>)> {
+    pub fn persons(&self) -> impl Iterator<Item = (BuyerId, &Person)> {
         self.persons.iter().map(|(id, person)| (*id, person))
     }
 
     /// The same from this id on.
-    pub fn persons_from(&self, from: BuyerId) -> impl Iterator<Item = (BuyerId, &Arc<Person>)> {
+    pub fn persons_from(&self, from: BuyerId) -> impl Iterator<Item = (BuyerId, &Person)> {
         let persons = self.persons.range(from..);
         persons.map(|(id, person)| (*id, person))
     }
@@ -333,16 +357,19 @@ impl People {
         self.erased.iter().map(|(person, at)| (*person, *at))
     }
 
-    /// Removes at most [`crate::limits::EXPIRED_PER_COMMAND_MAX`] entries of each kind.
-    fn remove_expired(&mut self) {
+    /// Removes at most `max` entries of each kind.
+    fn remove_expired(&mut self, max: usize) {
         let now = self.now;
         let retention_ends = |at: Timestamp, ms| at.plus_ms(ms) <= now;
-        for _ in 0..self.limits.expired_per_command {
-            let sign_in = self.sign_ins_by_time.first().copied();
+        for _ in 0..max {
+            let sign_in = self.sign_ins.sorted_by(BY_EXPIRY).next();
+            let sign_in = sign_in.map(|(id, it)| (it.requested_at, *id));
             let sign_in = sign_in.filter(|(at, _)| retention_ends(*at, CODES_WINDOW_MS));
-            let session = self.sessions_by_end.first().copied();
+            let session = self.sessions.sorted_by(BY_EXPIRY).next();
+            let session = session.map(|(id, it)| (it.until, *id));
             let session = session.filter(|(until, _)| retention_ends(*until, ENDED_SESSION_MS));
-            let mail = self.mails_by_end.first().copied();
+            let mail = self.mails.sorted_by(BY_EXPIRY).next();
+            let mail = mail.map(|(number, it)| (it.until, *number));
             let mail = mail.filter(|(until, _)| *until <= now);
             let answers = self.answers_by_end.first().copied();
             let answers = answers.filter(|(until, ..)| *until <= now);
@@ -363,7 +390,7 @@ impl People {
                 self.remove_sign_in(id);
             }
             if let Some((_, id)) = session {
-                self.remove_session(id);
+                self.sessions.remove(&id);
             }
             if let Some((_, number)) = mail {
                 self.remove_mail(number);

@@ -101,7 +101,7 @@ fn add(cap: &str, id: u128) -> PeopleCommand {
 }
 
 fn cap(people: &People, name: &str) -> Cap {
-    let caps = People::caps(&|look| look(people));
+    let caps = People::caps(&|look| look(people), ledger::version::NEWEST);
     let cap = caps.into_iter().find(|cap| cap.name == name);
     cap.expect("a cap of this name")
 }

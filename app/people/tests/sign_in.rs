@@ -5,11 +5,12 @@ use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
 use people::limits::{
-    CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, SESSION_MS,
+    CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, Limits,
+    SESSION_MS,
 };
 use people::{
-    NewSession, Passkey, People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection,
-    Roles, SessionId, SignInId, StaffRole,
+    CodePriority, NewSession, Passkey, People, PeopleAcceptance, PeopleCommand, PeopleOutcome,
+    PeopleRejection, Roles, SessionId, SignInId, StaffRole,
 };
 
 const ANN: BuyerId = BuyerId(0xa11);
@@ -20,6 +21,8 @@ const START: u64 = 1_800_000_000_000;
 struct Store {
     people: People,
     now: u64,
+    priority: CodePriority,
+    limits: Limits,
 }
 
 impl Store {
@@ -27,6 +30,8 @@ impl Store {
         Self {
             people: People::default(),
             now: START,
+            priority: CodePriority::Ordinary,
+            limits: Limits::default(),
         }
     }
 
@@ -37,7 +42,7 @@ impl Store {
         let bytes = people::codec::encode_outcome(&outcome);
         assert_eq!(people::codec::decode_outcome(&bytes), Ok(outcome.clone()));
         let restored = people::codec::restore(&people::codec::save(&self.people));
-        assert!(restored == Ok(self.people.clone()));
+        assert!(restored.map(|it| it.with_limits(self.limits)) == Ok(self.people.clone()));
         outcome
     }
 
@@ -53,6 +58,7 @@ impl Store {
             mail: Bytes::from_static(b"mail"),
             network,
             digits: 0,
+            priority: Some(self.priority),
         })
     }
 
@@ -334,6 +340,77 @@ fn mails_wait_until_they_are_finished_or_useless() {
     let left: Vec<u64> = store.people.mails().map(|(number, _)| number).collect();
     assert_eq!(left.len(), 1, "the code in the older one has expired");
     assert!(left[0] > numbers[2], "numbers are not used twice");
+}
+
+#[test]
+fn last_codes_have_their_own_queue_and_leave_half_of_each_limit() {
+    use CodePriority::{Last, Ordinary};
+    let usual = Limits::default();
+    let cases = [
+        (
+            Limits {
+                sign_ins: 6,
+                ..usual
+            },
+            false,
+        ),
+        (Limits { mails: 6, ..usual }, false),
+        (usual, true),
+    ];
+    for (limits, is_one_address) in cases {
+        let mut store = Store::new();
+        (store.people, store.limits) = (People::default().with_limits(limits), limits);
+        for id in 0..20 {
+            store.priority = if id < 10 { Last } else { Ordinary };
+            let outcome = store.request(id, if is_one_address { ANN } else { BuyerId(id) });
+            assert_eq!(outcome.is_ok(), id % 10 < 3, "{id}: {outcome:?}");
+        }
+        assert!(store.people.codes(Last).eq(0..3));
+        assert!(store.people.codes(Ordinary).eq(3..6));
+        assert_eq!(store.people.mail_queues().count(), 0);
+    }
+}
+
+/// The work of an entry has to be small after a rush, and replicas at cluster version 5 have to stay equal to those of its release.
+#[test]
+fn the_store_keeps_less_and_prunes_in_smaller_steps_from_version_6_on() {
+    for (version, profile, removed) in [(5, &b"profile"[..], 3 * 64), (6, b"", 64 + 2 * 2)] {
+        let mut people = People::default();
+        let mut apply = |at, command| people.apply(Timestamp(at), version, &command).unwrap();
+        for id in 0..200 {
+            let request = PeopleCommand::RequestCode {
+                sign_in: SignInId(id),
+                person: BuyerId(id),
+                profile: Bytes::from_static(b"profile"),
+                mail: Bytes::new(),
+                network: 0,
+                digits: 0,
+                priority: None,
+            };
+            apply(START, request);
+        }
+        let (sign_in, session) = (SignInId(199), new_session(1, None));
+        apply(START, PeopleCommand::FinishMails { numbers: vec![199] });
+        apply(
+            START,
+            PeopleCommand::EnterCode {
+                sign_in,
+                is_right: true,
+                session,
+            },
+        );
+        for _ in 0..3 {
+            apply(
+                START + CODES_WINDOW_MS,
+                PeopleCommand::FinishMails {
+                    numbers: Vec::new(),
+                },
+            );
+        }
+        let gone = (0..200).filter(|id| people.sign_in(SignInId(*id)).is_none());
+        assert_eq!(gone.count(), removed);
+        assert_eq!(*people.sign_in(sign_in).unwrap().profile, *profile);
+    }
 }
 
 /// Whoever knew an address could use up its codes, and keep its owner out of a sale.

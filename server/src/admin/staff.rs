@@ -48,13 +48,22 @@ pub struct ErasedView {
     pub erased_at: String,
 }
 
+/// People that [`list`] reads under one lock.
+const PAGE_PEOPLE: usize = 4_096;
+
 pub(super) async fn list(State(admin): State<Arc<Admin>>) -> Json<Vec<StaffView>> {
-    let staff: Vec<_> = admin.replicas.people.read(|people, _, _| {
-        let staff = people
-            .persons()
-            .filter(|(_, person)| person.roles != Roles::default());
-        staff.map(|(id, person)| (id, person.clone())).collect()
-    });
+    let (mut staff, mut next) = (Vec::new(), Some(BuyerId(0)));
+    // In pages, because no entry is applied during a read.
+    while let Some(from) = next {
+        next = admin.replicas.people.read(|people, _, _| {
+            let mut persons = people.persons_from(from);
+            let page = persons.by_ref().take(PAGE_PEOPLE);
+            let page = page.filter(|(_, person)| person.roles != Roles::default());
+            staff.extend(page.map(|(id, person)| (id, person.clone())));
+            persons.next().map(|(id, _)| id)
+        });
+        tokio::task::yield_now().await;
+    }
     let views = staff.into_iter().filter_map(|(id, person)| {
         let profile = admin.context.open_profile(&person.profile).ok()?;
         Some(StaffView {

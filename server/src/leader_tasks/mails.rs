@@ -1,8 +1,7 @@
-//! Sends emails while this node leads a group: the outbox of the people's store, organizers' announcements and reminders of
-//! reservations in the system group, and emails about its orders in each shard.
+//! Sends emails while this node leads the system group: sign-in codes, the outbox of the people's store, announcements, reminders,
+//! and the emails about the orders of every shard. One sender can keep to the limits of the provider's account (ADR 0134).
 //!
-//! Writing an email reads other shards, which a shard node lacks. So the system group's leader sends those of the shards that shard
-//! nodes lead.
+//! Below cluster version 6, a core node sends the emails of the shards that it leads, as earlier releases expect.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,11 +10,14 @@ use std::time::Duration;
 use back_office::letters::LetterMails;
 use back_office::office::ReminderMails;
 use base::Context;
-use catalogue::backend::read_catalogue;
+use catalogue::backend::{read_catalogue, read_people};
+use catalogue::version::MAIL_QUEUES;
 use futures::future::BoxFuture;
 use ledger::ShardId;
 use mail::{Gate, MailSource, MailTransport, PeopleMails, serve_mails};
+use people::PeopleCommand;
 use raft_node::{Client, LeaderTask, Leadership};
+use sale::accounts::code_queue::CodeMails;
 use sale::mails::{HolderMails, OrderMails};
 
 use super::{PROPOSAL_TIMEOUT, RETRY_PAUSE, ledger_shard};
@@ -23,6 +25,8 @@ use crate::background_task::BackgroundTask;
 
 /// Pause between two looks at the leaders of the shards.
 const LEADERS_PAUSE: Duration = Duration::from_millis(250);
+/// Pause between two comparisons of the measured time per email with the recorded one.
+const MEASURE_PAUSE: Duration = Duration::from_secs(2);
 
 #[derive(Clone)]
 pub struct MailTask {
@@ -37,9 +41,19 @@ impl LeaderTask for MailTask {
         Box::pin(async move {
             let context = &task.context;
             if let Some(shard) = ledger_shard(lead.group) {
-                return task.serve(OrderMails::new(context.clone(), shard)).await;
+                let handed_over = async {
+                    while context.backend.version() < MAIL_QUEUES {
+                        tokio::time::sleep(LEADERS_PAUSE).await;
+                    }
+                };
+                tokio::select! {
+                    biased;
+                    () = handed_over => {}
+                    () = task.serve(OrderMails::new(context.clone(), shard)) => {}
+                }
+                return;
             }
-            let codes = PeopleMails {
+            let outbox = PeopleMails {
                 backend: context.backend.clone(),
                 secrets: context.config.people.clone(),
                 tickets: Arc::new(HolderMails {
@@ -53,10 +67,17 @@ impl LeaderTask for MailTask {
                 context: context.clone(),
             };
             tokio::join!(
-                task.serve(codes),
+                task.serve(CodeMails::<false> {
+                    context: context.clone()
+                }),
+                task.serve(CodeMails::<true> {
+                    context: context.clone()
+                }),
+                task.serve(outbox),
                 task.serve(letters),
                 task.serve(reminders),
-                task.serve_for_shard_nodes(&lead.client)
+                task.serve_shards(&lead.client),
+                task.record_mail_time()
             );
         })
     }
@@ -70,7 +91,29 @@ impl MailTask {
         serve_mails(source, transport, gate, origin, metrics).await;
     }
 
-    async fn serve_for_shard_nodes(&self, client: &Client) {
+    /// Records the time per email whenever it has changed by more than a fifth.
+    async fn record_mail_time(&self) {
+        let backend = &*self.context.backend;
+        loop {
+            tokio::time::sleep(MEASURE_PAUSE).await;
+            let Some(time) = self.gate.code_time() else {
+                continue;
+            };
+            let ms = time.as_millis() as u32 + 1;
+            let known = read_people(backend, |people, _| people.mail_time_ms());
+            if known.is_none_or(|known| known.abs_diff(ms) > known / 5 + 1) {
+                let command = PeopleCommand::SetMailTime { ms };
+                if let Err(error) = backend
+                    .propose_people(None, command, PROPOSAL_TIMEOUT)
+                    .await
+                {
+                    tracing::debug!(%error, "the time per email is recorded later");
+                }
+            }
+        }
+    }
+
+    async fn serve_shards(&self, client: &Client) {
         let backend = &*self.context.backend;
         let mut workers = BTreeMap::new();
         loop {
@@ -80,7 +123,10 @@ impl MailTask {
                 let Some(leader) = leader.and_then(|leader| leader.borrow().node) else {
                     continue;
                 };
-                if read_catalogue(backend, |it| it.registry().is_shard_node(leader)) {
+                // Writing an email reads other shards, which a shard node lacks.
+                let is_shard_node =
+                    || read_catalogue(backend, |it| it.registry().is_shard_node(leader));
+                if backend.version() >= MAIL_QUEUES || is_shard_node() {
                     workers.entry(shard).or_insert_with(|| self.spawn(shard));
                 } else {
                     workers.remove(&shard);

@@ -74,10 +74,12 @@ fn all_caps(
     longest_outbox: usize,
     now: Timestamp,
 ) -> Vec<Cap> {
+    let mut version = 0;
+    catalogue(&mut |catalogue| version = catalogue.version());
     let messages = Cap::new("shard_messages", longest_outbox, OUTBOX_MESSAGES_MAX);
     [
         Catalogue::caps(catalogue, now),
-        People::caps(people),
+        People::caps(people, version),
         imported.iter().flat_map(ImportedBytes::caps).collect(),
         vec![messages],
     ]

@@ -263,7 +263,7 @@ fn the_defaults_file_describes_exactly_the_fields_of_a_configuration() {
          [archive]\nafter_days = 1\n\
          [https]\ncert = \"a\"\nkey = \"b\"\n\
          [human_check]\nscript = \"a\"\nclass = \"b\"\nsite_key = \"c\"\nsecret_file = \"d\"\nverify_url = \"e\"\n\
-         [mail]\nsmtp = \"smtp://a\"\nfrom = \"a@b.example\"\npassword_file = \"c\"\ntoken_file = \"e\"\nhello_name = \"f\"\nca = \"d\"\n\
+         [mail]\nsmtp = \"smtp://a\"\nfrom = \"a@b.example\"\npassword_file = \"c\"\ntoken_file = \"e\"\nhello_name = \"f\"\nca = \"d\"\nconnections_max = 1\nemails_per_minute = 1\n\
          [legal]\nimprint = \"a\"\nprivacy = \"b\"\nterms = \"c\"\ncontact = \"d\"\n\
          [apple_wallet]\ncertificate = \"a\"\nkey = \"b\"\nissuer = \"c\"\npush = true\n\
          [google_wallet]\nissuer_id = \"1\"\nkey_file = \"a\""

@@ -10,7 +10,7 @@ use ledger::events::Sale;
 use ledger::mail::OrderMail;
 use ledger::orders::OrderState;
 use people::SignInId;
-use people::limits::CODE_TRIES;
+use people::limits::{CODE_DELIVERY_MS, CODE_MS, CODE_TRIES};
 use serde_json::{Value, json};
 
 use super::{World, passing_on, passkeys, repeated_mails};
@@ -164,14 +164,14 @@ impl Person {
         None
     }
 
-    /// Whether a replica knows the sign-in, and no longer has its mail although the code is still valid.
+    /// Whether a replica knows the sign-in, and no longer has its mail although the code could still arrive in time.
     fn is_mail_removed(&self, sign_in: SignInId) -> bool {
         self.world.members().into_iter().any(|node| {
             let running = self.world.running_node(node);
             running.is_some_and(|running| {
                 running.replicas.people.read(|people, _, _| {
                     people.sign_in(sign_in).is_some_and(|known| {
-                        let until = known.requested_at.plus_ms(people::limits::CODE_MS);
+                        let until = known.requested_at.plus_ms(CODE_MS - CODE_DELIVERY_MS);
                         let mut mails = people.mails();
                         people.now() < until && !mails.any(|(_, mail)| mail.person == known.person)
                     })

@@ -20,6 +20,32 @@ async fn ask_for_code(browser: &mut Browser, page: &Page) -> Page {
 }
 
 #[tokio::test]
+async fn the_page_says_how_long_the_email_will_take_or_that_it_would_be_too_late() {
+    let server = TestServer::with_config(|config| {
+        config.mail_limits.get_or_insert_default().per_minute = Some(1);
+    })
+    .await;
+    let mut pages = Vec::new();
+    for number in 0..7 {
+        let mut browser = Browser::new(shop(&server, None));
+        let (page, email) = (
+            browser.open("/signin").await,
+            format!("p{number}@example.org"),
+        );
+        pages.push(
+            browser
+                .press(&page, "Send me a code", &[("email", &email)])
+                .await,
+        );
+    }
+    pages[0].has("We sent a sign-in code");
+    pages[1].has("Your email will take about 1 minute.");
+    pages[5].has("Your email will take about 5 minutes.");
+    pages[6].has("Your code would not arrive in time.");
+    assert_eq!(pages[6].values("email"), ["p6@example.org"]);
+}
+
+#[tokio::test]
 async fn somebody_signs_in_with_a_code_and_continues_where_they_were() {
     let server = TestServer::start().await;
     let event = theatre(&server).await;

@@ -5,10 +5,11 @@ use catalogue::codec::{SystemCommand, decode_system_command, encode_people_comma
 use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
 use people::codec::{decode_outcome, encode_outcome, restore, save};
 use people::{
-    AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart,
-    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleAcceptance, PeopleCommand,
-    PeopleOutcome, PeopleRejection, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole,
-    StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId,
+    LetterPart, LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleAcceptance,
+    PeopleCommand, PeopleOutcome, PeopleRejection, PrintedTicket, Reminder, Roles, SessionId,
+    SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
+    WalletPass,
 };
 
 use super::{Lines, lines};
@@ -50,6 +51,19 @@ fn of_shares() -> [PeopleCommand; 2] {
     ]
 }
 
+fn of_code_queues() -> [PeopleCommand; 2] {
+    let code = PeopleCommand::RequestCode {
+        sign_in: SignInId(68),
+        person: BuyerId(69),
+        profile: PROFILE,
+        mail: Bytes::from_static(b"return to"),
+        network: 70,
+        digits: 6,
+        priority: Some(CodePriority::Last),
+    };
+    [code, PeopleCommand::SetMailTime { ms: 71 }]
+}
+
 fn commands() -> Vec<PeopleCommand> {
     let passkey = Passkey {
         id: Bytes::from_static(b"key id"),
@@ -65,6 +79,7 @@ fn commands() -> Vec<PeopleCommand> {
             mail: Bytes::from_static(b"mail"),
             network: 0x0102_0304_0506_0708,
             digits: 10,
+            priority: None,
         },
         PeopleCommand::EnterCode {
             sign_in: SIGN_IN,
@@ -445,6 +460,7 @@ pub fn command_lines() -> Lines {
         person: BuyerId(61),
         order: OrderId(62),
     });
+    commands.extend(of_code_queues());
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
@@ -575,6 +591,13 @@ pub fn snapshot_lines() -> Lines {
     }
     parts.extend(save(&shared));
     assert_eq!(restore(&save(&shared)), Ok(shared));
+    let mut queued = People::default();
+    for command in of_code_queues() {
+        assert_eq!(command.min_version(), 6);
+        queued.apply(NOW, 6, &command).expect("a valid command");
+    }
+    parts.extend(save(&queued));
+    assert_eq!(restore(&save(&queued)), Ok(queued));
     lines("people_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -15,7 +15,6 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use lettre::message::Mailbox;
 use lettre::transport::smtp::client::{Certificate, TlsParameters};
-use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
 pub use self::address::{Encryption, ServerAddress};
@@ -25,7 +24,6 @@ pub use self::session::Secret;
 use self::session::{Cause, Failure, Login, Patience, Server, Session, Step};
 use crate::{MailAnswer, MailTransport, Message, Obstacle};
 
-const SESSIONS_MAX: usize = 16;
 /// Sessions without a mail are ended after this time.
 const IDLE_MAX: Duration = Duration::from_secs(15);
 
@@ -43,10 +41,10 @@ pub struct SmtpSettings<'a> {
     pub ca: Option<Vec<u8>>,
 }
 
+/// Opens a session for each concurrent mail. The [`Gate`](crate::Gate) limits their number.
 pub struct Smtp {
     server: Server,
     from: Mailbox,
-    permits: Semaphore,
     idle: Arc<Idle>,
 }
 
@@ -148,7 +146,6 @@ impl Smtp {
         Ok(Self {
             server,
             from,
-            permits: Semaphore::new(SESSIONS_MAX),
             idle: Arc::default(),
         })
     }
@@ -168,8 +165,6 @@ impl Smtp {
                 return MailAnswer::Later { obstacle, reason };
             }
         };
-        let permit = self.permits.acquire().await;
-        let _permit = permit.expect("the semaphore is never closed");
         loop {
             let (mut session, is_reused) = match self.idle.take() {
                 Some(session) => (session, true),

@@ -11,7 +11,7 @@ use crate::{
 };
 
 oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
-    RequestCode { sign_in, person, profile, mail, network, digits },
+    RequestCode { sign_in, person, profile, mail, network, digits, priority },
     EnterCode { sign_in, is_right: right, session },
     StartSession { person, profile, session },
     EndSession(session),
@@ -51,6 +51,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     EraseAgain { erased: persons },
     SendMail { person, mail, until: until_ms },
     FinishMails { numbers },
+    SetMailTime(ms),
     ResetClock {},
     WriteLetter(0),
     FinishLetters { results },

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use crate::People;
 use crate::owners::Owners;
 
-/// A copy without the indexes, which no snapshot contains. It can only be encoded.
+/// A copy that shares the memory of the tables, without the separate indexes, which no snapshot contains. It can only be encoded.
 pub struct FrozenPeople(People);
 
 impl FrozenPeople {
@@ -35,15 +35,10 @@ impl FrozenPeople {
             reminders: people.reminders.clone(),
             wallet_passes: people.wallet_passes.clone(),
             next_mail: people.next_mail,
+            mail_time_ms: people.mail_time_ms,
             owners,
             // Indexes and counts.
-            sign_ins_by_person: BTreeSet::new(),
-            sign_ins_by_time: BTreeSet::new(),
             wrong_codes: 0,
-            sessions_by_person: BTreeSet::new(),
-            sessions_by_end: BTreeSet::new(),
-            mails_by_end: BTreeSet::new(),
-            mails_by_person: BTreeSet::new(),
             reminders_waiting: BTreeSet::new(),
             reminders_by_person: BTreeSet::new(),
             letters_unsent: BTreeSet::new(),

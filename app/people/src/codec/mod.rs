@@ -12,8 +12,9 @@ pub use snapshot::{parts, restore, restore_from, save};
 
 use crate::owners::Store;
 use crate::{
-    AccountKind, HouseId, HouseRole, LetterId, Note, Passkey, PrintedTicket, Reminder, Roles,
-    SessionId, SignInId, StandbyOffer, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
+    AccountKind, CodePriority, HouseId, HouseRole, LetterId, Note, Passkey, PrintedTicket,
+    QueuedCode, Reminder, Roles, SessionId, SignInId, StandbyOffer, StandbyResult, StandbyRules,
+    StandbyWish, WalletDeviceId,
 };
 
 newtypes!(
@@ -26,6 +27,7 @@ newtypes!(
 
 numbers! {
     AccountKind { Unclaimed = 1, SignedIn = 2, ProviderStaff = 3 }
+    CodePriority { Ordinary = 1, Last = 2 }
     HouseRole { Everything = 1, Sale = 2, BoxOffice = 3, Gate = 4, Numbers = 5 }
     StandbyResult { Held = 1, Refused = 2, Over = 3, Bought = 4 }
     Store {
@@ -40,6 +42,7 @@ messages! {
     StandbyOffer = StandbyOffer { order, until: until_ms, is_announced: announced }
     StandbyRules = StandbyRules { offer_ms, closes_before_ms, is_closed: closed }
     Note = OrderNote { id, author, content, at: at_ms }
+    QueuedCode = QueuedCode { sign_in, priority }
     PrintedTicket = PrintedTicket { ticket, revision }
     Reminder = Reminder { at: at_ms, person, order }
 }
@@ -52,6 +55,44 @@ impl Wire<u32> for Roles {
     fn decode(wire: u32, field: &'static str) -> Result<Self, DecodeError> {
         let roles = Self::from_bits(Wire::decode(wire, field)?);
         roles.ok_or(DecodeError::Range(field))
+    }
+}
+
+/// A list of exactly its size, in a `Box` or an `Arc`.
+mod slice {
+    use proto::DecodeError;
+    use proto::wire::Wire;
+
+    pub fn encode<T: Clone, W>(items: &[T]) -> W
+    where
+        Vec<T>: Wire<W>,
+    {
+        items.to_vec().encode()
+    }
+
+    pub fn decode<T, W, S>(wire: W, field: &'static str) -> Result<S, DecodeError>
+    where
+        Vec<T>: Wire<W>,
+        S: std::ops::Deref<Target = [T]> + From<Vec<T>>,
+    {
+        Vec::decode(wire, field).map(S::from)
+    }
+}
+
+/// See [`crate::SignIn::session`].
+mod id_bytes {
+    use proto::wire::Wire;
+    use proto::{DecodeError, v1};
+
+    pub fn encode(id: &Option<[u8; 16]>) -> Option<v1::Id> {
+        id.map(u128::from_be_bytes).encode()
+    }
+
+    pub fn decode(
+        wire: Option<v1::Id>,
+        field: &'static str,
+    ) -> Result<Option<[u8; 16]>, DecodeError> {
+        Ok(Option::<u128>::decode(wire, field)?.map(u128::to_be_bytes))
     }
 }
 

@@ -1,7 +1,6 @@
 //! Snapshots of the store: parts of a few hundred records each, so that a part stays small.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, Timestamp};
@@ -9,7 +8,7 @@ use prost::Message;
 use proto::wire::{Wire, counter};
 use proto::{DecodeError, messages, v1};
 
-use super::{house_role, session_role};
+use super::{house_role, id_bytes, session_role, slice};
 use crate::owners::Record;
 use crate::{
     Activity, Answers, InvoiceAddress, Letter, Mail, Member, OrderFile, OrderReview, People,
@@ -18,16 +17,18 @@ use crate::{
 
 // Each message also has the id of its record.
 messages! {
-    Person = Person { profile, roles, created_at: created_at_ms, passkeys, removed_passkeys }
+    Person = Person {
+        profile as slice, roles, created_at: created_at_ms, passkeys as slice, removed_passkeys as slice,
+    }
     Activity = PersonActivity { at: at_ms, kind }
     SignIn = SignIn {
-        person, profile, requested_at: requested_at_ms, network, digits, tries_left, session,
+        person, profile as slice, requested_at: requested_at_ms, network, digits, tries_left, session as id_bytes,
     }
     Session = PersonSession {
         person, role as session_role, started_at: started_at_ms, until: until_ms, is_of_house: of_house,
         has_passkey, challenge,
     }
-    Mail = OutgoingMail { person, content, until: until_ms }
+    Mail = OutgoingMail { person, content, until: until_ms, code }
     Answers = OrderAnswers { content: answers, until: until_ms }
     Member = HouseMember {
         role as house_role, revision as counter, contact, changed_at: changed_at_ms, rank as counter, invitations,
@@ -147,6 +148,7 @@ fn tables(people: &People) -> Tables<'_> {
         reminders,
         wallet_passes,
         next_mail,
+        mail_time_ms,
         owners,
         // Saved through their accessors.
         letters: _,
@@ -154,13 +156,7 @@ fn tables(people: &People) -> Tables<'_> {
         // Configuration.
         limits: _,
         // Indexes and counts, which `restore` rebuilds.
-        sign_ins_by_person: _,
-        sign_ins_by_time: _,
         wrong_codes: _,
-        sessions_by_person: _,
-        sessions_by_end: _,
-        mails_by_end: _,
-        mails_by_person: _,
         reminders_waiting: _,
         reminders_by_person: _,
         letters_unsent: _,
@@ -179,12 +175,13 @@ fn tables(people: &People) -> Tables<'_> {
     parts.extend(std::iter::once(v1::PeoplePart {
         now_ms: now.0,
         next_mail: *next_mail,
+        mail_time_ms: *mail_time_ms,
         activity_since_ms: activity_since.0,
         ..none()
     }));
     let persons = persons.iter().map(|(id, person)| v1::Person {
         id: id.encode(),
-        ..(**person).encode()
+        ..person.encode()
     });
     parts.extend(chunked(persons, RECORDS_PER_PART, |persons| {
         v1::PeoplePart { persons, ..none() }
@@ -402,10 +399,11 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
     people.now = people.now.max(Timestamp(part.now_ms));
     let next_mail: u64 = counter::decode(part.next_mail, "PeoplePart.next_mail")?;
     people.next_mail = people.next_mail.max(next_mail);
+    people.mail_time_ms = people.mail_time_ms.max(part.mail_time_ms);
     for wire in part.persons {
         let id = Wire::decode(wire.id, "Person.id")?;
         let person = Person::decode(wire, "person")?;
-        people.persons.insert(id, Arc::new(person));
+        people.persons.insert(id, person);
     }
     people.activity_since = people.activity_since.max(Timestamp(part.activity_since_ms));
     for wire in part.activity {
@@ -419,7 +417,7 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
     }
     for wire in part.sessions {
         let id = Wire::decode(wire.id, "PersonSession.id")?;
-        people.insert_session(id, Wire::decode(wire, "session")?);
+        people.sessions.insert(id, Wire::decode(wire, "session")?);
     }
     for wire in part.mails {
         people.insert_mail(wire.number, Wire::decode(wire, "mail")?);

@@ -4,10 +4,10 @@ use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
 use people::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX, PROFILE_BYTES_MAX};
 use people::{
-    AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart,
-    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleCommand, PrintedTicket,
-    Reminder, Roles, SessionId, SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules,
-    StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId,
+    LetterPart, LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleCommand,
+    PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole, StandbyEnd, StandbyResult,
+    StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
 };
 
 use super::random::Random;
@@ -197,6 +197,7 @@ macro_rules! generators {
 }
 
 generators! {
+    SetMailTime => |v| PeopleCommand::SetMailTime { ms: v.random.pick(&[0, 100, u32::MAX]) },
     ResetClock => |_| PeopleCommand::ResetClock,
     RequestCode => |v| PeopleCommand::RequestCode {
         sign_in: SignInId(v.id(8)),
@@ -205,6 +206,7 @@ generators! {
         mail: v.content(),
         network: v.random.below(3),
         digits: v.random.pick(&[0, 6, 10]),
+        priority: v.random.pick(&[None, None, Some(CodePriority::Ordinary), Some(CodePriority::Last)]),
     },
     EnterCode => |v| PeopleCommand::EnterCode {
         sign_in: SignInId(v.id(8)),

@@ -290,6 +290,7 @@ fn check_erased(people: &People, person: BuyerId, version: u16) {
 fn check_released_fields(part: &[u8]) {
     let part = proto::v1::PeoplePart::decode(part).expect("a part of a snapshot");
     assert!(part.customers.is_empty() && part.owners.is_empty());
+    assert!(part.mail_time_ms == 0 && part.mails.iter().all(|mail| mail.code.is_none()));
     assert!(part.activity.is_empty() && part.activity_since_ms == 0);
     assert!(
         part.sessions

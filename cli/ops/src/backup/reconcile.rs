@@ -273,9 +273,8 @@ fn email_of(replicas: &Replicas, secrets: &PeopleSecrets, order: OrderId) -> Opt
     let buyer = home.read(|ledger, _, _| buyer_of(ledger, order))?;
     let sealed = replicas.people.read(|people, _, _| {
         let entered = people.customer(buyer, order).filter(|it| !it.is_empty());
-        entered
-            .or(people.person(buyer).map(|person| &person.profile))
-            .cloned()
+        let own = people.person(buyer).map(|person| person.sealed_profile());
+        entered.cloned().or(own)
     })?;
     let profile: Profile =
         serde_json::from_slice(&secrets.open(Purpose::Profile, &sealed)?).ok()?;

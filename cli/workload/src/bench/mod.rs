@@ -17,6 +17,7 @@ mod sale;
 mod scale_out;
 mod scaling;
 mod scalper;
+mod sign_ins;
 mod stadium;
 mod waiting_room;
 mod years;
@@ -41,6 +42,8 @@ pub enum Command {
     /// Measures how long shards are unavailable after leaders are transferred or killed, and how long it
     /// takes to replace a lost node.
     Pauses(pauses::Options),
+    /// Measures the log, memory and pauses of the system group while 2,000,000 people sign in.
+    SignIns(sign_ins::Options),
     /// Measures purchases beside thousands of clients that keep connections open and send nothing.
     IdleClients(idle_clients::Options),
     /// Measures purchases while ten times as many clients send requests as the cluster can answer.
@@ -75,6 +78,7 @@ impl Command {
             Self::Sale(options) => Box::pin(sale::run(options, dir)),
             Self::Counts(options) => Box::pin(counts::run(options, dir)),
             Self::Pauses(options) => Box::pin(pauses::run(options, dir)),
+            Self::SignIns(options) => Box::pin(sign_ins::run(options, dir)),
             Self::IdleClients(options) => Box::pin(idle_clients::run(options, dir)),
             Self::Overload(options) => Box::pin(overload::run(options, dir)),
             Self::Reads(options) => Box::pin(waiting_room::reads(options, dir)),

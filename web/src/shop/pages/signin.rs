@@ -38,6 +38,8 @@ use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 const PENDING: &str = "signin";
 /// As long as a code is valid.
 const PENDING_LIFETIME_S: u64 = 600;
+/// A shorter wait for the email is not mentioned.
+const USUAL_WAIT_S: u32 = 10;
 
 /// A sign-in whose code has not been entered yet.
 #[derive(Clone, Serialize, Deserialize)]
@@ -47,6 +49,9 @@ struct Pending {
     return_to: String,
     /// Idempotency key for entering the code: a double click starts one session.
     key: String,
+    /// When the email is expected to be sent, in ms since the Unix epoch; 0 if that is at once.
+    #[serde(default)]
+    sent_at_ms: u64,
 }
 
 impl Pending {
@@ -93,6 +98,8 @@ struct CodePage<'a> {
     code: &'a str,
     key: String,
     message: Option<ProblemText>,
+    /// How long the email will take, if that is unusual.
+    wait: Option<String>,
     has_mailbox: bool,
     chosen: Option<ChosenBefore>,
 }
@@ -200,6 +207,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
                     email: address_in_link(shop, id, form.get("who"))?,
                     return_to: own_path(form.get("return_to")).to_owned(),
                     key: form.get("key").to_owned(),
+                    sent_at_ms: 0,
                 })
             });
             let Some(pending) = pending else {
@@ -246,6 +254,10 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
             let message = match refusal.code() {
                 Some(Code::FIELD_INVALID) => wrong_address(visitor.language, email),
                 Some(Code::TOO_MANY_CODES) => problem_text(visitor.language, Code::TOO_MANY_CODES),
+                Some(Code::OVERLOADED) if refusal.count("email_wait_s").is_some() => {
+                    let a = AccountTexts::of(visitor.language);
+                    ProblemText::new(a.codes_busy, a.codes_busy_more)
+                }
                 _ => return Err(refusal.into()),
             };
             let page = address_page(visitor, return_to, email, Some(message)).await;
@@ -257,6 +269,10 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
         email: Address::typed(email).map_or(email.to_owned(), |address| address.shown()),
         return_to: return_to.to_owned(),
         key: shop.new_key(),
+        sent_at_ms: match sent.email_wait_s {
+            ..USUAL_WAIT_S => 0,
+            wait_s => shop.now().0 + u64::from(wait_s) * 1_000,
+        },
     };
     let mut response = redirect("/signin");
     pending.write(shop, &mut response);
@@ -440,7 +456,10 @@ async fn code_page(
     message: Option<ProblemText>,
 ) -> Response {
     let a = AccountTexts::of(visitor.language);
+    let left_ms = pending.sent_at_ms.saturating_sub(visitor.shop.now().0);
+    let minutes = left_ms.div_ceil(60_000);
     html(&CodePage {
+        wait: (minutes > 0).then(|| fill(a.code_wait, &[&minutes.to_string()])),
         frame: visitor.frame(a.your_code),
         a,
         chosen: ChosenBefore::read(visitor, &pending.return_to).await,

@@ -9,6 +9,14 @@ send-code = Code schicken
 other-ways = Weitere Anmeldeoptionen
 your-code = Ihr Anmeldecode
 code-sent-to = Wir haben einen Anmeldecode gesendet an
+code-sending-to = Wir senden einen Anmeldecode an
+code-wait =
+    { $count ->
+        [one] Gerade melden sich viele Menschen an. Ihre E-Mail kommt in etwa { $count } Minute. Ein neuer Code käme nicht früher an.
+       *[other] Gerade melden sich viele Menschen an. Ihre E-Mail kommt in etwa { $count } Minuten. Ein neuer Code käme nicht früher an.
+    }
+codes-busy = Zu viele Anmeldungen gleichzeitig.
+codes-busy-more = Ihr Code käme nicht rechtzeitig an. Bitte versuchen Sie es in einer Minute erneut.
 change = Ändern
 code-from-mail = Anmeldecode
 tries-left = Sehen Sie in der neuesten E-Mail nach. Verbleibende Versuche: { $count }.

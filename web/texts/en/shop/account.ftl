@@ -14,6 +14,15 @@ other-ways = Other ways to sign in
 your-code = Check your email
 # Followed by an email address.
 code-sent-to = We sent a sign-in code to
+# Followed by an email address, while the email waits to be sent.
+code-sending-to = We are sending a sign-in code to
+code-wait =
+    { $count ->
+        [one] Many people are signing in. Your email will take about { $count } minute. A new code would not arrive sooner.
+       *[other] Many people are signing in. Your email will take about { $count } minutes. A new code would not arrive sooner.
+    }
+codes-busy = Too many people are signing in.
+codes-busy-more = Your code would not arrive in time. Please try again in a minute.
 change = Change
 code-from-mail = Sign-in code
 tries-left = Check the most recent email. Attempts left: { $count }.

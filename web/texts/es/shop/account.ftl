@@ -9,6 +9,14 @@ send-code = Enviarme un código
 other-ways = Otras formas de acceder
 your-code = Revisa tu correo
 code-sent-to = Hemos enviado un código de acceso a
+code-sending-to = Estamos enviando un código de acceso a
+code-wait =
+    { $count ->
+        [one] Muchas personas están iniciando sesión. Tu correo tardará alrededor de { $count } minuto. Un código nuevo no llegaría antes.
+       *[other] Muchas personas están iniciando sesión. Tu correo tardará alrededor de { $count } minutos. Un código nuevo no llegaría antes.
+    }
+codes-busy = Demasiadas personas están iniciando sesión.
+codes-busy-more = Tu código no llegaría a tiempo. Vuelve a intentarlo en un minuto.
 change = Cambiar
 code-from-mail = Código de acceso
 tries-left = Revisa el correo más reciente. Intentos restantes: { $count }.

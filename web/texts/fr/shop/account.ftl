@@ -9,6 +9,14 @@ send-code = Recevoir un code
 other-ways = Autres modes de connexion
 your-code = Consultez vos e-mails
 code-sent-to = Nous avons envoyé un code de connexion à
+code-sending-to = Nous envoyons un code de connexion à
+code-wait =
+    { $count ->
+        [one] De nombreuses personnes se connectent. Votre e-mail arrivera dans environ { $count } minute. Un nouveau code n’arriverait pas plus tôt.
+       *[other] De nombreuses personnes se connectent. Votre e-mail arrivera dans environ { $count } minutes. Un nouveau code n’arriverait pas plus tôt.
+    }
+codes-busy = Trop de personnes se connectent.
+codes-busy-more = Votre code n’arriverait pas à temps. Veuillez réessayer dans une minute.
 change = Modifier
 code-from-mail = Code de connexion
 tries-left = Consultez le dernier e-mail reçu. Essais restants : { $count }.

@@ -14,8 +14,8 @@ use self::server::{HANG_UP, SILENCE, Server};
 use super::session::Secret;
 use super::{Smtp, SmtpSettings};
 use crate::{
-    DueMails, Gate, MailAnswer, MailMetrics, MailSource, MailTransport, Message, NoMessage,
-    Obstacle, serve_mails,
+    DueMails, Gate, Lane, MailAnswer, MailLimits, MailMetrics, MailSource, MailTransport, Message,
+    NoMessage, Obstacle, serve_mails,
 };
 
 fn settings(url: &str) -> SmtpSettings<'_> {
@@ -47,6 +47,8 @@ fn message(to: &str) -> Message {
 struct Outbox {
     due: Arc<Mutex<BTreeSet<u32>>>,
     undeliverable: Arc<Mutex<BTreeSet<u32>>>,
+    /// Results are recorded only while this is not held.
+    log: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Outbox {
@@ -58,7 +60,7 @@ impl Outbox {
 impl MailSource for Outbox {
     type Id = u32;
 
-    const CONCURRENT_MAX: usize = 8;
+    const LANE: Lane = Lane::Codes;
 
     fn group(&self) -> u16 {
         1
@@ -87,13 +89,17 @@ impl MailSource for Outbox {
     }
 
     fn record(&self, finished: Vec<(u32, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
-        for (id, is_sent) in finished {
-            self.due.lock().expect("no panic").remove(&id);
-            if !is_sent {
-                self.undeliverable.lock().expect("no panic").insert(id);
+        async move {
+            let _log = self.log.lock().await;
+            for (id, is_sent) in finished {
+                self.due.lock().expect("no panic").remove(&id);
+                if !is_sent {
+                    self.undeliverable.lock().expect("no panic").insert(id);
+                }
             }
+            Ok(())
         }
-        futures::future::ready(Ok(())).boxed()
+        .boxed()
     }
 
     fn changed(&self, _: u64) -> BoxFuture<'_, ()> {
@@ -116,7 +122,10 @@ async fn mails_wait_while_the_password_is_wrong_and_leave_when_it_is_corrected()
     let outbox = Outbox::default();
     outbox.due.lock().expect("no panic").extend(0..40);
     let metrics = MailMetrics::default();
-    let (gate, origin) = (Arc::new(Gate::default()), "test".to_owned());
+    let (gate, origin) = (
+        Arc::new(Gate::new(MailLimits::default())),
+        "test".to_owned(),
+    );
     let worker = serve_mails(
         outbox.clone(),
         Arc::new(transport),
@@ -144,7 +153,14 @@ async fn mails_wait_while_the_password_is_wrong_and_leave_when_it_is_corrected()
     assert_eq!(server.count("AUTH"), 2, "only one mail at a time is tried");
 
     std::fs::write(file.path(), "right\n").expect("it can be written");
+    // Sending goes on while the first results are not recorded.
+    let slow_log = outbox.log.lock().await;
     server.reply(&[]);
+    while server.look(|records| records.mails.len()) < 40 {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    drop(slow_log);
+    assert!(server.look(|records| records.connections) <= 2 + 14);
     while outbox.due_count() > 0 {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }

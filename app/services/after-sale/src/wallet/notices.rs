@@ -166,7 +166,7 @@ pub fn content_hash(context: &Context, ticket: TicketId) -> Result<Option<u64>, 
     let (profile, answers) = read_people(&*context.backend, |people, _| {
         let profile = people
             .person(ticket.buyer)
-            .map(|person| person.profile.clone());
+            .map(|person| person.sealed_profile());
         let answers = people.answers(ticket.buyer, ticket.order);
         (profile, answers.map(|answers| answers.content.clone()))
     });

@@ -10,7 +10,7 @@ use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::{BuyerId, EventId, OrderId};
-use mail::{DueMails, MailSource, Message, NoMessage};
+use mail::{DueMails, Lane, MailSource, Message, NoMessage};
 use people::{LetterId, LetterResult, PeopleCommand};
 use sale::orders::recipient::recipient_of;
 use sale::tickets::words::dated_name;
@@ -117,9 +117,7 @@ impl LetterMails {
 impl MailSource for LetterMails {
     type Id = (LetterId, BuyerId);
 
-    const CONCURRENT_MAX: usize = 8;
-    /// The organizer's page shows how far a letter is.
-    const IS_COUNTED: bool = false;
+    const LANE: Lane = Lane::Bulk;
 
     fn group(&self) -> u16 {
         SYSTEM.0

@@ -149,9 +149,9 @@ impl Source for Store<'_> {
                 let answers = people.answers_of(buyer);
                 let files = people.order_files_of(buyer);
                 let mail_to = files.map(|(_, file)| file.mail_to.clone());
-                let own = people.person(buyer).map(|person| &person.profile);
+                let own = people.person(buyer).map(|person| person.sealed_profile());
                 let entered = people.customers_of(buyer).map(|(_, profile)| profile);
-                let profiles: Vec<Bytes> = own.into_iter().chain(entered).cloned().collect();
+                let profiles: Vec<Bytes> = own.into_iter().chain(entered.cloned()).collect();
                 let stored = Stored {
                     profiles,
                     answers: answers.map(|(_, known)| known.content.clone()).collect(),

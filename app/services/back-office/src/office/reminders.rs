@@ -19,7 +19,7 @@ use ledger::mail::MailReason;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use locale::format::fill;
-use mail::{DueMails, MailSource, Message, NoMessage};
+use mail::{DueMails, Lane, MailSource, Message, NoMessage};
 use people::{PeopleCommand, Reminder};
 use sale::mails::{notice, order_message};
 use sale::orders::FoundOrder;
@@ -161,9 +161,7 @@ impl ReminderMails {
 impl MailSource for ReminderMails {
     type Id = Reminder;
 
-    const CONCURRENT_MAX: usize = 8;
-    /// The outbox is the counted source of the group.
-    const IS_COUNTED: bool = false;
+    const LANE: Lane = Lane::Bulk;
 
     fn group(&self) -> u16 {
         SYSTEM.0

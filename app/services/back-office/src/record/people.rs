@@ -155,7 +155,7 @@ fn stored(reader: &Reader, number: u16, unknown: &mut Unknown) -> Result<Stored,
     read_people(&*context.backend, |people, _| {
         let persons = people.persons_from(first);
         let persons = persons.take_while(|(id, _)| is_inside(id));
-        let own = persons.map(|(id, person)| (id, person.profile.clone()));
+        let own = persons.map(|(id, person)| (id, person.sealed_profile()));
         stored.profiles.extend(own);
         let first_from = |from: BuyerId| {
             let named = people.answers_from(from).next().map(|(id, _)| id);

@@ -66,6 +66,8 @@ pub struct ApiConfig {
     pub allowed_origins: Vec<HeaderValue>,
     /// Whether buyers' listener serves the metrics.
     pub public_metrics: bool,
+    /// `None` without a mail server.
+    pub mail_limits: Option<mail::MailLimits>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -246,6 +248,7 @@ impl ApiConfig {
                 legal: Arc::default(),
             },
             providers: Vec::new(),
+            mail_limits: None,
             limits: Limits::default(),
             client_limits: ClientLimits::default(),
             challenge: ChallengeMode::default(),

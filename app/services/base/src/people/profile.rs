@@ -16,12 +16,12 @@ use crate::Context;
 pub struct Profile {
     /// As the person has typed it.
     pub email: String,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     #[serde(flatten, with = "locale::stored")]
     pub language: Language,
     /// When the person agreed to get news by e-mail, in ms since the Unix epoch. `None`: no consent.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub news_consent_ms: Option<u64>,
     /// Earlier values, which issued documents state. `sale::accounts::profile_change` maintains them.
     #[serde(default, skip_serializing_if = "Superseded::is_empty")]

@@ -1,7 +1,5 @@
 //! Changes of the people's store, and the caller's record in it.
 
-use std::sync::Arc;
-
 use api_types::problem::{Code, Problem};
 use catalogue::backend::{SYSTEM, read_people};
 use ledger::BuyerId;
@@ -23,7 +21,7 @@ impl Context {
     }
 
     /// A person of the local replica, which is brought up to date if it may lack them.
-    pub async fn current_person(&self, person: BuyerId) -> Result<Arc<Person>, Problem> {
+    pub async fn current_person(&self, person: BuyerId) -> Result<Person, Problem> {
         let read = || {
             read_people(&*self.backend, |people, freshness| {
                 let is_current = freshness.age_ms <= CURRENT_MS_MAX;

@@ -6,6 +6,7 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::backend::read_people;
 use ledger::BuyerId;
+use people::CodePriority;
 use people::limits::CODES_PER_PERSON_MAX;
 
 use crate::queue::{ChallengeResponse, Challenges, Subject, human_check};
@@ -32,7 +33,8 @@ pub(super) async fn check(
 ) -> Result<(), Problem> {
     let (own, sent, waiting) = read_people(&*context.backend, |people, _| {
         let own = people.codes_requested_from(network, person);
-        (own, people.codes_requested(person), people.mails_waiting())
+        let waiting = people.mails_waiting() - people.codes_waiting(CodePriority::Last);
+        (own, people.codes_requested(person), waiting)
     });
     if own >= CODES_PER_PERSON_MAX {
         // The log refuses it in any case.

@@ -6,22 +6,21 @@ use base::address_block::AddressBlock;
 use base::metrics::Kind;
 use base::people::profile::Profile;
 use base::{Context, rejections};
+use bytes::Bytes;
 use catalogue::backend::read_people;
 use catalogue::text;
-use catalogue::version::CODES_BY_NETWORK;
+use catalogue::version::{CODES_BY_NETWORK, MAIL_QUEUES};
 use ledger::BuyerId;
 use people::address::Address;
 use people::limits::{
     CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
     STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
 };
-use people::{PeopleAcceptance, PeopleCommand, Roles, SignIn, SignInId};
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use people::secrets::Purpose;
+use people::{CodePriority, PeopleAcceptance, PeopleCommand, Roles, SignIn, SignInId};
 use sha2::{Digest, Sha256};
 
-use super::code_demand;
-use super::code_link::seal_link;
-use super::code_mail::CodeMail;
+use super::{code_demand, code_mail, code_queue};
 use crate::queue::{ChallengeResponse, Challenges};
 
 const RETURN_TO_BYTES_MAX: usize = 1_000;
@@ -30,12 +29,17 @@ const RETURN_TO_BYTES_MAX: usize = 1_000;
 pub struct Requester<'a> {
     pub client: Option<AddressBlock>,
     pub response: ChallengeResponse<'a>,
+    /// Below cluster version 6, all codes are ordinary.
+    pub priority: CodePriority,
 }
 
 /// Sends a sign-in code. The result does not depend on whether the email address is known.
 ///
 /// `count_request` applies the client's rate limit, and returns its number of requests within ten minutes. It is not called
 /// for a repeated `key`.
+///
+/// # Errors
+/// `OVERLOADED` if the email would wait for more than five minutes.
 pub async fn send(
     context: &Context,
     challenges: &Challenges,
@@ -64,7 +68,9 @@ pub async fn send(
         None => SignInId(context.random_id()),
     };
     let (network, digits) = network_and_digits(context, person, requester.client);
+    let email_wait_s = code_queue::wait_s(context, requester.priority);
     if known_sign_in(context, sign_in).is_none() {
+        code_queue::check_wait(email_wait_s)?;
         let by_client = count_request()?;
         code_demand::check(
             context,
@@ -75,32 +81,28 @@ pub async fn send(
         )
         .await?;
     }
-    let code = secrets.code(sign_in, if digits == 0 { CODE_DIGITS } else { digits });
-    let mail = CodeMail {
-        to: address.to_string(),
-        language: request.language,
-        shop: &shop.name,
-        code: &code,
-        legal: shop
-            .legal
-            .mail_links(request.language, shop.public_url.as_deref()),
-        link: shop.public_url.as_deref().map(|url| {
-            let id = text::id(sign_in.0);
-            let who = seal_link(context, sign_in, &address.to_string());
-            let to = request.return_to.as_deref().map_or(String::new(), |path| {
-                format!("&to={}", utf8_percent_encode(path, NON_ALPHANUMERIC))
-            });
-            format!("{url}/signin/link?id={id}&code={code}&who={who}{to}")
-        }),
-    };
     let profile = Profile::new(address.to_string(), request.language);
+    let return_to = request.return_to.as_deref();
+    let priority = (context.backend.version() >= MAIL_QUEUES).then_some(requester.priority);
+    let mail = match (priority, return_to) {
+        (Some(_), None) => Bytes::new(),
+        (Some(_), Some(path)) => {
+            secrets.seal(Purpose::Mail, context.random_bytes(), path.as_bytes())
+        }
+        (None, _) => {
+            let code = (sign_in, if digits == 0 { CODE_DIGITS } else { digits });
+            let message = code_mail::message(context, code, &profile, return_to);
+            message.seal(secrets, context.random_bytes())
+        }
+    };
     let command = PeopleCommand::RequestCode {
         sign_in,
         person,
         profile: context.seal_profile(&profile),
-        mail: mail.message().seal(secrets, context.random_bytes()),
+        mail,
         network,
         digits,
+        priority,
     };
     let acceptance = context.propose_people(command).await?;
     let PeopleAcceptance::CodeRequested { until } = acceptance else {
@@ -113,10 +115,13 @@ pub async fn send(
             kind: "code_requested",
         })
         .inc();
+    let email_wait_s = email_wait_s.min((CODE_MS / 1_000) as u32);
     Ok(CodeAnswer {
         sign_in_id: text::id(sign_in.0),
         expires_at: text::time(until),
-        resend_after_s: (CODES_WINDOW_MS / 1_000) as u32 / CODES_PER_PERSON_MAX as u32 / 5,
+        resend_after_s: (CODES_WINDOW_MS / 1_000) as u32 / CODES_PER_PERSON_MAX as u32 / 5
+            + email_wait_s,
+        email_wait_s,
     })
 }
 

@@ -5,7 +5,8 @@
 
 mod code_demand;
 pub mod code_link;
-mod code_mail;
+pub(crate) mod code_mail;
+pub mod code_queue;
 pub mod codes;
 pub mod me;
 pub mod passkeys;

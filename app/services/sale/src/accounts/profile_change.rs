@@ -53,8 +53,8 @@ pub(crate) async fn change_profile(
     };
     context.propose_people(command).await?;
     Ok(Person {
-        profile: sealed,
-        ..(*person).clone()
+        profile: sealed[..].into(),
+        ..person
     })
 }
 

@@ -8,6 +8,7 @@ use mail::{Message, Queued};
 
 use super::due::due_messages;
 use super::passed_on::message as holder_message;
+use crate::accounts::code_mail;
 
 const MAILS_MAX: usize = 200;
 
@@ -20,14 +21,17 @@ pub async fn list(context: &Context) -> Result<MailList, Problem> {
         newest.map(|(_, mail)| mail.clone()).collect::<Vec<_>>()
     });
     let secrets = &context.config.people;
-    let mails = sealed
-        .iter()
-        .filter_map(|mail| match Queued::open(secrets, &mail.content)? {
+    let mails = sealed.iter().filter_map(|mail| {
+        if mail.code.is_some() {
+            return Some(code_mail::queued(context, mail).ok()?.0);
+        }
+        match Queued::open(secrets, &mail.content)? {
             Queued::Message(message) => Some(*message),
             Queued::Tickets { order, has_changed } => {
                 holder_message(context, order, mail.person, has_changed).ok()
             }
-        });
+        }
+    });
     let mails = mails.chain(due_messages(context, MAILS_MAX)?);
     let view = |message: Message| MailView {
         files: message

@@ -16,16 +16,13 @@ use ledger::command::Command;
 use ledger::mail::{MailNumber, MailReason, MailResult, OrderMail};
 use ledger::orders::Order;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
-use mail::{DueMails, MailSource, Message, NoMessage};
+use mail::{DueMails, Lane, MailSource, Message, NoMessage};
 use people::{PeopleCommand, PeopleRejection};
 
 use super::outbox::TICKETS_MS;
 use super::{holders, order_mail};
 use crate::orders::recipient::{is_walk_in, recipient_of};
 use crate::tickets::words::{Words, order_page};
-
-/// Tickets are drawn on a few of the machine's cores, beside a sale that may be running.
-const CONCURRENT_MAX: usize = 2;
 
 /// The orders of one shard, as a source of mails.
 pub struct OrderMails {
@@ -279,15 +276,19 @@ impl OrderMails {
 impl MailSource for OrderMails {
     type Id = MailId;
 
-    const CONCURRENT_MAX: usize = CONCURRENT_MAX;
+    const LANE: Lane = Lane::Tickets;
 
     fn group(&self) -> u16 {
         self.shard.0
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
-        // After an error the worker looks again.
-        self.due_in_turns(max, is_wanted).unwrap_or_default()
+        // After an error the worker looks again after its pause: no index is higher than this one.
+        self.due_in_turns(max, is_wanted).unwrap_or(DueMails {
+            ids: Vec::new(),
+            waiting: 0,
+            applied: u64::MAX,
+        })
     }
 
     fn is_due(&self, id: &MailId) -> bool {

@@ -6,8 +6,6 @@
 mod ceremony;
 pub mod protection;
 
-use std::sync::Arc;
-
 use api_types::accounts::{
     NewPasskey, NewPasskeyOptions, PasskeySignIn, PasskeyView, SignInOptions, StartedSession,
 };
@@ -92,7 +90,7 @@ pub async fn sign_in(context: &Context, request: PasskeySignIn) -> Result<Starte
         },
         false => PeopleCommand::StartSession {
             person,
-            profile: known.profile.clone(),
+            profile: known.sealed_profile(),
             session,
         },
     };
@@ -199,11 +197,7 @@ fn relying_party(context: &Context) -> Result<RelyingParty, Problem> {
 }
 
 /// The person, also if another node has added this passkey just now.
-async fn owner_of(
-    context: &Context,
-    person: BuyerId,
-    passkey: &[u8],
-) -> Result<Arc<Person>, Problem> {
+async fn owner_of(context: &Context, person: BuyerId, passkey: &[u8]) -> Result<Person, Problem> {
     let known = context.current_person(person).await?;
     if known.passkeys.iter().any(|known| *known.id == *passkey) {
         return Ok(known);

@@ -1,0 +1,282 @@
+//! An ordered map for millions of records, with secondary indexes, whose copies share their memory (ADR 0017).
+//!
+//! Records are stored without gaps in chunks, in the order of their arrival, and a chunk is copied when it is first changed. Keys
+//! are random, so a tree of records would copy nearly all its nodes during a rush. Here only the last chunks and the indexes change,
+//! and an index has four bytes for a record. No operation moves more than a chunk.
+//!
+//! The order of the chunks depends on the table's history, and is never visible.
+
+mod order;
+
+use std::fmt;
+use std::ops::{Bound, RangeBounds};
+use std::sync::Arc;
+
+use self::order::{Order, Position};
+
+const CHUNK_ROWS: usize = 1 << 8;
+
+/// A value in a [`Table`].
+pub(crate) trait Row: Clone + 'static {
+    /// The secondary indexes. Each sorts by this number, and then by key.
+    const INDEXES: &'static [fn(&Self) -> u128] = &[];
+}
+
+#[derive(Clone)]
+pub(crate) struct Table<K, V> {
+    /// All but the last are full, and none is empty.
+    chunks: Vec<Arc<Vec<(K, V)>>>,
+    /// One for each of [`Row::INDEXES`], and then the one by key.
+    orders: Vec<Order>,
+}
+
+impl<K, V: Row> Default for Table<K, V> {
+    fn default() -> Self {
+        Self {
+            chunks: Vec::new(),
+            orders: vec![Order::default(); V::INDEXES.len() + 1],
+        }
+    }
+}
+
+impl<K: Ord + Copy, V: Row> Table<K, V> {
+    const BY_KEY: usize = V::INDEXES.len();
+
+    pub fn len(&self) -> usize {
+        let last = self.chunks.last();
+        last.map_or(0, |last| (self.chunks.len() - 1) * CHUNK_ROWS + last.len())
+    }
+
+    pub fn contains_key(&self, key: &K) -> bool {
+        self.find(key).is_some()
+    }
+
+    pub fn get(&self, key: &K) -> Option<&V> {
+        Some(&self.row(self.find(key)?).1)
+    }
+
+    /// The caller must not change a field by which an index sorts.
+    pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
+        let row = self.find(key)?;
+        Some(&mut self.row_mut(row).1)
+    }
+
+    /// Returns the value that the key had.
+    pub fn insert(&mut self, key: K, value: V) -> Option<V> {
+        let (replaced, entry) = (self.remove(&key), (key, value));
+        let row = u32::try_from(self.len()).expect("every table has a limit far below 2^32");
+        for index in 0..self.orders.len() {
+            let position = self.position(index, &entry);
+            self.orders[index].insert(position, row);
+        }
+        match self.chunks.last_mut() {
+            Some(last) if last.len() < CHUNK_ROWS => {
+                let last = Arc::make_mut(last);
+                // A copied chunk has no spare capacity, and doubling it could exceed a chunk.
+                last.reserve_exact(CHUNK_ROWS - last.len());
+                last.push(entry);
+            }
+            _ => self.chunks.push(Arc::new(vec![entry])),
+        }
+        replaced
+    }
+
+    /// The last row takes the place of the removed one, so a table that shrinks frees its memory.
+    pub fn remove(&mut self, key: &K) -> Option<V> {
+        let (row, last) = (self.find(key)?, self.len() as u32 - 1);
+        for index in 0..self.orders.len() {
+            let position = self.position(index, self.row(row));
+            self.orders[index].remove(position);
+            if row != last {
+                let position = self.position(index, self.row(last));
+                self.orders[index].replace(position, row);
+            }
+        }
+        let moved = Arc::make_mut(self.chunks.last_mut()?).pop()?;
+        self.chunks.pop_if(|chunk| chunk.is_empty());
+        Some(match row == last {
+            true => moved.1,
+            false => std::mem::replace(self.row_mut(row), moved).1,
+        })
+    }
+
+    /// In the order of the keys.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> + Clone {
+        self.sorted_by(Self::BY_KEY)
+    }
+
+    pub fn keys(&self) -> impl Iterator<Item = &K> {
+        self.iter().map(|(key, _)| key)
+    }
+
+    pub fn values(&self) -> impl Iterator<Item = &V> {
+        self.iter().map(|(_, value)| value)
+    }
+
+    /// Changes every value, as by [`Self::get_mut`].
+    pub fn change_all(&mut self, change: impl Fn(&mut V)) {
+        let rows = self.chunks.iter_mut().flat_map(Arc::make_mut);
+        rows.for_each(|(_, value)| change(value));
+    }
+
+    pub fn range(&self, keys: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
+        let order = &self.orders[Self::BY_KEY];
+        let before = |key: &K| order.find(|row| self.row(row).0 < *key);
+        let after = |key: &K| order.find(|row| self.row(row).0 <= *key);
+        let from = match keys.start_bound() {
+            Bound::Included(key) => before(key),
+            Bound::Excluded(key) => after(key),
+            Bound::Unbounded => Order::START,
+        };
+        let to = match keys.end_bound() {
+            Bound::Included(key) => after(key),
+            Bound::Excluded(key) => before(key),
+            Bound::Unbounded => order.end(),
+        };
+        self.between(Self::BY_KEY, [from, to])
+    }
+
+    /// All records in the order of an index.
+    pub fn sorted_by(&self, index: usize) -> impl DoubleEndedIterator<Item = (&K, &V)> + Clone {
+        self.between(index, [Order::START, self.orders[index].end()])
+    }
+
+    /// The records that have this number in an index, in the order of their keys.
+    pub fn with(&self, index: usize, number: u128) -> impl Iterator<Item = (&K, &V)> {
+        self.between(index, self.span(index, number))
+    }
+
+    /// The length of [`Self::with`], without reading its records.
+    pub fn count_with(&self, index: usize, number: u128) -> usize {
+        let [from, to] = self.span(index, number);
+        self.orders[index].between(from, to).map(<[u32]>::len).sum()
+    }
+
+    /// Whether every index has each record once, and in its place.
+    pub fn is_consistent(&self) -> bool {
+        (0..self.orders.len()).all(|index| {
+            let rows = self.sorted_by(index);
+            let keys = rows.map(|(key, value)| (Self::number(index, value), *key));
+            keys.clone().count() == self.len() && keys.is_sorted_by(|a, b| a < b)
+        })
+    }
+
+    fn row(&self, row: u32) -> &(K, V) {
+        &self.chunks[row as usize / CHUNK_ROWS][row as usize % CHUNK_ROWS]
+    }
+
+    fn row_mut(&mut self, row: u32) -> &mut (K, V) {
+        &mut Arc::make_mut(&mut self.chunks[row as usize / CHUNK_ROWS])[row as usize % CHUNK_ROWS]
+    }
+
+    fn number(index: usize, value: &V) -> u128 {
+        V::INDEXES.get(index).map_or(0, |number| number(value))
+    }
+
+    fn find(&self, key: &K) -> Option<u32> {
+        let order = &self.orders[Self::BY_KEY];
+        let row = order.get(order.find(|row| self.row(row).0 < *key))?;
+        (self.row(row).0 == *key).then_some(row)
+    }
+
+    /// The position that a record has, or would have, in an index.
+    fn position(&self, index: usize, entry: &(K, V)) -> Position {
+        let sort_key = |(key, value): &(K, V)| (Self::number(index, value), *key);
+        let wanted = sort_key(entry);
+        self.orders[index].find(|row| sort_key(self.row(row)) < wanted)
+    }
+
+    fn span(&self, index: usize, number: u128) -> [Position; 2] {
+        let (order, of) = (&self.orders[index], |row| {
+            Self::number(index, &self.row(row).1)
+        });
+        [
+            order.find(|row| of(row) < number),
+            order.find(|row| of(row) <= number),
+        ]
+    }
+
+    fn between(
+        &self,
+        index: usize,
+        [from, to]: [Position; 2],
+    ) -> impl DoubleEndedIterator<Item = (&K, &V)> + Clone {
+        let rows = self.orders[index].between(from, to).flatten();
+        rows.map(|row| {
+            let (key, value) = self.row(*row);
+            (key, value)
+        })
+    }
+}
+
+impl<K: Ord + Copy, V: Row + PartialEq> PartialEq for Table<K, V> {
+    fn eq(&self, other: &Self) -> bool {
+        self.iter().eq(other.iter())
+    }
+}
+
+impl<K: Ord + Copy, V: Row + Eq> Eq for Table<K, V> {}
+
+impl<K: Ord + Copy + fmt::Debug, V: Row + fmt::Debug> fmt::Debug for Table<K, V> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_map().entries(self.iter()).finish()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+
+    impl Row for u64 {
+        const INDEXES: &'static [fn(&Self) -> u128] = &[|value| (value % 3).into()];
+    }
+
+    fn assert_equal(table: &Table<u64, u64>, model: &BTreeMap<u64, u64>) {
+        assert!(table.is_consistent() && table.iter().eq(model));
+        assert!(table.range(700..4_000).eq(model.range(700..4_000)));
+        let bounds = (Bound::Excluded(700), Bound::Included(4_000));
+        assert!(table.range(bounds).rev().eq(model.range(bounds).rev()));
+        let ones = model.iter().filter(|(_, value)| *value % 3 == 1);
+        assert_eq!(table.count_with(0, 1), ones.clone().count());
+        assert!(table.with(0, 1).eq(ones));
+    }
+
+    /// The table grows to several runs and shrinks to nothing. A copy from each round must stay as it was.
+    #[test]
+    fn a_table_and_its_copies_agree_with_a_map() {
+        let (mut table, mut model) = (Table::default(), BTreeMap::new());
+        let mut random = 7u64;
+        for inserted_of_8 in [8, 7, 4, 1, 0] {
+            let before = (table.clone(), model.clone());
+            for _ in 0..4_000 {
+                random = random.wrapping_mul(6_364_136_223_846_793_005);
+                let key = (random >> 32) % 5_000;
+                match random >> 61 < inserted_of_8 {
+                    true => assert_eq!(table.insert(key, random), model.insert(key, random)),
+                    false => assert_eq!(table.remove(&key), model.remove(&key)),
+                }
+                assert_eq!(table.get(&(key + 1)), model.get(&(key + 1)));
+            }
+            assert_equal(&table, &model);
+            assert_equal(&before.0, &before.1);
+        }
+        for (key, value) in model {
+            assert_eq!(table.remove(&key), Some(value));
+        }
+        assert_equal(&table, &BTreeMap::new());
+        assert!(table.chunks.is_empty());
+    }
+
+    #[test]
+    fn new_records_copy_only_the_last_chunk() {
+        let mut table = Table::default();
+        (0..900u64).for_each(|key| _ = table.insert(key * 2, key));
+        let copy = table.clone();
+        (0..900).for_each(|key| _ = table.insert(key * 2 + 1, key));
+        let chunks = table.chunks.iter().zip(&copy.chunks);
+        let shared: Vec<bool> = chunks.map(|(a, b)| Arc::ptr_eq(a, b)).collect();
+        assert_eq!(shared, [true, true, true, false]);
+    }
+}

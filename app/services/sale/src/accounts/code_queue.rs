@@ -1,0 +1,123 @@
+//! The queues of sign-in codes, one for each priority: their rate, the wait in them, and the source of their emails (ADR 0134).
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use catalogue::backend::{BackendError, SYSTEM, read_people};
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use mail::{DueMails, Lane, MailSource, Message, NoMessage, finish_mails};
+use people::CodePriority;
+use people::limits::{CODE_DELIVERY_MS, CODE_MS};
+
+use super::code_mail;
+
+/// A longer wait is refused, so that an accepted code arrives in time also if sending slows down.
+const WAIT_S_MAX: u32 = (CODE_MS / 2_000) as u32;
+
+/// How many sign-in codes a second the cluster can send while it sends nothing else. It follows from the settings and the measured
+/// time per email. Without a mail server, it is the rate of the default settings.
+pub fn codes_per_second(context: &Context) -> f64 {
+    let mail_ms = read_people(&*context.backend, |people, _| people.mail_time_ms());
+    let limits = context.config.mail_limits.unwrap_or_default();
+    limits.codes_per_second(mail_ms)
+}
+
+/// The estimated time until the email of a new code is sent. 0 without a mail server.
+pub(super) fn wait_s(context: &Context, priority: CodePriority) -> u32 {
+    if context.config.mail_limits.is_none() {
+        return 0;
+    }
+    let ahead = read_people(&*context.backend, |people, _| {
+        let ordinary = people.codes_waiting(CodePriority::Ordinary);
+        match priority {
+            CodePriority::Ordinary => ordinary,
+            CodePriority::Last => ordinary + people.codes_waiting(priority),
+        }
+    });
+    (ahead as f64 / codes_per_second(context)) as u32
+}
+
+/// # Errors
+/// `OVERLOADED` if a code would have to wait too long, with the member `email_wait_s`.
+pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
+    if wait_s <= WAIT_S_MAX {
+        return Ok(());
+    }
+    let detail = "too many sign-in codes are waiting to be sent; try again in a minute";
+    let problem = Problem::new(Code::OVERLOADED, detail).retry_after_s(60);
+    Err(problem.with("email_wait_s", wait_s))
+}
+
+/// The emails with codes of one priority, oldest first. They are written when they are sent.
+pub struct CodeMails<const IS_LAST: bool> {
+    pub context: Context,
+}
+
+impl<const IS_LAST: bool> CodeMails<IS_LAST> {
+    const PRIORITY: CodePriority = match IS_LAST {
+        true => CodePriority::Last,
+        false => CodePriority::Ordinary,
+    };
+
+    fn write(&self, number: u64) -> Result<Message, NoMessage> {
+        let backend = &*self.context.backend;
+        let mail = read_people(backend, |people, _| people.mail(number).cloned());
+        let late = || NoMessage::Never("its code would expire before it is entered".to_owned());
+        let (message, sign_in) = code_mail::queued(&self.context, &mail.ok_or_else(late)?)?;
+        // An earlier attempt has arrived.
+        if sign_in.session.is_some() {
+            return Err(NoMessage::NotWanted);
+        }
+        match backend.now().plus_ms(CODE_DELIVERY_MS) < sign_in.until() {
+            true => Ok(message),
+            false => Err(late()),
+        }
+    }
+}
+
+impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
+    type Id = u64;
+
+    const LANE: Lane = match IS_LAST {
+        true => Lane::LastCodes,
+        false => Lane::Codes,
+    };
+
+    fn group(&self) -> u16 {
+        SYSTEM.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&u64) -> bool) -> DueMails<u64> {
+        read_people(&*self.context.backend, |people, freshness| DueMails {
+            ids: people
+                .codes(Self::PRIORITY)
+                .filter(is_wanted)
+                .take(max)
+                .collect(),
+            waiting: people.codes_waiting(Self::PRIORITY),
+            applied: freshness.index,
+        })
+    }
+
+    fn is_due(&self, number: &u64) -> bool {
+        read_people(&*self.context.backend, |people, _| {
+            people.mail(*number).is_some()
+        })
+    }
+
+    fn message(&self, number: u64) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        std::future::ready(self.write(number)).boxed()
+    }
+
+    fn name(&self, number: &u64) -> String {
+        number.to_string()
+    }
+
+    fn record(&self, finished: Vec<(u64, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        finish_mails(&*self.context.backend, finished)
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(SYSTEM, applied)
+    }
+}
