@@ -5,6 +5,7 @@
 //! consensus is answered with its outcome, or as unknown.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -60,6 +61,8 @@ impl Proposer {
         let spacing = Duration::from_millis(config.proposal_spacing_ms);
         let mut pipeline = EntryPipeline::new(config.proposals_in_flight, spacing);
         let mut window = BatchWindow::default();
+        // Steps of the time, and how many of them a committed entry has announced.
+        let (mut steps, announced) = (0, Arc::new(AtomicU64::new(0)));
         loop {
             pipeline.ready().await;
             let (mut commands, mut replies) = match first.take() {
@@ -73,8 +76,13 @@ impl Proposer {
             let reset = clock.reset.as_ref();
             let resets = reset.is_some_and(|reset| commands.contains(reset));
             let NextStamp { stamp, has_stepped } = stamper.stamp(resets);
-            // To the state machine, a step forward is an outage.
-            if has_stepped && let Some(command) = &clock.first {
+            // To the state machine, a step forward is an outage. Consensus refuses entries while the leader's lease has expired, so
+            // each entry announces the step until one is committed.
+            steps += u64::from(has_stepped);
+            let is_owed = steps > announced.load(Ordering::Relaxed);
+            let announces = has_stepped || (is_owed && !commands.is_empty());
+            let announced = announces.then(|| announced.clone());
+            if announces && let Some(command) = &clock.first {
                 // With a command, this entry is no checkpoint.
                 if commands.is_empty() {
                     self.queue.checkpoint_wanted.notify_one();
@@ -97,6 +105,9 @@ impl Proposer {
             let slot = pipeline.start();
             let respond = Callback(Box::new(move |result: ClientWriteResult<TypeConfig>| {
                 let is_committed = result.is_ok();
+                if let Some(announced) = announced.filter(|_| is_committed) {
+                    announced.fetch_max(steps, Ordering::Relaxed);
+                }
                 in_flight.finish(result);
                 slot.finish(is_committed);
             }));
