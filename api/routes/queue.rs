@@ -6,7 +6,8 @@ routes! {
         access: Public, load: Poll, scope: Event, key: Unbound, body: SMALL,
         sale: sale::queue::queue_document,
     }
-    /// Joins an event's waiting room. Joining again returns the same position.
+    /// Joins an event's waiting room. Joining again returns the same position. It verifies the position of an unverified join
+    /// with the caller's email address.
     ///
     /// While many buyers join at once, proof of work is required: the answer is `CHALLENGE_REQUIRED` with a `challenge` (ALTCHA's protocol
     /// v2), and the client repeats the request with the solution in the header `altcha`. Instead of computing, a client can send the
@@ -15,6 +16,16 @@ routes! {
     queue_join(): POST "/api/v1/queue/join" query queue::JoinQuery -> 200 queue::JoinAnswer {
         access: BUYERS, load: Join, scope: Live, key: Ledger, body: SMALL,
         sale: sale::queue::queue_join,
+        openapi: [header("altcha", "The challenge, with or without its solution.").header("human-check", "The response of the CAPTCHA widget.")],
+    }
+    /// Joins the waiting room of an event with `verify_at_turn`, with an email address instead of a sign-in.
+    ///
+    /// The challenge is always required, as described for `queue_join`. The token can poll, but not reserve: when the status has
+    /// `verification: due`, the buyer signs in and calls `queue_join`. After the roster was closed, each join is answered with a new position,
+    /// and `queue_join` returns the best one of the address. A client that gets `CLIENT_LIMIT_EXCEEDED` or `QUEUE_FULL` signs in first.
+    queue_join_unverified(): POST "/api/v1/queue/join-unverified", json queue::UnverifiedJoin -> 200 queue::JoinAnswer {
+        access: Public, load: Join, scope: Live, key: Unbound, body: SMALL,
+        sale: sale::queue::queue_join_unverified,
         openapi: [header("altcha", "The challenge, with or without its solution.").header("human-check", "The response of the CAPTCHA widget.")],
     }
     /// The caller's position in the waiting room. The bearer token is the queue token.

@@ -76,5 +76,6 @@ mod support;
 mod ticket_codes;
 mod ticket_history;
 mod uploads;
+mod verification_at_turn;
 mod vouchers;
 mod wallet;

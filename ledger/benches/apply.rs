@@ -335,6 +335,7 @@ fn waiting_rooms(c: &mut Criterion) {
     let mut group = c.benchmark_group("waiting rooms");
     let queue = QueueRules {
         admit_per_minute: 60_000,
+        verify_at_turn: false,
         draw: DrawRules::Public {
             beacon: Beacon::Quicknet,
             pseudonym_key: [3; 32],
@@ -352,7 +353,7 @@ fn waiting_rooms(c: &mut Criterion) {
             }
             at += 1_000;
             black_box(
-                room.join(&plan.rules, &buyers[at - 1_000..at])
+                room.join(&plan.rules, &buyers[at - 1_000..at], Timestamp(0))
                     .expect("it is open"),
             );
         });

@@ -44,11 +44,17 @@ pub enum Command {
     /// Removes an event of which this shard has no orders, tickets or held seats. Sent by the system group after the
     /// event was deleted from the catalogue.
     RemoveEvent { event: EventId },
-    /// Adds buyers to the event's waiting room. A buyer who has joined before keeps the same index.
+    /// Adds verified buyers to the event's waiting room. A buyer who has joined before keeps the same entry.
     JoinQueue {
         event: EventId,
         /// In order of arrival.
         buyers: Vec<BuyerId>,
+    },
+    /// Adds email addresses that their owners verify later, with [`Command::JoinQueue`]. From cluster version 6 on.
+    JoinUnverified {
+        event: EventId,
+        /// In order of arrival. Each has the id of its attempt, which is not 0 and is the same in a repetition.
+        joins: Vec<(BuyerId, u32)>,
     },
     /// Opens an order at its home shard: spends the pass, reduces the allowance and records the legs. If the
     /// home shard owns all legs, the same entry holds the seats.

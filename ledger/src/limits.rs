@@ -70,6 +70,8 @@ pub const PAYMENT_METHOD_BYTES_MAX: usize = 128;
 pub const PROVIDER_REFERENCE_BYTES_MAX: usize = 128;
 /// Buyers in one waiting room.
 pub const WAITING_ROOM_BUYERS_MAX: u64 = 10_000_000;
+/// Unverified addresses can join while the roster is shorter, so they cannot keep verified buyers out.
+pub const UNVERIFIED_JOINS_BELOW: u64 = 8_000_000;
 pub const JOINS_PER_COMMAND_MAX: usize = 10_000;
 /// Deadlines handled by one `Tick`, so that no entry blocks a shard for long.
 pub const DEADLINES_PER_TICK_MAX: usize = 1_000;
@@ -90,6 +92,10 @@ pub const OUTAGE_MS_MIN: u64 = 800;
 pub const HOLD_EXTENSION_MS_MAX: u64 = 600_000;
 /// How long a pass is valid after its queue position was admitted.
 pub const PASS_DURATION_MS: u64 = 30 * 60_000;
+/// How long admission waits for a called position to be verified, unless the event's holds are shorter.
+pub const CALL_GRACE_MS: u64 = 90_000;
+/// How long a position can be verified after admission has passed over it.
+pub const LATE_VERIFICATION_MS: u64 = 30 * 60_000;
 /// Time between two steps of an open waiting room's admission cursor.
 pub const ADMISSION_INTERVAL_MS: u64 = 250;
 /// Shortest time between two stock reports of a shard to a waiting room.

@@ -39,7 +39,7 @@ pub enum Acceptance {
     /// The event is installed, in this version or a newer one.
     EventInstalled,
     QueueJoined {
-        /// Index of each buyer in the waiting room, in the order of the command.
+        /// The [number](crate::queue::Entry::to_number) of each buyer's entry in the roster, in the order of the command.
         indexes: Vec<u64>,
     },
     /// The order is open. Its legs must be held before `until`.

@@ -12,7 +12,7 @@ use crate::messages::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
 use crate::payments::{Attempt, Dispute, Paid};
-use crate::queue::SavedWaitingRoom;
+use crate::queue::{Claim, SavedWaitingRoom};
 use crate::quotas::{Claimant, Counter};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
 use crate::transaction_records::{Decided, Pending, Prepared};
@@ -153,6 +153,8 @@ pub struct RosterPart {
     /// Index of the first buyer in this part.
     pub first: u64,
     pub buyers: Vec<BuyerId>,
+    /// Of the first buyers; the others are verified.
+    pub claims: Vec<Claim>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -127,3 +127,5 @@ pub const PRICES_WITHOUT_HISTORY: u16 = 6;
 pub const GOODWILL_KEPT: u16 = 6;
 /// An order without a free payment number is refused for good, and exchanges leave some for its last tickets.
 pub const REFUNDS_LIMITED: u16 = 6;
+/// People can join a waiting room with an unverified email address.
+pub const UNVERIFIED_JOINS: u16 = 6;

@@ -66,6 +66,7 @@ fn plan(hall: Hall) -> EventPlan {
     plan.rules.opens_at = Timestamp(1_000_000);
     plan.rules.queue = Some(QueueRules {
         admit_per_minute: 60_000,
+        verify_at_turn: false,
         draw: DrawRules::Secret {
             secret: [3; 32],
             public_value: Vec::new(),

@@ -26,6 +26,7 @@ fn queued_event() -> EventPlan {
     event.rules.waiting_room_shard = ShardId(2);
     event.rules.queue = Some(QueueRules {
         admit_per_minute: 600,
+        verify_at_turn: false,
         draw: DrawRules::Secret {
             secret: [9; 32],
             public_value: b"draw".to_vec(),

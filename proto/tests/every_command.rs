@@ -29,7 +29,8 @@ macro_rules! commands {
 }
 
 commands! {
-    InstallEvent, SetRules, RemoveEvent, JoinQueue, DrawQueue, SetVersion, Tick, ExtendHolds, ResetClock, Deliver, Acknowledge,
+    InstallEvent, SetRules, RemoveEvent, JoinQueue, JoinUnverified, DrawQueue,
+    SetVersion, Tick, ExtendHolds, ResetClock, Deliver, Acknowledge,
     OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer, ExtendOrder,
     ShortenOrder, HandOverOrder, ReportCorrection,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
@@ -40,10 +41,11 @@ commands! {
 }
 
 /// Limits and guards that show as rejections, with a command that reaches them.
-const LIMITS: [(&str, Rejection); 9] = [
+const LIMITS: [(&str, Rejection); 10] = [
     ("RecordPayment", Rejection::OrderMayBeArchived),
     ("InstallEvent", Rejection::EventInvalid),
     ("JoinQueue", Rejection::QueueFull),
+    ("JoinUnverified", Rejection::QueueFull),
     ("OpenOrder", Rejection::Overloaded),
     ("MoveTickets", Rejection::RefundsMax),
     ("RecordReturned", Rejection::RefundsMax),

@@ -59,6 +59,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_transactions", parts_with_transactions()),
         ("snapshot_exchanges", parts_with_exchanges()),
         ("snapshot_losses", parts_with_losses()),
+        ("snapshot_claims", parts_with_claims()),
     ]
 }
 

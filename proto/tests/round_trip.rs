@@ -99,6 +99,7 @@ fn rules() -> impl Strategy<Value = EventRules> {
     )
         .prop_map(|(admit_per_minute, secret, public_value)| QueueRules {
             admit_per_minute,
+            verify_at_turn: false,
             draw: match admit_per_minute % 3 {
                 0 => DrawRules::Secret {
                     secret,

@@ -40,6 +40,7 @@ fn before_the_draw() -> World {
     (event.rules.sale, event.rules.opens_at) = (Sale::Scheduled, Timestamp(20_000));
     event.rules.queue = Some(QueueRules {
         admit_per_minute: 600,
+        verify_at_turn: false,
         draw: DrawRules::Secret {
             secret: [7; 32],
             public_value: Vec::new(),

@@ -44,6 +44,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::DropEvent { .. }
         | Command::RestoreEvent(_)
         | Command::JoinQueue { .. }
+        | Command::JoinUnverified { .. }
         | Command::ClaimHomes { .. }
         | Command::DrawQueue { .. }
         | Command::OpenOrder(_)

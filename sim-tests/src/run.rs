@@ -38,7 +38,7 @@ use crate::world::crash_injector::{CrashCounts, CrashInjector};
 use crate::world::scale_out::ScaleOut;
 use crate::world::{
     RunningNode, World, accounts, archivist, backups, corrupted_state, drills, fronts, lost_shard,
-    operator, rolling_upgrade,
+    operator, rolling_upgrade, unverified,
 };
 use crate::{feed_watch, timeline, unfinished_refunds};
 
@@ -125,6 +125,7 @@ pub async fn run(plan: Plan) -> Verdict {
     let group =
         workload::groups::Group::create(world.clone(), history.clone(), &event, &world.scenario)
             .await;
+    let rush = unverified::create_event(&world, &history, &event).await;
     let past_event = archivist::create_event(&world, &history, &event).await;
     let archivist = tokio::spawn(archivist::work(world.clone(), past_event));
     world.begin_faults();
@@ -154,6 +155,7 @@ pub async fn run(plan: Plan) -> Verdict {
         archivist,
         front_faults,
     ]);
+    tasks.extend(rush.map(|it| tokio::spawn(unverified::work(world.clone(), it, history.clone()))));
     tasks.extend(tour.map(|tour| tokio::spawn(tour.play())));
     tasks.extend(group.map(|group| tokio::spawn(group.play())));
     let sale = async {

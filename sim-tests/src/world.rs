@@ -27,6 +27,7 @@ pub mod rolling_upgrade;
 pub mod route_calls;
 pub mod scale_out;
 pub mod supervisor;
+pub mod unverified;
 pub mod webhooks;
 
 use std::collections::{BTreeMap, BTreeSet};

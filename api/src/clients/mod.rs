@@ -153,15 +153,17 @@ impl Clients {
         request: (&Extensions, &HeaderMap),
         now_us: u64,
     ) -> Result<Option<Budget>, Problem> {
-        let sender = match (identified, request.0.get(), &self.trusted_proxies) {
-            (Some(sender), ..) => sender,
-            (None, Some(&Peer(peer)), Some(trusted)) => {
-                let client = client_behind(peer, request.1, trusted);
-                Sender::Network(AddressBlock::of_network(client))
-            }
-            (None, ..) => return Ok(None),
-        };
-        self.rates.take(sender, class, now_us)
+        match identified.or_else(|| self.network(request.0, request.1)) {
+            Some(sender) => self.rates.take(sender, class, now_us),
+            None => Ok(None),
+        }
+    }
+
+    /// `None` if the limits for addresses are not enforced.
+    pub(crate) fn network(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<Sender> {
+        let &Peer(peer) = extensions.get()?;
+        let client = client_behind(peer, headers, self.trusted_proxies.as_ref()?);
+        Some(Sender::Network(AddressBlock::of_network(client)))
     }
 
     fn client(&self, peer: IpAddr, headers: &HeaderMap) -> AddressBlock {

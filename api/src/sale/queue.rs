@@ -1,16 +1,16 @@
 //! Handlers of the waiting room that every buyer calls: its public state, joining, and the buyer's position.
 
 use api_types::problem::{Code, Problem};
-use api_types::queue::JoinQuery;
+use api_types::queue::{JoinQuery, UnverifiedJoin};
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use base::events;
 use base::identity::Caller;
-use http::{HeaderMap, StatusCode, header};
+use http::{Extensions, HeaderMap, StatusCode, header};
 use sale::queue::{document, join, status};
 
 use super::{QueuePoll, json_bytes, json_response};
-use crate::extract::{PathText, Query, challenge_response};
+use crate::extract::{Json, PathText, Query, challenge_response};
 use crate::{AppState, State, auth};
 
 pub async fn queue_document(
@@ -39,6 +39,23 @@ pub async fn queue_join(
     let response = challenge_response(&headers);
     let joined = join::join(&state, joins, challenges, caller, &query.event_id, response).await?;
     json_response(StatusCode::OK, &joined)
+}
+
+pub async fn queue_join_unverified(
+    State(state): State<AppState>,
+    extensions: Extensions,
+    headers: HeaderMap,
+    Json(request): Json<UnverifiedJoin>,
+) -> Result<Response, Problem> {
+    let (joins, challenges) = (&state.sale.unverified_joins, &state.challenges);
+    let count_join = || {
+        let now_us = state.started.elapsed().as_micros() as u64;
+        let network = state.clients.network(&extensions, &headers);
+        network.map_or(Ok(()), |it| state.rates.take_unverified_join(it, now_us))
+    };
+    let response = challenge_response(&headers);
+    let joined = join::join_unverified(&state, joins, challenges, &request, response, count_join);
+    json_response(StatusCode::OK, &joined.await?)
 }
 
 pub async fn queue_status(

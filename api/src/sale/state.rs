@@ -18,6 +18,7 @@ use super::rendered_maps::SeatMaps;
 pub(crate) struct SaleState {
     /// Shared with the tasks that propose the batches.
     pub(super) joins: Arc<Joins>,
+    pub(super) unverified_joins: Arc<Joins>,
     /// Rendered queue documents.
     pub(super) queue_documents: ShortCache<EventId, Bytes>,
     /// Rendered pages of the list of events.
@@ -30,6 +31,7 @@ impl SaleState {
     pub(crate) fn new(config: &ApiConfig) -> Self {
         Self {
             joins: Arc::new(Joins::new(config.limits.joins_waiting_max)),
+            unverified_joins: Arc::new(Joins::new(config.limits.joins_waiting_max)),
             queue_documents: ShortCache::new(1_000, 4_096),
             event_pages: SharedResults::new(1_000, 256),
             rendered_events: RenderedEvents::default(),

@@ -325,7 +325,7 @@ impl TestServer {
     pub async fn open_sale(&self, event: &str, organizer: &str) {
         let open = SaleRequest {
             action: Some("open".to_owned()),
-            admit_per_minute: None,
+            ..SaleRequest::default()
         };
         self.call(calls::sale_change(event, &open).token(organizer), 200)
             .await;
@@ -335,8 +335,8 @@ impl TestServer {
     pub async fn admit_nobody(&self, event: &str) {
         let organizer = self.token("olga", "organizer").await;
         let stop = SaleRequest {
-            action: None,
             admit_per_minute: Some(0),
+            ..SaleRequest::default()
         };
         self.call(calls::sale_change(event, &stop).token(&organizer), 200)
             .await;

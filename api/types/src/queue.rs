@@ -17,7 +17,7 @@ pub struct QueueDocument {
     /// Number of people who have joined.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub joined: u64,
-    /// Number of positions that have been admitted.
+    /// Number of positions that have been admitted, or were passed over because they were unverified.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub admitted: u64,
     /// Buyers admitted per minute.
@@ -27,6 +27,14 @@ pub struct QueueDocument {
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub available: u64,
+    /// Number of positions that are asked to verify their email address. It is 0 until an unverified address has joined.
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    pub called: u64,
+    /// The estimated share of the waiting people who verify their address. Only they count in a buyer's wait and chance.
+    #[serde(default = "all_percent")]
+    #[schema(required = true, minimum = 0, maximum = 100)]
+    pub verified_percent: u8,
     /// The beacon whose value decides the draw: `drand quicknet`, or `test` in demonstrations. Null for events that were
     /// created below cluster version 3.
     pub beacon: Option<Cow<'static, str>>,
@@ -34,10 +42,23 @@ pub struct QueueDocument {
     pub draw: Option<DrawDocument>,
 }
 
+fn all_percent() -> u8 {
+    100
+}
+
 #[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct JoinQuery {
     pub event_id: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct UnverifiedJoin {
+    pub event_id: String,
+    /// The address with which the buyer will sign in. Only its keyed hash is stored.
+    #[schema(max_length = 1000)]
+    pub email: String,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -194,7 +215,7 @@ pub struct ProofAnswer {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct QueueStatusAnswer {
-    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`.
+    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`. After an unverified join also `lapsed`: the position was not verified in time.
     pub status: Cow<'static, str>,
     /// Counts from 1; null before the draw.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
@@ -218,6 +239,10 @@ pub struct QueueStatusAnswer {
     pub roster_root: Option<String>,
     /// While the draw is pending: when the random value is published, RFC 3339.
     pub draw_at: Option<String>,
+    /// While an unverified position waits: `later`, or `due` when the buyer should sign in and join again, which verifies it.
+    pub verification: Option<Cow<'static, str>>,
+    /// When an unverified position lapses, RFC 3339. Null until admission has passed over it.
+    pub verify_until: Option<String>,
     /// When to poll again.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 30000)]
@@ -247,6 +272,7 @@ pub enum QueueState {
     Admitted,
     SoldOut,
     Expired,
+    Lapsed,
     Closed,
 }
 
@@ -258,6 +284,7 @@ impl QueueState {
             "admitted" => Self::Admitted,
             "sold_out" => Self::SoldOut,
             "expired" => Self::Expired,
+            "lapsed" => Self::Lapsed,
             _ => Self::Closed,
         }
     }

@@ -6,7 +6,7 @@ use ledger::{BuyerId, EventId, Ledger, OrderId};
 /// Each has a number or nothing as its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lookup {
-    /// The buyer's index in the roster of the event's waiting room.
+    /// The number of the buyer's verified entry in the roster of the event's waiting room.
     RosterIndex { event: EventId, buyer: BuyerId },
     /// When the turn ends in which the buyer has reserved seats, in ms since the Unix epoch.
     TurnEnd { event: EventId, buyer: BuyerId },
@@ -22,7 +22,9 @@ impl Lookup {
             Self::Home { event, buyer } => {
                 Some(ledger.home_of(event, Claimant::Person(buyer))?.0.into())
             }
-            Self::RosterIndex { event, buyer } => ledger.waiting_room(event)?.index_of(buyer),
+            Self::RosterIndex { event, buyer } => {
+                Some(ledger.waiting_room(event)?.entry_of(buyer)?.to_number())
+            }
             Self::TurnEnd { event, buyer } => Some(ledger.buyer(event, buyer).session?.until.0),
             Self::OpenOrder { order, buyer } => {
                 let order = ledger.order(order).filter(|order| order.buyer == buyer);

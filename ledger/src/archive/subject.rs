@@ -23,6 +23,7 @@ impl Subject {
             Command::SetRules { event, .. }
             | Command::RemoveEvent { event }
             | Command::JoinQueue { event, .. }
+            | Command::JoinUnverified { event, .. }
             | Command::ClaimHomes { event, .. }
             | Command::DrawQueue { event, .. }
             | Command::ImportTickets { event, .. } => vec![Self::Event(*event)],

@@ -25,6 +25,7 @@ impl Ledger {
             Command::RestoreEvent(piece) => self.restore_piece(piece),
 
             Command::JoinQueue { event, buyers } => self.join_queue(*event, buyers, now),
+            Command::JoinUnverified { event, joins } => self.join_unverified(*event, joins, now),
             Command::DrawQueue { event, round, signature } => self.draw_queue(*event, *round, signature, now),
 
             Command::ClaimHomes { event, claims } => self.claim_homes(*event, claims),

@@ -160,11 +160,28 @@ impl Sale {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueRules {
     /// Buyers admitted per minute; 0 stops admission.
     pub admit_per_minute: u32,
     pub draw: DrawRules,
+    /// Whether people can join with an unverified email address. From cluster version 6 on.
+    pub verify_at_turn: bool,
+}
+
+/// Without `verify_at_turn`, the digest is that of earlier releases.
+impl Hash for QueueRules {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            admit_per_minute,
+            draw,
+            verify_at_turn,
+        } = self;
+        (admit_per_minute, draw).hash(state);
+        if *verify_at_turn {
+            "verify at turn".hash(state);
+        }
+    }
 }
 
 /// What decides the draw at the opening. Never changes.

@@ -5,6 +5,7 @@
 
 use crate::change::Change;
 use crate::due::Due;
+use crate::events::EventRules;
 use crate::ids::*;
 use crate::messages::Message;
 use crate::outcome::{Acceptance, Outcome, Rejection};
@@ -12,6 +13,7 @@ use crate::queue::WaitingRoom;
 use crate::queue::beacon::Beacon;
 use crate::seats::Stock;
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     pub(crate) fn join_queue(
@@ -19,6 +21,27 @@ impl Ledger {
         event: EventId,
         buyers: &[BuyerId],
         now: Timestamp,
+    ) -> Outcome {
+        self.join_room(event, now, |room, rules| room.join(rules, buyers, now))
+    }
+
+    pub(crate) fn join_unverified(
+        &mut self,
+        event: EventId,
+        joins: &[(BuyerId, u32)],
+        now: Timestamp,
+    ) -> Outcome {
+        if self.version < version::UNVERIFIED_JOINS {
+            return Err(Rejection::VersionOld);
+        }
+        self.join_room(event, now, |room, rules| room.join_unverified(rules, joins))
+    }
+
+    fn join_room(
+        &mut self,
+        event: EventId,
+        now: Timestamp,
+        join: impl FnOnce(&mut WaitingRoom, &EventRules) -> Result<Vec<u64>, Rejection>,
     ) -> Outcome {
         let rules = &self
             .events
@@ -34,7 +57,7 @@ impl Ledger {
             .get_mut(&event)
             .ok_or(Rejection::WrongShard)?;
         let before = room.joined();
-        let indexes = room.join(rules, buyers)?;
+        let indexes = join(room, rules)?;
         let joined = room.joined();
         if joined > before {
             self.record_change(Change::QueueJoined { event, joined });

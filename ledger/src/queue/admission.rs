@@ -11,6 +11,7 @@ use std::collections::VecDeque;
 
 use probes::planted;
 
+use super::calls::Calls;
 use crate::ids::Timestamp;
 use crate::limits::{ADMISSION_INTERVAL_MS, PASS_DURATION_MS};
 use crate::seats::FirstOrders;
@@ -35,7 +36,7 @@ const SCARCE_STOCK_INTERVAL_MS: u64 = 1_000;
 const MARKS_RETENTION_MS: u64 = 2 * PASS_DURATION_MS;
 
 /// The admission cursor after a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CursorMark {
     pub at: Timestamp,
     pub cursor: u64,
@@ -43,6 +44,21 @@ pub struct CursorMark {
     pub available: u64,
     /// Buyers who had opened an order by then.
     pub first_orders: u64,
+    /// As in [`Calls`].
+    pub passed: u64,
+    pub late_admitted: u64,
+}
+
+impl CursorMark {
+    /// Number of buyers who were admitted by then.
+    pub fn admitted(&self) -> u64 {
+        self.progress().saturating_sub(self.passed)
+    }
+
+    /// Higher in each mark than in the one before.
+    pub(super) fn progress(&self) -> u64 {
+        self.cursor + self.late_admitted
+    }
 }
 
 /// The inputs of a step.
@@ -74,6 +90,7 @@ pub(super) struct Admission {
     pub(super) stepped_at: Timestamp,
     /// The positions of the cursor over time, oldest first.
     pub(super) marks: VecDeque<CursorMark>,
+    pub(super) calls: Calls,
 }
 
 impl Admission {
@@ -84,21 +101,37 @@ impl Admission {
             at: now,
             cursor: self.cursor,
             available,
-            first_orders: 0,
+            ..CursorMark::default()
         });
     }
 
     /// Moves the cursor and returns the number of buyers admitted.
     pub(super) fn step(&mut self, terms: Terms, now: Timestamp) -> u64 {
+        self.step_with(None, terms, now)
+    }
+
+    /// `is_verified` takes a position. It is `None` if all are.
+    pub(super) fn step_with(
+        &mut self,
+        is_verified: Option<&dyn Fn(u64) -> bool>,
+        terms: Terms,
+        now: Timestamp,
+    ) -> u64 {
         let earned = now.since_ms(self.stepped_at).saturating_mul(terms.rate);
         // The bucket may hold a fraction of a buyer more, which a slightly late step has earned.
         let full = CREDIT_PER_BUYER.max(terms.rate * BURST_MS) + CREDIT_PER_BUYER - 1;
         self.credit = self.credit.saturating_add(earned).min(full);
         self.stepped_at = self.stepped_at.max(now);
-        let waiting = terms.joined - self.cursor;
-        let admitted = (self.credit / CREDIT_PER_BUYER)
-            .min(waiting)
-            .min(self.servable(terms, now));
+        let allowed = (self.credit / CREDIT_PER_BUYER).min(self.servable(terms, now));
+        let (before, cursor) = (self.progress(), &mut self.cursor);
+        let admitted = match is_verified {
+            Some(is_verified) => self.calls.step(cursor, allowed, is_verified, terms, now),
+            None => {
+                let admitted = allowed.min(terms.joined - *cursor);
+                *cursor += admitted;
+                admitted
+            }
+        };
         if admitted == 0 && self.cursor > 0 && planted!(CursorMovesBack) {
             self.cursor -= 1;
             let cursor = self.cursor;
@@ -106,9 +139,8 @@ impl Admission {
                 mark.cursor = mark.cursor.min(cursor);
             }
         }
-        if admitted > 0 {
+        if self.progress() > before {
             self.credit -= admitted * CREDIT_PER_BUYER;
-            self.cursor += admitted;
             self.mark(now, terms);
         }
         admitted
@@ -117,7 +149,8 @@ impl Admission {
     /// When the next step may admit a buyer. `None` if that first needs another change (stock, rules, a new
     /// buyer).
     pub(super) fn next_step(&self, terms: Terms, now: Timestamp) -> Option<Timestamp> {
-        if terms.rate == 0 || terms.available == 0 || terms.joined == self.cursor {
+        let is_empty = terms.joined == self.cursor && self.calls.late_waiting() == 0;
+        if terms.rate == 0 || terms.available == 0 || is_empty {
             return None;
         }
         let missing_credit = CREDIT_PER_BUYER.saturating_sub(self.credit);
@@ -137,6 +170,18 @@ impl Admission {
     pub(super) fn reached(&self, position: u64) -> Option<Timestamp> {
         let at = self.marks.partition_point(|mark| mark.cursor <= position);
         self.marks.get(at).map(|mark| mark.at)
+    }
+
+    /// As [`Self::reached`], for the entry that was verified late after `late` others.
+    pub(super) fn reached_late(&self, late: u32) -> Option<Timestamp> {
+        let is_earlier = |mark: &CursorMark| mark.late_admitted <= late.into();
+        let at = self.marks.partition_point(is_earlier);
+        self.marks.get(at).map(|mark| mark.at)
+    }
+
+    /// That of the last mark.
+    pub(super) fn progress(&self) -> u64 {
+        self.cursor + self.calls.late_admitted
     }
 
     /// How many more buyers the available seats can serve.
@@ -170,8 +215,9 @@ impl Admission {
             if left_ms == 0 {
                 break;
             }
-            admitted += mark.cursor - before.cursor;
-            weighted += (mark.cursor - before.cursor) * left_ms;
+            let count = mark.admitted().saturating_sub(before.admitted());
+            admitted += count;
+            weighted += count * left_ms;
             ordered_before = before.first_orders;
         }
         let ordered = u64::from(first_orders.count).saturating_sub(ordered_before);
@@ -200,6 +246,8 @@ impl Admission {
             cursor: self.cursor,
             available: terms.available,
             first_orders: terms.first_orders_count(),
+            passed: self.calls.passed,
+            late_admitted: self.calls.late_admitted,
         });
         // The first mark covers all earlier positions.
         while self

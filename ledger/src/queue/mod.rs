@@ -6,12 +6,13 @@
 //!
 //! | file | content |
 //! |---|---|
-//! | `waiting_room.rs` | joining, closing the roster, the draw, status |
+//! | `waiting_room.rs` | closing the roster, the draw, status |
+//! | `joins.rs`, `claims.rs` | joining, and the verification of addresses |
 //! | `roster.rs` | the buyers in order of arrival |
 //! | `merkle.rs` | commitment to the roster, and proofs |
 //! | `beacon.rs` | public randomness |
 //! | `draw.rs` | seed and permutation |
-//! | `admission.rs` | the admission cursor |
+//! | `admission.rs`, `calls.rs` | the admission cursor, and unverified positions ahead of it |
 //! | `view.rs` | what buyers see, and copies of it |
 //! | `saved.rs` | digest and snapshots |
 //!
@@ -19,16 +20,23 @@
 
 mod admission;
 pub mod beacon;
+mod calls;
+mod claims;
 pub mod draw;
+mod joins;
 pub mod merkle;
 mod roster;
 mod saved;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod verification_tests;
 mod view;
 mod waiting_room;
 
 pub use admission::{BUYERS_PER_SEAT, CursorMark};
+pub use calls::Calls;
+pub use claims::{Claim, Entry, Standing};
 pub use roster::pseudonym;
 pub use saved::{SavedDraw, SavedWaitingRoom};
 pub use view::{RoomCopy, RoomImage, RoomView};

@@ -4,6 +4,8 @@
 //! [`WaitingRoom::restore_people`]). Its index and Merkle tree are rebuilt.
 
 use super::admission::{Admission, CursorMark};
+use super::calls::Calls;
+use super::claims::Claim;
 use super::draw::Permutation;
 use super::merkle::Hash;
 use super::waiting_room::{ClosedRoster, Draw, WaitingRoom};
@@ -28,6 +30,7 @@ pub struct SavedWaitingRoom {
     pub stepped_at: Timestamp,
     /// The positions of the cursor over time, oldest first.
     pub marks: Vec<CursorMark>,
+    pub calls: Calls,
     /// The last stock report of each shard.
     pub stock: Vec<(ShardId, Stock)>,
 }
@@ -64,6 +67,7 @@ impl WaitingRoom {
             credit: self.admission.credit,
             stepped_at: self.admission.stepped_at,
             marks: self.admission.marks.range(first..).copied().collect(),
+            calls: self.admission.calls.clone(),
             stock: self.stock.clone(),
         }
     }
@@ -85,15 +89,19 @@ impl WaitingRoom {
             credit: saved.credit,
             stepped_at: saved.stepped_at,
             marks: saved.marks.into(),
+            calls: saved.calls,
         };
         room.stock = saved.stock;
         room
     }
 
-    /// Adds the next buyers of the roster.
-    pub fn restore_people(&mut self, people: &[BuyerId]) {
-        for buyer in people {
-            self.roster.join(*buyer);
+    /// Adds the next buyers of the roster, with the claims of the first of them.
+    pub fn restore_people(&mut self, people: &[BuyerId], claims: &[Claim]) {
+        for (number, buyer) in people.iter().enumerate() {
+            let index = self.roster.join(*buyer);
+            if let Some(claim) = claims.get(number) {
+                self.claims.set(index, *claim);
+            }
         }
     }
 
@@ -103,6 +111,7 @@ impl WaitingRoom {
         let Self {
             event,
             roster,
+            claims,
             closed,
             draw,
             admission,
@@ -111,6 +120,7 @@ impl WaitingRoom {
         digest.put_event(*event);
         digest.put_u64(roster.len());
         digest.put_bytes(&roster.root());
+        claims.digest(digest);
         digest.put_bool(draw.is_some());
         if let Some(draw) = draw {
             let Draw {
@@ -163,7 +173,12 @@ fn digest_admission(admission: &Admission, digest: &mut Digest) {
         credit,
         stepped_at,
         marks,
+        calls,
     } = admission;
+    let has_calls = *calls != Calls::default();
+    if has_calls {
+        digest.put_hash(calls);
+    }
     digest.put_u64(*cursor);
     digest.put_u64(*credit);
     digest.put_time(*stepped_at);
@@ -174,6 +189,8 @@ fn digest_admission(admission: &Admission, digest: &mut Digest) {
             cursor,
             available,
             first_orders,
+            passed,
+            late_admitted,
         } = *mark;
         digest.put_time(at);
         digest.put_u64(cursor);
@@ -181,6 +198,9 @@ fn digest_admission(admission: &Admission, digest: &mut Digest) {
         // Replicas of earlier releases do not count them, and must have the same digest.
         if first_orders > 0 {
             digest.put_u64(first_orders);
+        }
+        if has_calls {
+            digest.put_hash(&(passed, late_admitted));
         }
     }
 }

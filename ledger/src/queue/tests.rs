@@ -10,16 +10,17 @@ use crate::outcome::Rejection;
 use crate::seats::Stock;
 use crate::version::NEWEST;
 
-const OPENS: Timestamp = Timestamp(100_000);
+pub(super) const OPENS: Timestamp = Timestamp(100_000);
 const PSEUDONYM_KEY: [u8; 32] = [5; 32];
 
-fn plan(capacity: u32) -> EventPlan {
+pub(super) fn plan(capacity: u32) -> EventPlan {
     let section = |shard| examples::section(ShardId(shard), Layout::Standing { capacity }, 1);
     let mut plan = examples::event(EventId(1), vec![section(1), section(2)]);
     plan.rules.sale = Sale::Scheduled;
     plan.rules.opens_at = OPENS;
     plan.rules.queue = Some(QueueRules {
         admit_per_minute: 600,
+        verify_at_turn: false,
         draw: DrawRules::Public {
             beacon: Beacon::Test,
             pseudonym_key: PSEUDONYM_KEY,
@@ -28,20 +29,20 @@ fn plan(capacity: u32) -> EventPlan {
     plan
 }
 
-fn people(from: u128, to: u128) -> Vec<BuyerId> {
+pub(super) fn people(from: u128, to: u128) -> Vec<BuyerId> {
     (from..to)
         .map(|n| BuyerId(n.wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)))
         .collect()
 }
 
-fn digest(room: &WaitingRoom) -> [u8; 32] {
+pub(super) fn digest(room: &WaitingRoom) -> [u8; 32] {
     let mut digest = Digest::new();
     room.digest(&mut digest);
     digest.finish()
 }
 
 /// Closes the roster at `closed_at` and draws with the beacon's value.
-fn draw(room: &mut WaitingRoom, rules: &EventRules, closed_at: Timestamp) {
+pub(super) fn draw(room: &mut WaitingRoom, rules: &EventRules, closed_at: Timestamp) {
     room.step(rules, NEWEST, closed_at);
     let round = Beacon::Test.deciding_round(closed_at);
     let drawn_at = Beacon::Test.published_at(round);
@@ -55,11 +56,11 @@ fn a_waiting_room_draws_and_admits_and_the_draw_can_be_verified_from_published_d
     let rules = &plan.rules;
     let mut room = WaitingRoom::new(&plan);
     let indexes = room
-        .join(rules, &people(0, 1_000))
+        .join(rules, &people(0, 1_000), Timestamp(0))
         .expect("the lobby is open");
     assert_eq!(indexes, (0..1_000).collect::<Vec<u64>>());
     assert_eq!(
-        room.join(rules, &people(7, 9)),
+        room.join(rules, &people(7, 9), Timestamp(0)),
         Ok(vec![7, 8]),
         "a second join gives the same index"
     );
@@ -79,7 +80,10 @@ fn a_waiting_room_draws_and_admits_and_the_draw_can_be_verified_from_published_d
     assert_eq!((closed.people, closed.round), (1_000, 102));
 
     // People who join before the draw are behind everyone in the roster.
-    assert_eq!(room.join(rules, &people(2_000, 2_001)), Ok(vec![1_000]));
+    assert_eq!(
+        room.join(rules, &people(2_000, 2_001), Timestamp(0)),
+        Ok(vec![1_000])
+    );
     assert_eq!(
         (room.position(1_000), room.position(0)),
         (Some(1_000), None)
@@ -111,7 +115,7 @@ fn a_waiting_room_draws_and_admits_and_the_draw_can_be_verified_from_published_d
     // Buyers who join later follow in order of arrival, and no position changes.
     let before: Vec<_> = (0..1_000).map(|index| room.position(index)).collect();
     assert_eq!(
-        room.join(rules, &people(2_001, 2_003)),
+        room.join(rules, &people(2_001, 2_003), Timestamp(0)),
         Ok(vec![1_001, 1_002])
     );
     assert_eq!(
@@ -133,7 +137,8 @@ fn only_the_beacons_value_of_the_assigned_round_draws_and_not_before_its_time() 
     let plan = plan(5_000);
     let rules = &plan.rules;
     let mut room = WaitingRoom::new(&plan);
-    room.join(rules, &people(0, 10)).expect("the lobby is open");
+    room.join(rules, &people(0, 10), Timestamp(0))
+        .expect("the lobby is open");
     let (value, drawn_at) = (test_value(102), Timestamp(101_000));
     assert_eq!(
         room.draw_with(rules, 102, &value, drawn_at),
@@ -189,12 +194,17 @@ mod trying_out_the_last_joiner {
     ) -> u64 {
         let mut room = WaitingRoom::new(plan);
         let from = u128::from(opens_at.0) * 1_000;
-        room.join(&plan.rules, &people(from, from + u128::from(HONEST)))
-            .expect("the lobby is open");
+        room.join(
+            &plan.rules,
+            &people(from, from + u128::from(HONEST)),
+            Timestamp(0),
+        )
+        .expect("the lobby is open");
         let with = |account: u128| {
             let mut room = room.clone();
             let last = people(from + 500 + account, from + 501 + account);
-            room.join(&plan.rules, &last).expect("the lobby is open");
+            room.join(&plan.rules, &last, Timestamp(0))
+                .expect("the lobby is open");
             room
         };
         let expected_position = |account: &u128| {
@@ -267,7 +277,8 @@ fn the_positions_of_a_thousand_draws_are_uniform() {
             u128::from(number) * 100,
             u128::from(number) * 100 + u128::from(PEOPLE),
         );
-        room.join(&plan.rules, &buyers).expect("the lobby is open");
+        room.join(&plan.rules, &buyers, Timestamp(0))
+            .expect("the lobby is open");
         draw(&mut room, &plan.rules, Timestamp(OPENS.0 + number * 7_000));
         let tenth = |index: u64| {
             let position = room.position(index).expect("the draw has taken place");
@@ -305,7 +316,7 @@ fn the_positions_of_a_thousand_draws_are_uniform() {
 fn a_waiting_room_stops_when_paused_closed_or_sold_out_and_reports_it() {
     let mut plan = plan(5);
     let mut room = WaitingRoom::new(&plan);
-    room.join(&plan.rules, &people(0, 1_000))
+    room.join(&plan.rules, &people(0, 1_000), Timestamp(0))
         .expect("the lobby is open");
     plan.rules.sale = Sale::Open;
     assert_eq!(
@@ -325,7 +336,8 @@ fn a_waiting_room_stops_when_paused_closed_or_sold_out_and_reports_it() {
         (0, None)
     );
     assert!(
-        room.join(&plan.rules, &people(1_000, 1_001)).is_ok(),
+        room.join(&plan.rules, &people(1_000, 1_001), Timestamp(0))
+            .is_ok(),
         "buyers may join while the sale is paused"
     );
 
@@ -348,11 +360,11 @@ fn a_waiting_room_stops_when_paused_closed_or_sold_out_and_reports_it() {
     room.update_stock(ShardId(1), Stock::default());
     assert_eq!(room.state(&plan.rules), WaitingRoomState::SoldOut);
     assert_eq!(
-        room.join(&plan.rules, &people(5_000, 5_001)),
+        room.join(&plan.rules, &people(5_000, 5_001), Timestamp(0)),
         Err(Rejection::QueueClosed)
     );
     assert_eq!(
-        room.join(&plan.rules, &people(3, 4)),
+        room.join(&plan.rules, &people(3, 4), Timestamp(0)),
         Ok(vec![3]),
         "a buyer who has joined keeps the index"
     );
@@ -379,7 +391,7 @@ fn a_waiting_room_stops_when_paused_closed_or_sold_out_and_reports_it() {
     plan.rules.sale = Sale::Closed;
     assert_eq!(room.state(&plan.rules), WaitingRoomState::Closed);
     assert_eq!(
-        room.join(&plan.rules, &people(5_000, 5_001)),
+        room.join(&plan.rules, &people(5_000, 5_001), Timestamp(0)),
         Err(Rejection::QueueClosed)
     );
     assert_eq!(room.cursor(), 2);
@@ -396,7 +408,10 @@ fn a_draw_without_buyers_is_followed_by_first_come_first_served() {
         None,
         "no buyer is waiting"
     );
-    assert_eq!(room.join(&plan.rules, &people(0, 2)), Ok(vec![0, 1]));
+    assert_eq!(
+        room.join(&plan.rules, &people(0, 2), Timestamp(0)),
+        Ok(vec![0, 1])
+    );
     assert_eq!(room.position(1), Some(1));
     let due = room
         .next_due(&plan.rules, NEWEST, Timestamp(90_000))
@@ -415,7 +430,7 @@ fn a_waiting_room_survives_a_snapshot_at_any_point() {
     let mut room = WaitingRoom::new(&plan);
     for step in 0..40u64 {
         let from = u128::from(step) * 10;
-        room.join(&plan.rules, &people(from, from + 10))
+        room.join(&plan.rules, &people(from, from + 10), Timestamp(0))
             .expect("it is open");
         let now = Timestamp(95_000 + step * 300);
         room.step(&plan.rules, NEWEST, now);
@@ -429,7 +444,7 @@ fn a_waiting_room_survives_a_snapshot_at_any_point() {
         let mut restored = WaitingRoom::restore(&plan, room.save());
         room.roster()
             .chunks(64)
-            .for_each(|chunk| restored.restore_people(chunk));
+            .for_each(|chunk| restored.restore_people(chunk, &[]));
         assert_eq!(digest(&restored), digest(&room));
         assert_eq!(restored.save(), room.save());
         assert_eq!(restored.position(3), room.position(3));
@@ -443,7 +458,7 @@ fn a_waiting_room_of_two_hundred_thousand_takes_at_most_128_bytes_per_buyer() {
     let plan = plan(5_000);
     let mut room = WaitingRoom::new(&plan);
     for from in (0..200_000).step_by(10_000) {
-        room.join(&plan.rules, &people(from, from + 10_000))
+        room.join(&plan.rules, &people(from, from + 10_000), Timestamp(0))
             .expect("it is open");
     }
     let bytes = room.heap_bytes() as u64 / room.joined();

@@ -34,14 +34,19 @@ impl WaitingRoom {
 
 impl<'a> RoomView<'a> {
     pub fn status(self, rules: &EventRules) -> WaitingRoomStatus {
-        WaitingRoomStatus {
-            joined: self.joined,
-            ..self.room.status(rules)
-        }
+        self.room.status_with(self.joined, rules)
     }
 
-    pub fn cursor(self) -> u64 {
-        self.room.cursor()
+    /// Grows with each admission, and with each position that is passed over.
+    pub fn progress(self) -> u64 {
+        self.room.admission.progress()
+    }
+
+    /// For the entry that was verified late after `late` others: how many of those still wait, and when it was admitted.
+    pub fn late_turn(self, late: u32) -> (u64, Option<Timestamp>) {
+        let admission = &self.room.admission;
+        let ahead = u64::from(late).saturating_sub(admission.calls.late_admitted);
+        (ahead, admission.reached_late(late))
     }
 
     pub fn people_in_draw(self) -> Option<u64> {
@@ -60,10 +65,10 @@ impl<'a> RoomView<'a> {
         self.room.draw()
     }
 
-    /// The image for a copy whose cursor is `known_cursor`: 0 without a copy.
-    pub fn image(self, known_cursor: u64) -> RoomImage {
+    /// The image for a copy with this [`Self::progress`]: 0 without a copy.
+    pub fn image(self, progress: u64) -> RoomImage {
         let marks = &self.room.admission.marks;
-        let known = marks.partition_point(|mark| mark.cursor <= known_cursor);
+        let known = marks.partition_point(|mark| mark.progress() <= progress);
         RoomImage {
             saved: self.room.save_from_mark(known),
             joined: self.joined,
@@ -72,7 +77,7 @@ impl<'a> RoomView<'a> {
 }
 
 impl RoomCopy {
-    /// `earlier` is the copy for whose cursor the image was made. Its marks are never dropped, so it has to be replaced at times.
+    /// `earlier` is the copy for whose progress the image was made. Its marks are never dropped, so it has to be replaced at times.
     pub fn new(plan: &EventPlan, image: RoomImage, earlier: Option<Self>) -> Self {
         let mut room = WaitingRoom::restore(plan, image.saved);
         if let Some(earlier) = earlier {

@@ -1,4 +1,4 @@
-//! A waiting room: joining, closing the roster, the draw, and its status.
+//! A waiting room: closing the roster, the draw, and its status.
 //!
 //! A buyer's queue position never gets worse: the index is permanent, the position is fixed by the draw (or
 //! equals the index after it), and the cursor only grows.
@@ -7,12 +7,12 @@ use probes::planted;
 
 use super::admission::{Admission, Terms};
 use super::beacon::Beacon;
+use super::claims::{Claim, Claims};
 use super::draw::{self, Permutation};
 use super::merkle::Hash;
 use super::roster::Roster;
 use crate::events::{DrawRules, EventPlan, EventRules, Layout, Sale};
 use crate::ids::*;
-use crate::limits::{JOINS_PER_COMMAND_MAX, WAITING_ROOM_BUYERS_MAX};
 use crate::outcome::Rejection;
 use crate::seats::{FirstOrders, Stock};
 use crate::version;
@@ -22,6 +22,7 @@ use crate::version;
 pub struct WaitingRoom {
     pub(super) event: EventId,
     pub(super) roster: Roster,
+    pub(super) claims: Claims,
     /// `None` before the sale opens, and for draws with an operator's secret.
     pub(super) closed: Option<ClosedRoster>,
     pub(super) draw: Option<Draw>,
@@ -88,8 +89,16 @@ pub struct WaitingRoomStatus {
     pub state: WaitingRoomState,
     /// Number of buyers who have joined.
     pub joined: u64,
-    /// Queue positions below it are admitted.
+    /// Queue positions below it are admitted, or were passed over.
     pub cursor: u64,
+    /// Number of buyers who are admitted.
+    pub admitted: u64,
+    /// Number of buyers who wait: those from the cursor on, and those who were verified late.
+    pub waiting: u64,
+    /// Unverified positions below it are asked to verify their address.
+    pub called: u64,
+    /// The estimated share of the waiting positions that are or will be verified.
+    pub verified_percent: u8,
     pub admit_per_minute: u32,
     /// Available seats, as last reported by the shards.
     pub available: u64,
@@ -132,45 +141,12 @@ impl WaitingRoom {
         Self {
             event: plan.event,
             roster: Roster::new(plan),
+            claims: Claims::default(),
             closed: None,
             draw: None,
             admission: Admission::default(),
             stock,
         }
-    }
-
-    /// Adds buyers, all or none, and returns their indexes. A buyer who has joined before keeps the same
-    /// index, also when the waiting room is closed.
-    pub fn join(&mut self, rules: &EventRules, buyers: &[BuyerId]) -> Result<Vec<u64>, Rejection> {
-        if buyers.len() > JOINS_PER_COMMAND_MAX {
-            return Err(Rejection::Malformed);
-        }
-        let new = buyers
-            .iter()
-            .filter(|buyer| self.roster.index_of(**buyer).is_none())
-            .count();
-        if new < buyers.len() {
-            probes::reached(probes::Mark::JoinedAgain);
-        }
-        if new > 0 {
-            if matches!(
-                self.state(rules),
-                WaitingRoomState::Closed | WaitingRoomState::SoldOut
-            ) {
-                probes::reached(probes::Mark::WaitingRoomClosed);
-                return Err(Rejection::QueueClosed);
-            }
-            if self.draw.is_some() {
-                probes::reached(probes::Mark::JoinedAfterDraw);
-            }
-            if self.roster.len() + new as u64 > probes::limit(WAITING_ROOM_BUYERS_MAX, 6) {
-                return Err(Rejection::QueueFull);
-            }
-        }
-        Ok(buyers
-            .iter()
-            .map(|buyer| self.roster.join(*buyer))
-            .collect())
     }
 
     /// Takes the next step: closes the roster if the sale has opened, and moves the cursor after the draw. Returns the
@@ -184,9 +160,15 @@ impl WaitingRoom {
         if self.draw.is_none() && self.closed.is_none() {
             self.close_roster(rules, now);
         }
-        match self.draw {
-            Some(_) => self.admission.step(self.terms(rules, version), now),
-            None => 0,
+        let Some(draw) = &self.draw else { return 0 };
+        let terms = self.terms(rules, version);
+        let is_verified = |position| {
+            let index = draw.index(position).unwrap_or(position);
+            self.claims.verified(index).is_some()
+        };
+        match self.claims.all().is_empty() {
+            true => self.admission.step(terms, now),
+            false => self.admission.step_with(Some(&is_verified), terms, now),
         }
     }
 
@@ -255,6 +237,7 @@ impl WaitingRoom {
             self.closed = self.closed.filter(|closed| closed.at <= to);
         }
         self.admission.stepped_at = self.admission.stepped_at.min(to);
+        self.admission.calls.rewind(to);
         for mark in &mut self.admission.marks {
             mark.at = mark.at.min(to);
         }
@@ -287,10 +270,19 @@ impl WaitingRoom {
     }
 
     pub fn status(&self, rules: &EventRules) -> WaitingRoomStatus {
+        self.status_with(self.joined(), rules)
+    }
+
+    pub(super) fn status_with(&self, joined: u64, rules: &EventRules) -> WaitingRoomStatus {
+        let (cursor, calls) = (self.cursor(), &self.admission.calls);
         WaitingRoomStatus {
             state: self.state(rules),
-            joined: self.joined(),
-            cursor: self.cursor(),
+            joined,
+            cursor,
+            admitted: cursor.saturating_sub(calls.passed) + calls.late_admitted,
+            waiting: joined.saturating_sub(cursor) + calls.late_waiting(),
+            called: calls.called,
+            verified_percent: calls.verified_percent(cursor) as u8,
             admit_per_minute: rules
                 .queue
                 .as_ref()
@@ -309,7 +301,7 @@ impl WaitingRoom {
         self.roster.len()
     }
 
-    /// Queue positions below it are admitted. Only grows.
+    /// Queue positions below it are admitted, or were passed over. Only grows.
     pub fn cursor(&self) -> u64 {
         self.admission.cursor
     }
@@ -319,9 +311,18 @@ impl WaitingRoom {
         self.roster.people()
     }
 
-    /// `None` if the buyer has not joined.
-    pub fn index_of(&self, buyer: BuyerId) -> Option<u64> {
-        self.roster.index_of(buyer)
+    /// The claims by index. Entries after the last one are verified.
+    pub fn claims(&self) -> &[Claim] {
+        self.claims.all()
+    }
+
+    /// Whether the entry with this index is verified and admitted.
+    pub fn is_admitted(&self, index: u64) -> bool {
+        let entry = self.claims.verified(index);
+        entry.is_some_and(|entry| match entry.late {
+            Some(late) => u64::from(late) < self.admission.calls.late_admitted,
+            None => self.position(index).is_some_and(|it| it < self.cursor()),
+        })
     }
 
     /// The queue position of a roster index: the drawn position, or the index itself for buyers who joined after the
@@ -340,13 +341,22 @@ impl WaitingRoom {
         drawn.or(self.closed.map(|closed| closed.people))
     }
 
-    /// When a queue position was admitted; `None` while it waits. For one admitted longer ago than a pass is
+    /// When the cursor passed a queue position; `None` while it waits. For one admitted longer ago than a pass is
     /// valid, this may be a later time that is also longer ago than that.
     pub fn reached(&self, position: u64) -> Option<Timestamp> {
         if position >= self.cursor() {
             return None;
         }
         self.admission.reached(position)
+    }
+
+    /// When the first buyer of the last `span_ms` was admitted, and how many were; `None` if there was none.
+    pub fn admitted_within(&self, span_ms: u64, now: Timestamp) -> Option<(Timestamp, u64)> {
+        let marks = &self.admission.marks;
+        let old = marks.partition_point(|mark| now.since_ms(mark.at) >= span_ms);
+        let before = marks.get(old.saturating_sub(1))?.admitted();
+        let first = marks.range(old..).find(|mark| mark.admitted() > before)?;
+        Some((first.at, marks.back()?.admitted().saturating_sub(before)))
     }
 
     /// `None` before the sale opens, and for draws with an operator's secret.
@@ -374,6 +384,7 @@ impl WaitingRoom {
     /// Heap memory in bytes.
     pub fn heap_bytes(&self) -> usize {
         self.roster.heap_bytes()
+            + self.claims.heap_bytes()
             + self.admission.marks.capacity() * size_of::<super::CursorMark>()
             + self.stock.capacity() * size_of::<(ShardId, Stock)>()
     }

@@ -18,6 +18,7 @@ const HERE: ShardId = ShardId(1);
 fn plan(layouts: Vec<Layout>) -> EventPlan {
     let queue = QueueRules {
         admit_per_minute: 60,
+        verify_at_turn: false,
         draw: DrawRules::Secret {
             secret: [1; 32],
             public_value: Vec::new(),

@@ -119,10 +119,12 @@ fn roster_parts(room: &WaitingRoom) -> impl Iterator<Item = Part> + '_ {
         .enumerate()
         .map(move |(number, buyers)| {
             let first = (number * PART_ENTRIES_MAX) as u64;
+            let claims = room.claims().chunks(PART_ENTRIES_MAX).nth(number);
             Part::Roster(RosterPart {
                 event,
                 first,
                 buyers: buyers.to_vec(),
+                claims: claims.unwrap_or_default().to_vec(),
             })
         })
 }
@@ -152,6 +154,6 @@ pub(super) fn restore_roster(ledger: &mut Ledger, part: RosterPart) -> Restored 
     let room = ledger.waiting_rooms.get_mut(&event);
     let room = room.filter(|room| room.joined() == part.first);
     room.ok_or(RestoreError::WaitingRoom { event })?
-        .restore_people(&part.buyers);
+        .restore_people(&part.buyers, &part.claims);
     Ok(())
 }

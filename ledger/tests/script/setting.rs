@@ -171,6 +171,7 @@ impl Story {
                     let admit_per_minute = pair[1].parse().unwrap();
                     rules.queue = Some(QueueRules {
                         admit_per_minute,
+                        verify_at_turn: false,
                         draw: DrawRules::Secret {
                             secret: [3; 32],
                             public_value: Vec::new(),

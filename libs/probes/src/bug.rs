@@ -206,6 +206,10 @@ bugs! {
         TurnsNeverEnd,
         /// A pass is not recorded as spent in the log.
         PassNotSpent,
+        /// The token of an unverified join counts as a pass.
+        UnverifiedTokenAdmits,
+        /// Verifying an address that has joined twice verifies two of its positions.
+        TwoPositionsVerified,
     }
     "people" {
         /// Wrong codes do not count, so that a code can be found by trying.

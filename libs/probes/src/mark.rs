@@ -164,6 +164,10 @@ marks! {
     ReleasedLater,
     /// A person joined the waiting room after the draw.
     JoinedAfterDraw,
+    /// Admission passed over an unverified position.
+    PassedOver,
+    /// A position was verified after admission had passed over it.
+    VerifiedLate,
     /// A person joined the waiting room twice and kept their position.
     JoinedAgain,
     /// Admission paused because the remaining seats were needed for people already admitted.

@@ -80,6 +80,7 @@ oneof! { Command = command::Kind in Command {
     SetRules { event, version, rules },
     RemoveEvent(event),
     JoinQueue { event, buyers },
+    JoinUnverified { event, joins },
     OpenOrder(0),
     HoldLeg(0),
     RecordHeld { order, legs },

@@ -56,6 +56,7 @@ impl Wire<v1::QueueRules> for QueueRules {
     fn encode(&self) -> v1::QueueRules {
         let mut wire = v1::QueueRules {
             admit_per_minute: self.admit_per_minute,
+            verify_at_turn: self.verify_at_turn,
             ..Default::default()
         };
         match &self.draw {
@@ -79,6 +80,7 @@ impl Wire<v1::QueueRules> for QueueRules {
     fn decode(wire: v1::QueueRules, _: &'static str) -> Result<Self, DecodeError> {
         Ok(Self {
             admit_per_minute: wire.admit_per_minute,
+            verify_at_turn: wire.verify_at_turn,
             draw: match wire.public_draw {
                 Some(draw) => DrawRules::Public {
                     beacon: Wire::decode(draw.beacon, "PublicDraw.beacon")?,

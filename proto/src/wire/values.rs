@@ -185,6 +185,27 @@ macro_rules! packed {
 
 packed!(EventId, BuyerId, TicketId);
 
+/// As a list of ids, with four more bytes after each.
+impl Wire<Vec<u8>> for Vec<(BuyerId, u32)> {
+    fn encode(&self) -> Vec<u8> {
+        let bytes = |(buyer, number): &(BuyerId, u32)| {
+            let buyer = buyer.0.to_be_bytes();
+            buyer.into_iter().chain(number.to_be_bytes())
+        };
+        self.iter().flat_map(bytes).collect()
+    }
+
+    fn decode(wire: Vec<u8>, field: &'static str) -> Result<Self, DecodeError> {
+        let pair = |bytes: &[u8]| {
+            let (buyer, number) = bytes.split_first_chunk()?;
+            let number = u32::from_be_bytes(number.try_into().ok()?);
+            Some((BuyerId(u128::from_be_bytes(*buyer)), number))
+        };
+        let pairs = wire.chunks(20).map(pair).collect::<Option<_>>();
+        pairs.ok_or(DecodeError::Range(field))
+    }
+}
+
 impl Wire<Vec<u32>> for SeatList {
     fn encode(&self) -> Vec<u32> {
         self.as_slice().iter().map(SeatNo::encode).collect()

@@ -47,6 +47,7 @@ pub fn rules() -> EventRules {
         currency: *b"CHF",
         queue: Some(QueueRules {
             admit_per_minute: 4_000,
+            verify_at_turn: false,
             draw: DrawRules::Secret {
                 secret: [0x5e; 32],
                 public_value: b"lottery".to_vec(),
@@ -289,6 +290,7 @@ fn later_plan() -> EventPlan {
         release_window_ms: 20_000,
         queue: Some(QueueRules {
             admit_per_minute: 4_002,
+            verify_at_turn: false,
             draw: DrawRules::Public {
                 beacon: Beacon::Test,
                 pseudonym_key: [0x7c; 32],
@@ -430,6 +432,7 @@ pub fn commands() -> Vec<(&'static str, Command)> {
                 rules: Box::new(EventRules {
                     queue: Some(QueueRules {
                         admit_per_minute: 4_001,
+verify_at_turn: false,
                         draw: DrawRules::Public {
                             beacon: Beacon::Quicknet,
                             pseudonym_key: [0x7b; 32],
@@ -581,6 +584,7 @@ pub fn commands() -> Vec<(&'static str, Command)> {
         ("extend_order", Command::ExtendOrder { order: ORDER, until: Timestamp(1_700_000_600_007) }),
         ("shorten_order", Command::ShortenOrder { order: ORDER, until: Timestamp(1_700_000_600_009) }),
         ("hand_over_order", Command::HandOverOrder { order: ORDER, successor: OrderId(0x7a) }),
+        ("join_unverified", Command::JoinUnverified { event: EVENT, joins: vec![(BUYER, 0xa1b2_c3d4), (BuyerId(2), 1)] }),
         ("report_correction", Command::ReportCorrection { order: ORDER }),
         ("open_order_of_group", Command::OpenOrder(Box::new(OpenOrder { order: ORDER, event: EVENT, buyer: BUYER, pass: None, legs: vec![leg(2, want_seats())], instead_of: None, voucher: None, office: Some(OfficeOrder { until: Timestamp(1_700_000_600_008), types: vec![1, 0, 2], complimentary: 0b10 }) }))),
         ("change_buyer", Command::ChangeBuyer(ChangeBuyer { order: ORDER, from: BUYER, new_order: OrderId(0x79), to: BuyerId(0xbb << 100) })),

@@ -17,7 +17,9 @@ use ledger::outcome::LegSeats;
 use ledger::payments::{ActionUrl, BuyerAction};
 use ledger::payments::{Attempt, AttemptState, Paid, RareFields, RefundDetails};
 use ledger::queue::beacon::Beacon;
-use ledger::queue::{ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom};
+use ledger::queue::{
+    Calls, Claim, ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom, Standing,
+};
 use ledger::scan::{DoorNo, ImportedTicket, Movement, RecordedScan, ScanId};
 use ledger::seats::{
     FirstOrders, Leg, LegState, OldCodes, SavedEndedLeg, SavedEventSeats, SeatMask, Stock, Ticket,
@@ -63,6 +65,7 @@ pub fn parts() -> Vec<Part> {
         event: EVENT,
         first: 0,
         buyers: vec![BUYER, BuyerId(2), BuyerId(3 << 100)],
+        claims: Vec::new(),
     };
     vec![
         Part::Head(head),
@@ -97,7 +100,7 @@ fn room() -> SavedWaitingRoom {
         at: Timestamp(at),
         cursor,
         available: 5_300,
-        first_orders: 0,
+        ..CursorMark::default()
     };
     SavedWaitingRoom {
         event: EVENT,
@@ -113,6 +116,7 @@ fn room() -> SavedWaitingRoom {
         credit: 59_000,
         stepped_at: Timestamp(NOW - 20),
         marks: vec![mark(NOW - 3_000, 0), mark(NOW - 20, 2)],
+        calls: Calls::default(),
         stock: vec![(
             ShardId(2),
             Stock {
@@ -419,6 +423,45 @@ pub fn parts_with_closed_roster() -> Vec<Part> {
                     root: [0x22; 32],
                     round: 21_000_003,
                 });
+            }
+            _ => {}
+        }
+    }
+    parts
+}
+
+/// A waiting room with verification at the turn.
+pub fn parts_with_claims() -> Vec<Part> {
+    let mut parts = parts();
+    parts.truncate(4);
+    for part in &mut parts {
+        match part {
+            Part::Head(head) => head.version = 6,
+            Part::Event(event) => {
+                let queue = event.plan.rules.queue.as_mut();
+                queue.expect("it has a waiting room").verify_at_turn = true;
+            }
+            Part::WaitingRoom(room) => {
+                (room.marks[1].passed, room.marks[1].late_admitted) = (2, 1);
+                room.calls = Calls {
+                    called: 9,
+                    overdue: 7,
+                    pending: vec![(Timestamp(NOW + 5_000), 9)],
+                    passed: 2,
+                    late: 1,
+                    late_admitted: 1,
+                };
+            }
+            Part::Roster(roster) => {
+                roster.buyers.extend([BuyerId(4), BuyerId(5)]);
+                let standings = [
+                    Standing::Late(0),
+                    Standing::Moved(3),
+                    Standing::Unverified(4),
+                    Standing::Verified,
+                ];
+                let claim = |(standing, attempt)| Claim { attempt, standing };
+                roster.claims = standings.into_iter().zip(0xa0..).map(claim).collect();
             }
             _ => {}
         }

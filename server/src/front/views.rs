@@ -127,7 +127,7 @@ impl EventView {
             house_revision: self.house_revision,
             shards: shards.collect(),
             revisions,
-            cursor: room.map_or(0, |room| room.view().cursor()),
+            cursor: room.map_or(0, |room| room.view().progress()),
         }
     }
 

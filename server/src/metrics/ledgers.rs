@@ -155,6 +155,7 @@ mod tests {
     fn a_draw_without_its_public_value_is_overdue_by_the_wall_clock() {
         let queue = QueueRules {
             admit_per_minute: 600,
+            verify_at_turn: false,
             draw: DrawRules::Public {
                 beacon: Beacon::Test,
                 pseudonym_key: [7; 32],

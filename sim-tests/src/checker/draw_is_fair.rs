@@ -213,6 +213,7 @@ mod tests {
             .filter_map(|index| permutation.position(index))
             .collect();
         RoomView {
+            verified: Vec::new(),
             event: EventId(1),
             shard: ShardId(1),
             roster,

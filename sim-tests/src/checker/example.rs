@@ -121,6 +121,7 @@ pub fn office_refund(scope: RefundScope, pay_out: bool) -> Command {
 /// A waiting room of `shard` in which the draw has swapped two people.
 pub fn swapped(shard: u16, roster: [BuyerId; 2]) -> RoomView {
     RoomView {
+        verified: Vec::new(),
         event: EventId(1),
         shard: ShardId(shard),
         roster: roster.into(),

@@ -1,14 +1,17 @@
 //! P6: one queue position per person, and a position never gets worse. Everyone is in the roster once. The
 //! reported position is the drawn one (after the draw: the order of arrival) and does not change. No one is told
 //! to be admitted before the admission cursor has passed them. The cursor never goes back and respects the rate.
+//! Only verified positions count towards it. An address has one of those, which is late exactly if the cursor had passed it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use base::config::OWN_ISSUER;
 use ledger::change::Change;
-use ledger::{BuyerId, EventId};
+use ledger::queue::Entry;
+use ledger::{Acceptance, BuyerId, Command, EventId};
 
 use super::RunRecord;
+use super::run_record::RoomView;
 use crate::client::Reply;
 
 /// Credit needed to admit one person: rate per minute times milliseconds.
@@ -108,6 +111,9 @@ struct Cursor {
     credit: u64,
     stepped_at: Option<u64>,
     rate: u64,
+    verified: BTreeMap<BuyerId, Entry>,
+    /// Positions.
+    unverified: BTreeSet<u64>,
 }
 
 fn cursors(record: &RunRecord) -> Vec<String> {
@@ -122,6 +128,14 @@ fn cursors(record: &RunRecord) -> Vec<String> {
                 let cursor = cursors.entry(event).or_default();
                 // The rate has changed. Credit up to now may have been earned at the higher one.
                 cursor.rate = cursor.rate.max(rate);
+            }
+            if let Ok(Acceptance::QueueJoined { indexes }) = &applied.outcome
+                && let Command::JoinQueue { event, .. } | Command::JoinUnverified { event, .. } =
+                    &applied.command
+                && let Some(room) = record.rooms.iter().find(|room| room.event == *event)
+            {
+                let cursor = cursors.entry(*event).or_default();
+                wrong.extend(cursor.join(room, &applied.command, indexes));
             }
             for change in &applied.changes {
                 match change {
@@ -145,10 +159,46 @@ fn cursors(record: &RunRecord) -> Vec<String> {
             }
         }
     }
+    for room in &record.rooms {
+        let joined = cursors.get(&room.event).map(|it| it.verified.values());
+        let joined: BTreeSet<_> = joined.into_iter().flatten().map(|it| it.index).collect();
+        let others = room.verified.iter().filter(|index| !joined.contains(index));
+        wrong.extend(
+            others.map(|index| format!("entry {index} is a second position of an address")),
+        );
+    }
     wrong
 }
 
 impl Cursor {
+    fn join(&mut self, room: &RoomView, command: &Command, numbers: &[u64]) -> Option<String> {
+        let Command::JoinQueue { buyers, .. } = command else {
+            let is_verified = |index: &&u64| self.verified.values().any(|it| it.index == **index);
+            let new = numbers.iter().filter(|index| !is_verified(index));
+            self.unverified
+                .extend(new.filter_map(|index| room.position(*index)));
+            return None;
+        };
+        for (buyer, number) in buyers.iter().zip(numbers) {
+            let entry = Entry::from_number(*number);
+            let position = room.position(entry.index);
+            let is_right = match self.verified.insert(*buyer, entry) {
+                Some(before) => before == entry,
+                None => entry.late.is_some() == position.is_some_and(|it| it < self.at),
+            };
+            if !is_right {
+                return Some(format!(
+                    "{:032x} got {entry:?} at the cursor {}",
+                    buyer.0, self.at
+                ));
+            }
+            if let Some(position) = position {
+                self.unverified.remove(&position);
+            }
+        }
+        None
+    }
+
     fn step(&mut self, to: u64, now: u64) -> Option<String> {
         let Some(stepped_at) = self.stepped_at else {
             return Some("a person was admitted before the draw".to_owned());
@@ -164,7 +214,7 @@ impl Cursor {
         self.credit = (self.credit + earned).min(full);
         self.stepped_at = Some(now.max(stepped_at));
         self.at = to;
-        let cost = (to - from) * PERSON;
+        let cost = (to - from - self.unverified.range(from..to).count() as u64) * PERSON;
         let fits = cost <= self.credit;
         self.credit = self.credit.saturating_sub(cost);
         (!fits).then(|| {

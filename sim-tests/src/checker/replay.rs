@@ -9,6 +9,7 @@ use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::events::DrawRules;
 use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::queue::Standing;
 use ledger::seats::{Counts, SeatStatus, TicketState};
 use ledger::{Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId, Timestamp};
 use probes::Mark;
@@ -380,6 +381,11 @@ impl Replayer<'_> {
                 event: event.plan.event,
                 shard: self.shard,
                 roster: room.roster().to_vec(),
+                verified: (0..)
+                    .zip(room.claims())
+                    .filter(|(_, it)| matches!(it.standing, Standing::Verified | Standing::Late(_)))
+                    .map(|(index, _)| index)
+                    .collect(),
                 pseudonym_key: match queue.draw {
                     DrawRules::Public { pseudonym_key, .. } => pseudonym_key,
                     DrawRules::Secret { secret, .. } => secret,

@@ -233,6 +233,8 @@ pub struct RoomView {
     pub shard: ShardId,
     /// All people in the order of arrival.
     pub roster: Vec<BuyerId>,
+    /// Indexes of the verified entries, up to the last entry that was ever unverified.
+    pub verified: Vec<u64>,
     pub pseudonym_key: [u8; 32],
     /// `None` before the sale opens.
     pub closed: Option<ClosedRoster>,

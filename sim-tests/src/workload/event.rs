@@ -231,7 +231,7 @@ pub async fn create_events<D: Endpoint>(
     }
 }
 
-pub(super) async fn create<D: Endpoint>(organizer: &Client<D>, key: &str, event: &Value) -> String {
+pub async fn create<D: Endpoint>(organizer: &Client<D>, key: &str, event: &Value) -> String {
     loop {
         let reply = organizer
             .call_until_final(20, "POST", "/api/v1/events", Some(key), event)

@@ -57,7 +57,7 @@ pub mod tour;
 mod vouchers;
 
 pub use buyer::{buy_one, buyer, read_success};
-pub use event::{EventOnSale, OtherBuyers, create_events};
+pub use event::{EventOnSale, OtherBuyers, create, create_events};
 pub use person::{NextAction, OtherAction, Person, Role, SeatRequest, Task};
 pub use standby::create_small_event;
 

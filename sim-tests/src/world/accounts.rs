@@ -95,10 +95,10 @@ pub fn check_news(world: &World) {
     }
 }
 
-struct Person {
-    client: Client<World>,
-    event: EventOnSale,
-    world: Arc<World>,
+pub(super) struct Person {
+    pub client: Client<World>,
+    pub event: EventOnSale,
+    pub world: Arc<World>,
 }
 
 impl Person {
@@ -123,22 +123,28 @@ impl Person {
         }
     }
 
-    /// For the customer to whose address clerks redirect the emails of counter sales.
-    async fn erase_at_once(&self) {
+    /// Signs in without detours, and returns the token.
+    pub async fn session(&self) -> Option<String> {
         let (client, email) = (&self.client, format!("{}@example.org", self.client.name()));
         let body = json!({ "email": email });
         let requested = client.call_until_final(TRIES, "POST", CODES, Some("code"), &body);
         let Reply::Answered(202, answer) = requested.await else {
-            return;
+            return None;
         };
-        let Some(code) = self.await_code(&email, &answer["sign_in_id"]).await else {
-            return;
-        };
+        let code = self.await_code(&email, &answer["sign_in_id"]).await?;
         let enter = json!({ "sign_in_id": answer["sign_in_id"], "code": code });
         let started = client.call_until_final(TRIES, "POST", SESSIONS, Some("first"), &enter);
-        if let Reply::Answered(201, session) = started.await {
-            let token = session["token"].as_str().unwrap_or_default();
-            let erased = client.call_as(token, "DELETE", "/api/v1/me", None, &Value::Null);
+        match started.await {
+            Reply::Answered(201, session) => session["token"].as_str().map(str::to_owned),
+            _ => None,
+        }
+    }
+
+    /// For the customer to whose address clerks redirect the emails of counter sales.
+    async fn erase_at_once(&self) {
+        let client = &self.client;
+        if let Some(token) = self.session().await {
+            let erased = client.call_as(&token, "DELETE", "/api/v1/me", None, &Value::Null);
             let note = format!("a customer is erased: {}", erased.await.code());
             client.history().note(&note);
         }
@@ -260,7 +266,7 @@ impl Person {
         }
     }
 
-    fn with_token(&self, token: &str) -> Client<World> {
+    pub fn with_token(&self, token: &str) -> Client<World> {
         let (history, entropy) = (self.client.history().clone(), self.world.scenario.entropy);
         let mut client = Client::new(self.world.clone(), history, entropy, self.client.name());
         client.token = token.to_owned();

@@ -13,22 +13,24 @@ const CHANCES = [[0, 1], [100, 3], [200, 17], [300, 19]];
 
 /** Whether a buyer with this status cannot be admitted soon, so that a document of a few seconds ago is good enough. */
 export function isDistant(position) {
-  if (position.status !== "waiting") return false;
+  if (position.status !== "waiting" || position.verification === "due") return false;
   if (position.queue_position === null) return !position.roster_root && position.poll_after_ms >= DISTANT_POLL_MS;
   return position.people_ahead >= DISTANT_PEOPLE && (position.estimated_wait_minutes ?? Infinity) >= DISTANT_MINUTES;
 }
 
 /** The status that follows `previous` according to the document; `null` if only the personal status can tell. */
-export function follow(previous, { state, admitted, admit_per_minute: rate, available }) {
+export function follow(previous, { state, admitted, admit_per_minute: rate, available, called = 0, verified_percent: share = 100 }) {
   if (previous.queue_position === null) return state === "lobby" ? previous : null;
-  const ahead = previous.queue_position - 1 - admitted;
+  const people = previous.queue_position - 1 - admitted;
   // Nodes of release 0.3.0 do not state `available`.
-  if (!["open", "paused"].includes(state) || ahead < 0 || available === undefined) return null;
+  if (!["open", "paused"].includes(state) || people < 0 || available === undefined) return null;
+  if (previous.verification && previous.queue_position <= called) return null;
+  const ahead = Math.ceil((people * share) / 100);
   const admits = state === "open" && rate > 0 && ahead < available * BUYERS_PER_SEAT;
   const percent = Math.floor((available * 100) / Math.max(ahead, 1));
   return {
     ...previous,
-    people_ahead: ahead,
+    people_ahead: people,
     estimated_wait_minutes: admits ? Math.ceil((ahead * 10) / rate) / 10 : null,
     odds: percent >= 200 ? "good" : percent >= 100 ? "fair" : "poor",
     chance_in_20: chance(percent),

@@ -12,6 +12,8 @@ import { follow, isDistant } from "./queue-position.js";
 const { event, queueToken, position: first } = document.querySelector("[data-queue-token]").dataset;
 const view = document.querySelector("[data-view]");
 const notice = document.querySelector("[data-lost]");
+/** The address and the forms for its code, while the position is unverified. */
+const joined = document.querySelector("[data-joined]");
 const title = document.title;
 const HOUR_MS = 3_600_000;
 const ANSWER_MS_MAX = 15_000;
@@ -74,7 +76,7 @@ function showPlace(position) {
     if (element.textContent !== text) element.textContent = text;
   };
   const { people_ahead: ahead, estimated_wait_minutes: minutes } = position;
-  const isNext = ahead === 0 || (minutes !== null && minutes < 2);
+  const isNext = !joined && (ahead === 0 || (minutes !== null && minutes < 2));
   const { people, next } = view.querySelector("[data-people]").dataset;
   set("[data-ahead]", isNext ? "" : number(ahead));
   set("[data-people]", isNext ? next : fill(people, ahead));
@@ -131,6 +133,25 @@ function beginTurn() {
   }
 }
 
+/** The turn of an unverified position is near. The code is requested without a tap, but only once. */
+async function requestCode() {
+  const isShown = view.dataset.view === "verify";
+  const code = joined.querySelector("[name=code]");
+  say(joined.dataset.due);
+  if (isShown ? code : code?.value) return;
+  if (sessionStorage.getItem("code-requested") === queueToken) {
+    if (!isShown) location.reload();
+    return;
+  }
+  ring(joined.dataset.due);
+  // The sound would end with the page.
+  if (ring.isOn()) await pause(ANNOUNCED_MS);
+  sessionStorage.setItem("code-requested", queueToken);
+  const form = joined.querySelector("[data-send]");
+  form.elements.turn.value = "near";
+  form.submit();
+}
+
 /** The shop cannot be reached: the page says so, and that nothing is lost. */
 function lose() {
   if (notice.textContent === "") {
@@ -172,15 +193,20 @@ async function personalStatus() {
 /** Returns when to ask again, in milliseconds; `null` if nothing will change any more. */
 async function poll() {
   const position = (await publicStatus()) ?? (await personalStatus());
-  if (position === null) {
+  if (position === null || position.status === "lapsed") {
     location.reload();
     return RETRY_MS_MAX;
   }
   latest = position;
   find();
   if (position.status !== "waiting") document.body.classList.remove("soon");
+  if (joined) joined.hidden = position.status !== "waiting";
   switch (position.status) {
     case "waiting":
+      if (position.verification === "due") {
+        await requestCode();
+        return RETRY_MS_MAX;
+      }
       if (position.queue_position !== null) showPlace(position);
       else if (position.roster_root) showDrawing(position);
       return position.poll_after_ms;
@@ -227,6 +253,14 @@ function jitter(ms) {
 if (view.dataset.view === "place") showPlace(latest);
 else draw(null);
 let next = latest.poll_after_ms;
+if (view.dataset.view === "verify") {
+  // The link in the email signs in on another tab.
+  document.addEventListener("visibilitychange", () => {
+    if (!document.hidden && !joined.querySelector("[name=code]")?.value) location.reload();
+  });
+  await requestCode();
+  next = RETRY_MS_MAX;
+}
 while (next !== null) {
   await pause(jitter(next));
   try {

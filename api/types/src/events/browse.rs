@@ -58,6 +58,10 @@ pub struct QueueView {
     /// Buyers admitted per minute.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
+    /// People can join with an unverified email address.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub verify_at_turn: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -110,6 +110,10 @@ pub struct QueueRequest {
     /// that is mixed with the organizer's secret.
     #[schema(max_length = 1024)]
     pub beacon: Option<String>,
+    /// People can join with their email address alone, and get a sign-in code when their turn is near. Needs cluster version 6.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub verify_at_turn: bool,
 }
 
 pub fn default_draw() -> String {

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::schema::ToSchema;
 
-/// At least one of the two fields is needed.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+/// At least one of the fields is needed.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SaleRequest {
     /// `open`, `pause`, `resume`, `close`, or `cancel`, which cancels the event and refunds every order.
@@ -18,6 +18,9 @@ pub struct SaleRequest {
     #[schema(minimum = 0, maximum = 10000000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admit_per_minute: Option<u32>,
+    /// Whether people can join the waiting room with an unverified email address. Those who have joined keep their positions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verify_at_turn: Option<bool>,
 }
 
 impl SaleRequest {
@@ -29,11 +32,17 @@ impl SaleRequest {
             Some("resume") => "sale.resume",
             Some("close") => "sale.close",
             Some("cancel") => "sale.cancel",
+            _ if self.admit_per_minute.is_none() => "sale.verification",
             _ => "sale.rate",
         };
         let rate = self.admit_per_minute;
         let change = rate.map_or(String::new(), |rate| format!(" {rate} admitted a minute"));
-        (action, change)
+        let verification = match self.verify_at_turn {
+            Some(true) => " verified at the turn",
+            Some(false) => " verified on joining",
+            None => "",
+        };
+        (action, change + verification)
     }
 }
 

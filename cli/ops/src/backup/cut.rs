@@ -199,11 +199,8 @@ impl Dependency {
                 shard,
                 index,
             } => in_shard(shard, &|ledger| {
-                let Some(room) = ledger.waiting_room(event) else {
-                    return false;
-                };
-                let position = room.position(index);
-                position.is_some_and(|position| position < room.cursor())
+                let room = ledger.waiting_room(event);
+                room.is_some_and(|room| room.is_admitted(index))
             }),
         }
     }

@@ -22,6 +22,7 @@ fn plan() -> EventPlan {
     plan.rules.opens_at = OPENS;
     plan.rules.queue = Some(QueueRules {
         admit_per_minute: 60,
+        verify_at_turn: false,
         draw: DrawRules::Public {
             beacon: Beacon::Test,
             pseudonym_key: KEY,
@@ -36,7 +37,8 @@ fn drawn(people: u64) -> WaitingRoom {
     let mut room = WaitingRoom::new(&plan);
     let buyers: Vec<BuyerId> = (0..people).map(|n| BuyerId(n.into())).collect();
     for buyers in buyers.chunks(10_000) {
-        room.join(&plan.rules, buyers).expect("the lobby is open");
+        room.join(&plan.rules, buyers, Timestamp(0))
+            .expect("the lobby is open");
     }
     room.step(&plan.rules, ledger::version::NEWEST, OPENS);
     let round = Beacon::Test.deciding_round(OPENS);

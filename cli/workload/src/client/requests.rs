@@ -62,6 +62,7 @@ pub fn waiting_room(admit_per_minute: u32) -> QueueRequest {
         admit_per_minute,
         draw: default_draw(),
         beacon: None,
+        verify_at_turn: false,
     }
 }
 

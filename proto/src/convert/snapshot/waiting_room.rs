@@ -1,22 +1,55 @@
-use ledger::ShardId;
-use ledger::queue::{ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom};
+use ledger::queue::{
+    Calls, Claim, ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom, Standing,
+};
 use ledger::seats::Stock;
 use ledger::snapshot::RosterPart;
+use ledger::{ShardId, Timestamp};
 
-use crate::wire::counter;
-use crate::{messages, patterns};
+use crate::wire::{Wire, counter, unless_default};
+use crate::{DecodeError, messages, patterns};
 
 messages! {
     SavedWaitingRoom = SavedRoom {
         event, draw, closed, cursor as counter, credit as counter, stepped_at: stepped_at_ms, marks,
-        stock,
+        calls as unless_default, stock,
+    }
+    Calls = SavedCalls {
+        called as counter, overdue as counter, pending, passed as counter, late as counter,
+        late_admitted as counter,
     }
     SavedDraw = SavedDraw { at: at_ms, people as counter, root, public_value: beacon, seed }
     ClosedRoster = ClosedRoster { at: at_ms, people as counter, root, round }
-    CursorMark = SavedMark { at: at_ms, cursor as counter, available as counter, first_orders as counter }
-    RosterPart = SavedRoster { event, first as counter, buyers }
+    CursorMark = SavedMark {
+        at: at_ms, cursor as counter, available as counter, first_orders as counter,
+        passed as counter, late_admitted as counter,
+    }
+    RosterPart = SavedRoster { event, first as counter, buyers, claims }
 }
 
 patterns! {
     (ShardId, Stock): (shard, stock) = SavedShardStock { shard, stock }
+    (Timestamp, u64): (ends_ms, called) = SavedCall { ends_ms, called }
+}
+
+impl Wire<u64> for Claim {
+    fn encode(&self) -> u64 {
+        let standing = match self.standing {
+            Standing::Verified => 0,
+            Standing::Late(late) => late << 2 | 1,
+            Standing::Unverified(linked) => linked << 2 | 2,
+            Standing::Moved(to) => to << 2 | 3,
+        };
+        u64::from(self.attempt) << 32 | u64::from(standing)
+    }
+
+    fn decode(wire: u64, _: &'static str) -> Result<Self, DecodeError> {
+        let (attempt, number) = ((wire >> 32) as u32, wire as u32 >> 2);
+        let standing = match wire & 3 {
+            0 => Standing::Verified,
+            1 => Standing::Late(number),
+            2 => Standing::Unverified(number),
+            _ => Standing::Moved(number),
+        };
+        Ok(Self { attempt, standing })
+    }
 }

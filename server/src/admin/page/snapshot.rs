@@ -310,8 +310,8 @@ fn queue(admin: &Admin, record: &EventRecord) -> Option<QueueSnapshot> {
         let status = ledger.waiting_room(record.plan.event)?.status(rules);
         Some(QueueSnapshot {
             joined: status.joined,
-            admitted: status.cursor,
-            waiting: status.joined.saturating_sub(status.cursor),
+            admitted: status.admitted,
+            waiting: status.waiting,
             admit_per_minute: status.admit_per_minute,
         })
     })

@@ -49,7 +49,8 @@ fn is_of_buyers(command: &Command) -> bool {
         | Command::RecordHeld { .. }
         | Command::CloseOrder { .. }
         | Command::ClaimHomes { .. }
-        | Command::JoinQueue { .. } => true,
+        | Command::JoinQueue { .. }
+        | Command::JoinUnverified { .. } => true,
         _ => false,
     }
 }

@@ -61,7 +61,7 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
 pub async fn set_state(visitor: &Visitor, action: &str, id: &str) -> Result<(), Failure> {
     let change = SaleRequest {
         action: Some(action.to_owned()),
-        admit_per_minute: None,
+        ..SaleRequest::default()
     };
     match visitor
         .person()?
@@ -83,8 +83,8 @@ pub async fn set_rate(visitor: &Visitor, input: &mut FormState, id: &str) -> Res
         return Ok(false);
     };
     let change = SaleRequest {
-        action: None,
         admit_per_minute: Some(rate),
+        ..SaleRequest::default()
     };
     match visitor
         .person()?

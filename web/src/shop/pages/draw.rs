@@ -9,6 +9,7 @@ use http::HeaderMap;
 use ledger::queue::beacon::QUICKNET_CHAIN;
 
 use super::queue::cookie_name;
+use super::queue_address::Unverified;
 use crate::shop::format::number;
 use crate::shop::texts::fill;
 use crate::shop::visitor::DataOrigins;
@@ -64,14 +65,16 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     let drawn = drawn.map(|draw| {
         let people = number(language, draw.n);
         let servers = BEACON_ORIGINS.map(|origin| format!("{origin}/{QUICKNET_CHAIN}"));
-        let token = visitor.shop.cookies().read(&headers, &cookie_name(&id));
+        let own = visitor.shop.cookies().read(&headers, &cookie_name(&id));
+        let unverified = Unverified::read(&visitor.shop, &headers, &id);
+        let token = unverified.map(|it| it.token).or(own.map(str::to_owned));
         Drawn {
             explanation: fill(d.explained, &[&people]),
             people,
             round: fill(d.round, &[&draw.round.to_string(), &draw.beacon]),
             value_url: format!("{}/public/{}", servers[0], draw.round),
             servers: servers.join(" "),
-            queue_token: token.unwrap_or_default().to_owned(),
+            queue_token: token.unwrap_or_default(),
             draw,
         }
     });

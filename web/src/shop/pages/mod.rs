@@ -34,6 +34,7 @@ mod other_dates;
 mod pass_on;
 mod provider;
 mod queue;
+mod queue_address;
 pub mod receipts;
 mod refunds;
 mod resell;

@@ -9,27 +9,34 @@ use api_types::problem::Code;
 use api_types::queue::{JoinQuery, Odds, QueueState, QueueStatusAnswer};
 use askama::Template;
 use http::{HeaderMap, header};
+use serde::Deserialize;
 use serde_json::json;
 
 use super::challenge::{self, Why};
 use super::event::{Opening, cancelled};
+use super::queue_address::{self, Unverified};
+use super::signin;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{event_time, number};
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{
-    Form, Frame, Id, Language, PageResult, Refusal, Visitor, private_html, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form,
+    private_html, redirect,
 };
-use crate::texts::{DrawTexts, PageTexts};
+use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 
 /// Longer than any sale with a waiting room.
-const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
+pub(super) const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
 /// Pages without scripts load everything again, so they do it rarely.
 const REFRESH_S_MIN: u32 = 10;
+/// A refresh would clear the code that the visitor is typing.
+const CODE_REFRESH_S: u32 = 180;
 
 #[derive(Template)]
 #[template(path = "shop/queue.html")]
 struct QueuePage {
     frame: Frame,
+    a: &'static AccountTexts,
     d: &'static DrawTexts,
     event_id: String,
     event_name: String,
@@ -38,12 +45,29 @@ struct QueuePage {
     /// The notice that the visitor's turn is near.
     soon: &'static str,
     view: View,
+    /// The visitor's position was not verified in time.
+    has_lapsed: bool,
+    /// While the position is unverified.
+    joined_as: Option<JoinedAs>,
     /// For the script, while the position can change.
     poll: Option<Poll>,
 }
 
+struct JoinedAs {
+    email: String,
+    /// Of the request for a code.
+    key: String,
+    is_due: bool,
+    /// If a code was requested: how long its email takes, or nothing.
+    code: Option<String>,
+}
+
 enum View {
     Join,
+    /// The form for joining without a sign-in, with its content and why that was refused.
+    Address(String, Option<ProblemText>),
+    /// The position is unverified, and its turn is near.
+    Verify,
     BeforeDraw(Opening, Option<String>),
     Drawing(Awaited),
     Place(Place),
@@ -55,7 +79,8 @@ impl View {
     /// The name that the script knows the view by.
     fn name(&self) -> &'static str {
         match self {
-            Self::Join => "join",
+            Self::Join | Self::Address(..) => "join",
+            Self::Verify => "verify",
             Self::BeforeDraw(..) => "lobby",
             Self::Drawing(_) => "drawing",
             Self::Place(_) => "place",
@@ -98,94 +123,185 @@ pub fn cookie_name(event: &str) -> String {
     format!("queue-{event}")
 }
 
-pub async fn join(visitor: &Visitor, form: Form, Id(event): Id) -> PageResult {
-    let caller = challenge::with_answer(&visitor.shop, visitor.person()?, &form);
+pub async fn join(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+    match visitor.person() {
+        Err(Failure::SignIn { .. }) if !form.get("email").is_empty() => {
+            queue_address::join(visitor, &form, &id).await
+        }
+        Err(sign_in @ Failure::SignIn { .. }) => {
+            let event = visitor.caller().send(calls::event_show(&id)).await?;
+            match verifies_at_turn(&event) {
+                true => Ok(redirect(&format!("/e/{id}/queue"))),
+                false => Err(sign_in),
+            }
+        }
+        person => {
+            let caller = challenge::with_answer(&visitor.shop, person?, &form);
+            join_as(visitor, &caller, &id).await
+        }
+    }
+}
+
+async fn join_as(visitor: &Visitor, caller: &Caller, event: &str) -> PageResult {
     let call = calls::queue_join().query(&JoinQuery {
-        event_id: event.clone(),
+        event_id: event.to_owned(),
     });
     let joined = match caller.send(call).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
-            let d = DrawTexts::of(visitor.language);
-            let event = visitor.caller().send(calls::event_show(&event)).await?;
-            let why = Why {
-                event: Some(EventFacts::of(visitor.language, &event)),
-                title: d.joining,
-                solving: d.joining_more,
-                show_person: d.show_person,
-                later: d.join_later,
-            };
-            return Ok(challenge::page(visitor, &refusal, why, &[]));
+            return challenge_page(visitor, &refusal, event, &[]).await;
         }
         joined => joined?,
     };
     let mut response = redirect(&format!("/e/{event}/queue"));
     let cookies = visitor.shop.cookies();
-    let name = cookie_name(&event);
+    let name = cookie_name(event);
     if let Some(cookie) = cookies.write(&name, &joined.queue_token, TOKEN_LIFETIME_S) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
+    Unverified::remove(&visitor.shop, event, &mut response);
     Ok(response)
 }
 
-pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResult {
-    let caller = visitor.person()?;
-    let event = caller.send(calls::event_show(&id)).await?;
+pub(super) async fn challenge_page(
+    visitor: &Visitor,
+    refusal: &Refusal,
+    event: &str,
+    fields: &[(&'static str, &str)],
+) -> PageResult {
+    let d = DrawTexts::of(visitor.language);
+    let event = visitor.caller().send(calls::event_show(event)).await?;
+    let why = Why {
+        event: Some(EventFacts::of(visitor.language, &event)),
+        title: d.joining,
+        solving: d.joining_more,
+        show_person: d.show_person,
+        later: d.join_later,
+    };
+    Ok(challenge::page(visitor, refusal, why, fields))
+}
+
+pub(super) async fn refused_address(
+    visitor: &Visitor,
+    event: &str,
+    email: &str,
+    message: ProblemText,
+) -> PageResult {
+    let event = visitor.caller().send(calls::event_show(event)).await?;
+    let view = View::Address(email.to_owned(), Some(message));
+    Ok(invalid_form(&QueuePage::new(visitor, &event, view)))
+}
+
+#[derive(Default, Deserialize)]
+pub struct QueueQuery {
+    /// Asks for the address again.
+    change: Option<String>,
+}
+
+pub async fn show(
+    visitor: &Visitor,
+    Id(id): Id,
+    Params(query): Params<QueueQuery>,
+    headers: HeaderMap,
+) -> PageResult {
+    let event = visitor.caller().send(calls::event_show(&id)).await?;
     if event.queue.is_none() {
         return Ok(redirect(&format!("/e/{id}/seats")));
     }
-    let token = visitor.shop.cookies().read(&headers, &cookie_name(&id));
+    let mut unverified = Unverified::read(&visitor.shop, &headers, &id);
+    if let Some(unverified) = &unverified
+        && unverified.is_of(visitor).await?
+    {
+        return join_as(visitor, visitor.caller(), &id).await;
+    }
+    let own = visitor.shop.cookies().read(&headers, &cookie_name(&id));
+    let may_give_address = verifies_at_turn(&event) && own.is_none();
+    if !may_give_address && (unverified.is_none() || query.change.is_some()) {
+        visitor.person()?;
+    }
+    let email = unverified.as_ref().map(|it| it.address.shown());
+    unverified.take_if(|_| query.change.is_some());
+    let token = match &unverified {
+        Some(unverified) => Some(unverified.token.as_str()),
+        None => own,
+    };
     let position = match token {
         None => None,
         Some(token) => {
-            let caller = caller.with_token(token);
-            let position = caller.send(calls::queue_status()).await;
-            known_position(position)?
+            let caller = visitor.caller().with_token(token);
+            known_position(caller.send(calls::queue_status()).await)?
         }
     };
-    let t = PageTexts::of(visitor.language);
-    let frame = visitor.frame(t.waiting_room);
-    let mut frame = frame.of_event(&visitor.shop, &event);
-    let mut poll = None;
-    let about = &event.about;
-    let when = event_time(
-        visitor.language,
-        about.starts_at.as_deref(),
-        about.time_zone.as_deref(),
-    );
-    let view = match position {
-        None => View::Join,
-        Some(position) if position.state() == QueueState::Admitted => {
-            return Ok(redirect(&format!("/e/{id}/seats")));
-        }
-        Some(position) => {
-            // A turn that has ended begins again when the queue is empty.
-            let mut people = 0;
-            if matches!(position.state(), QueueState::Waiting | QueueState::Expired) {
-                people = people_of(visitor, &id).await;
-                let after_s = u32::try_from(position.poll_after_ms / 1_000).unwrap_or(60);
-                frame = frame
-                    .with_script("queue.js")
-                    .refreshed_without_scripts(after_s.max(REFRESH_S_MIN));
-                poll = Some(Poll {
-                    token: token.unwrap_or_default().to_owned(),
-                    position: json!(position).to_string(),
-                    people,
-                    endings: endings(visitor.language, &event),
-                });
-            }
-            view(visitor, &event, &position, people)
-        }
+    let has_lapsed = |position: &QueueStatusAnswer| position.state() == QueueState::Lapsed;
+    let Some(position) = position.as_ref().filter(|position| !has_lapsed(position)) else {
+        let view = match visitor.person() {
+            Err(Failure::SignIn { .. }) => View::Address(email.unwrap_or_default(), None),
+            person => person.map(|_| View::Join)?,
+        };
+        return Ok(private_html(&QueuePage {
+            has_lapsed: position.is_some(),
+            ..QueuePage::new(visitor, &event, view)
+        }));
     };
-    Ok(private_html(&QueuePage {
-        frame,
-        d: DrawTexts::of(visitor.language),
-        event_id: id,
-        soon: soon(t, &event),
-        event_name: event.name,
-        when,
-        view,
-        poll,
-    }))
+    if position.state() == QueueState::Admitted {
+        return Ok(redirect(&format!("/e/{id}/seats")));
+    }
+    // A turn that has ended begins again when the queue is empty.
+    let can_change = matches!(position.state(), QueueState::Waiting | QueueState::Expired);
+    let people = match can_change {
+        true => people_of(visitor, &id).await,
+        false => 0,
+    };
+    let mut page = QueuePage::new(visitor, &event, view(visitor, &event, position, people));
+    if can_change {
+        let is_due = matches!(page.view, View::Verify);
+        page.joined_as = unverified.as_ref().map(|unverified| JoinedAs {
+            email: unverified.address.shown(),
+            key: visitor.shop.new_key(),
+            is_due,
+            code: signin::awaited_code(visitor, &headers, &unverified.address, is_due),
+        });
+        let after_s = u32::try_from(position.poll_after_ms / 1_000).unwrap_or(60);
+        let after_s = match page.joined_as.as_ref().is_some_and(|it| it.code.is_some()) {
+            true => CODE_REFRESH_S,
+            false => after_s.max(REFRESH_S_MIN),
+        };
+        page.frame = page
+            .frame
+            .with_script("queue.js")
+            .refreshed_without_scripts(after_s);
+        page.poll = Some(Poll {
+            token: token.unwrap_or_default().to_owned(),
+            position: json!(position).to_string(),
+            people,
+            endings: endings(visitor.language, &event),
+        });
+    }
+    Ok(private_html(&page))
+}
+
+fn verifies_at_turn(event: &EventView) -> bool {
+    event.queue.as_ref().is_some_and(|it| it.verify_at_turn)
+}
+
+impl QueuePage {
+    fn new(visitor: &Visitor, event: &EventView, view: View) -> Self {
+        let (language, about) = (visitor.language, &event.about);
+        let t = PageTexts::of(language);
+        let (starts_at, zone) = (about.starts_at.as_deref(), about.time_zone.as_deref());
+        Self {
+            frame: visitor.frame(t.waiting_room).of_event(&visitor.shop, event),
+            a: AccountTexts::of(language),
+            d: DrawTexts::of(language),
+            event_id: event.event_id.clone(),
+            event_name: event.name.clone(),
+            when: event_time(language, starts_at, zone),
+            soon: soon(t, event),
+            view,
+            has_lapsed: false,
+            joined_as: None,
+            poll: None,
+        }
+    }
 }
 
 /// `None` if the token is invalid, for example because another person has signed in: then the visitor joins again.
@@ -213,12 +329,13 @@ fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, peop
         QueueState::SoldOut => Some(sold_out),
         QueueState::Closed => Some(closed),
         QueueState::Expired => Some(expired),
-        QueueState::Waiting | QueueState::Admitted => None,
+        QueueState::Waiting | QueueState::Admitted | QueueState::Lapsed => None,
     };
     if let Some((status, text)) = over(endings(language, event)) {
         return View::Over(status, text);
     }
     match position.queue_position {
+        _ if position.verification.as_deref() == Some("due") => View::Verify,
         Some(own) => View::Place(Place {
             ahead: match position.people_ahead.unwrap_or(0) {
                 0 => String::new(),

@@ -52,6 +52,9 @@ struct Pending {
     /// When the email is expected to be sent, in ms since the Unix epoch; 0 if that is at once.
     #[serde(default)]
     sent_at_ms: u64,
+    /// Requested in a waiting room before the turn was near, so its email is sent last.
+    #[serde(default)]
+    is_early: bool,
 }
 
 impl Pending {
@@ -208,6 +211,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
                     return_to: own_path(form.get("return_to")).to_owned(),
                     key: form.get("key").to_owned(),
                     sent_at_ms: 0,
+                    is_early: false,
                 })
             });
             let Some(pending) = pending else {
@@ -224,6 +228,8 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
     let shop = &visitor.shop;
     let email = form.get("email").trim();
     let return_to = own_path(form.get("return_to"));
+    // A waiting room says whether the turn is `near` or `far`, and asks for the code on its own page.
+    let turn = form.get("turn");
     let request = CodeRequest {
         email: email.to_owned(),
         language: visitor.language,
@@ -247,6 +253,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
                 ("email", email),
                 ("return_to", return_to),
                 ("key", form.get("key")),
+                ("turn", turn),
             ];
             return Ok(challenge::page(visitor, &refusal, why, &fields));
         }
@@ -273,10 +280,26 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
             ..USUAL_WAIT_S => 0,
             wait_s => shop.now().0 + u64::from(wait_s) * 1_000,
         },
+        is_early: turn == "far",
     };
-    let mut response = redirect("/signin");
+    let mut response = redirect(if turn.is_empty() {
+        "/signin"
+    } else {
+        return_to
+    });
     pending.write(shop, &mut response);
     Ok(response)
+}
+
+/// If this browser waits for a code to `address`: how long its email takes, or nothing. An early code does not count when one `is_due`.
+pub(super) fn awaited_code(
+    visitor: &Visitor,
+    headers: &HeaderMap,
+    address: &Address,
+    is_due: bool,
+) -> Option<String> {
+    let pending = Pending::read(&visitor.shop, headers)?;
+    (pending.email == address.shown() && !(is_due && pending.is_early)).then(String::new)
 }
 
 /// Why the API refuses an address.

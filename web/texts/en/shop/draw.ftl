@@ -90,3 +90,17 @@ wrong-place = The random value gives you a different position.
 twice = Someone is on the list twice.
 not-drawn = You did not take part in the draw because you joined after the list was closed.
 no-answer = The check could not be finished. Please try again.
+# Joining with an email address, which is verified when the turn is near.
+join-with-address = Enter your email address. You get a sign-in code only when your turn is near.
+sign-in-instead = Sign in instead
+drawn-at-opening = When the sale opens, you get a random place in the queue, no matter when you joined.
+joined-as = You joined as { $email }.
+code-at-turn = Check the spelling, and keep this page open: it requests your code when your turn is near.
+verify-now = Verify my address now
+verify-now-more = If you joined earlier with this address, this also brings back that place.
+code-sent = A code is on its way to this address.
+code-sent-last = Your code is sent after those of people whose turn is near. You keep your place while you wait for it.
+verify = Verify your email address
+verify-more = Your turn is near. Enter the code from your email to keep your place. If the email is slow, you have at least 30 minutes, and go next.
+lapsed = Your place has expired.
+lapsed-more = The email address was not verified in time. You can join again at the end of the queue.

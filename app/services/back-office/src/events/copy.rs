@@ -60,6 +60,7 @@ pub(crate) fn request_like(
         max_per_buyer: rules.buyer_seats_max,
         queue: rules.queue.as_ref().map(|queue| QueueRequest {
             admit_per_minute: queue.admit_per_minute,
+            verify_at_turn: queue.verify_at_turn,
             draw: "random".to_owned(),
             beacon: match &queue.draw {
                 DrawRules::Secret { public_value, .. } if !public_value.is_empty() => {

@@ -97,6 +97,7 @@ pub async fn create(
     if rules.release_window_ms > 0 {
         context.require_version(waiting_room_shard, version::DRAW_BY_BEACON)?;
     }
+    super::sale::check_verification_at_turn(context, &rules, "queue.verify_at_turn")?;
     payment_rate::fit(context, event, &mut rules, "queue.admit_per_minute")?;
     let mut record = EventRecord {
         plan: EventPlan {

@@ -214,6 +214,7 @@ fn validate_queue(request: &QueueRequest, draw: DrawRules) -> Result<QueueRules,
     require_range("queue.beacon", value.len() as u64, 0..=max)?;
     Ok(QueueRules {
         admit_per_minute: request.admit_per_minute,
+        verify_at_turn: request.verify_at_turn,
         draw: match draw {
             DrawRules::Secret { secret, .. } => DrawRules::Secret {
                 secret,

@@ -12,6 +12,7 @@ use catalogue::{
 };
 use ledger::Timestamp;
 use ledger::events::{EventRules, Sale};
+use ledger::version::UNVERIFIED_JOINS;
 use sale::events::sale_state::state;
 
 use super::request::ADMIT_PER_MINUTE_MAX;
@@ -19,7 +20,7 @@ use super::request::ADMIT_PER_MINUTE_MAX;
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;
 
-/// Opens, pauses, resumes or closes the sale, or changes how fast people are admitted.
+/// Opens, pauses, resumes or closes the sale, or changes how its waiting room admits people.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -56,6 +57,9 @@ pub async fn change_sale(
         if rules == record.plan.rules {
             return Ok(answer(&rules, record.plan.version, now));
         }
+        if request.verify_at_turn.is_some() {
+            check_verification_at_turn(context, &rules, "verify_at_turn")?;
+        }
         if request.admit_per_minute.is_some() {
             super::payment_rate::fit(context, event, &mut rules, "admit_per_minute")?;
         }
@@ -89,11 +93,31 @@ pub async fn change_sale(
     .retry_after_s(1))
 }
 
+/// Refuses verification at the turn, which `field` chooses, where it cannot work.
+pub(super) fn check_verification_at_turn(
+    context: &Context,
+    rules: &EventRules,
+    field: &'static str,
+) -> Result<(), Problem> {
+    if !rules.queue.as_ref().is_some_and(|it| it.verify_at_turn) {
+        return Ok(());
+    }
+    context.require_version(rules.waiting_room_shard, UNVERIFIED_JOINS)?;
+    if !context.config.shop.sends_mail {
+        let detail = "people could not get a code: see [mail] in the settings";
+        return Err(Problem::field(field, detail));
+    }
+    Ok(())
+}
+
 fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
-    if request.action.is_none() && request.admit_per_minute.is_none() {
+    if request.action.is_none()
+        && request.admit_per_minute.is_none()
+        && request.verify_at_turn.is_none()
+    {
         return Err(Problem::field(
             "action",
-            "action or admit_per_minute is needed",
+            "action, admit_per_minute or verify_at_turn is needed",
         ));
     }
     let known = ["open", "pause", "resume", "close", "cancel"];
@@ -129,12 +153,16 @@ fn changed_rules(
     if let Some(action) = &request.action {
         rules.sale = next_state(&rules, action, was_scheduled, now)?;
     }
+    let none = |field| Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at(field);
     if let Some(rate) = request.admit_per_minute {
         let queue = rules.queue.as_mut();
-        let queue = queue.ok_or_else(|| {
-            Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at("admit_per_minute")
-        })?;
-        queue.admit_per_minute = rate;
+        queue
+            .ok_or_else(|| none("admit_per_minute"))?
+            .admit_per_minute = rate;
+    }
+    if let Some(is_at_turn) = request.verify_at_turn {
+        let queue = rules.queue.as_mut();
+        queue.ok_or_else(|| none("verify_at_turn"))?.verify_at_turn = is_at_turn;
     }
     Ok(rules)
 }

@@ -170,17 +170,17 @@ fn queue(
     context.read(rules.waiting_room_shard, |ledger, _| {
         let room = ledger.waiting_room(record.plan.event)?;
         let status = room.status(rules);
-        let waiting = status.joined.saturating_sub(status.cursor);
+        let expected = (status.waiting * u64::from(status.verified_percent)).div_ceil(100);
         let speed = admitted_per_minute(room, now);
         let speed = speed.filter(|_| status.state == WaitingRoomState::Open);
         let empty = speed.and_then(|speed| {
             let most = f64::from(status.admit_per_minute);
-            forecast::span(waiting, [speed.min(most), speed.max(most)], now)
+            forecast::span(expected, [speed.min(most), speed.max(most)], now)
         });
         Some(LiveQueueView {
             state: state_name(status.state).into(),
-            waiting,
-            admitted: status.cursor,
+            waiting: status.waiting,
+            admitted: status.admitted,
             admit_per_minute: status.admit_per_minute,
             empty: empty.map(span_view),
         })
@@ -189,21 +189,7 @@ fn queue(
 
 /// How fast people were admitted in the last minutes. Fewer are when few seats are left.
 fn admitted_per_minute(room: &WaitingRoom, now: Timestamp) -> Option<f64> {
-    let cursor = room.cursor();
-    let is_recent = |position: u64| {
-        let reached = room.reached(position);
-        reached.is_some_and(|at| now.since_ms(at) < ADMISSION_MS)
-    };
-    // Positions are admitted in their order.
-    let (mut old, mut recent) = (0, cursor);
-    while old < recent {
-        let middle = old + (recent - old) / 2;
-        match is_recent(middle) {
-            true => recent = middle,
-            false => old = middle + 1,
-        }
-    }
-    let began = room.reached(recent).filter(|_| recent < cursor)?;
+    let (began, admitted) = room.admitted_within(ADMISSION_MS, now)?;
     let minutes = (now.since_ms(began).max(1_000)) as f64 / 60_000.0;
-    Some((cursor - recent) as f64 / minutes)
+    Some(admitted as f64 / minutes)
 }

@@ -66,6 +66,7 @@ pub struct RequestRates {
     person_per_s: u32,
     program_per_s: u32,
     network_per_s: u32,
+    unverified_joins_max: u32,
     /// When each bucket is full again, in µs, by sender and group. Those that are full are absent or will be removed.
     full_at: [Mutex<Buckets>; PARTS],
 }
@@ -88,6 +89,8 @@ pub enum Group {
     Mail,
     /// Promo codes that do not exist.
     WrongCode,
+    /// Joins of a waiting room with an unverified email address.
+    UnverifiedJoin,
 }
 
 /// Parts with a lock of their own.
@@ -130,6 +133,8 @@ const MAIL: Rate = Rate {
 /// Operators lower the budget of programs if browsers get their tokens. That must not slow down counters and doors.
 const STAFF_PER_S_MIN: u32 = 5_000;
 
+const DAY_US: u64 = 86_400_000_000;
+
 const CLEAN_AT_MIN: usize = 4_096;
 
 impl Sender {
@@ -162,6 +167,7 @@ impl RequestRates {
             person_per_s: limits.person_per_s,
             program_per_s: limits.program_per_s,
             network_per_s: limits.network_per_s,
+            unverified_joins_max: limits.unverified_joins_max,
             full_at: Default::default(),
         }
     }
@@ -182,6 +188,11 @@ impl RequestRates {
             (Group::WrongCode, Sender::Person(_)) => return WRONG_CODES,
             (Group::WrongCode, Sender::Connection(_)) => return REPORTED_WRONG_CODES,
             (Group::WrongCode, _) => return SHARED_WRONG_CODES,
+            (Group::UnverifiedJoin, _) => {
+                let burst = u64::from(self.unverified_joins_max);
+                let interval_us = DAY_US / burst.max(1);
+                return Rate { interval_us, burst };
+            }
         };
         let per_s = u64::from(per_s.max(1));
         Rate {
@@ -208,6 +219,19 @@ impl RequestRates {
             Problem::new(Code::RATE_LIMITED, detail).retry_after_s(wait_s)
         });
         budget.map(Some)
+    }
+
+    /// Counts a join with an unverified address.
+    ///
+    /// # Errors
+    /// `CLIENT_LIMIT_EXCEEDED` with `Retry-After`; the join does not count.
+    pub fn take_unverified_join(&self, network: Sender, now_us: u64) -> Result<(), Problem> {
+        let budget = self.take_from(network, Group::UnverifiedJoin, now_us);
+        budget.map(drop).map_err(|wait_s| {
+            let detail =
+                "too many unverified addresses have joined from this network; sign in and join";
+            Problem::new(Code::CLIENT_LIMIT_EXCEEDED, detail).retry_after_s(wait_s)
+        })
     }
 
     /// Looks up a promo code with `find`, and counts the try if there is none. The try is counted first and given back, so that

@@ -175,6 +175,8 @@ pub struct ClientLimits {
     pub streams_max: usize,
     /// Sign-in codes that it may request within ten minutes.
     pub codes_max: u32,
+    /// Unverified addresses that may join waiting rooms from one network at once. The budget is full again after a day.
+    pub unverified_joins_max: u32,
     /// Reading requests per second of one person who has signed in. Joins and holds cost 20 times as much.
     pub person_per_s: u32,
     /// The same for each subject of tokens that a program of the operator has signed.
@@ -190,6 +192,7 @@ impl Default for ClientLimits {
             connections_max: 2_000,
             streams_max: 500,
             codes_max: 1_000,
+            unverified_joins_max: 1_000,
             person_per_s: 20,
             program_per_s: 5_000,
             network_per_s: 500,

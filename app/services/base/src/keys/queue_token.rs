@@ -1,6 +1,6 @@
 //! Queue tokens identify a buyer's entry in a waiting room and are verified without a look-up.
 //!
-//! The bytes are version (1), key id (1), event (16), buyer (16), index (8), time of joining (8) and the
+//! The bytes are kind (1), key id (1), event (16), buyer (16), entry (8), time of joining (8) and the
 //! HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another buyer cannot
 //! hold seats with it.
 
@@ -8,6 +8,7 @@ use api_types::problem::{Code, Problem};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use hmac::{Hmac, Mac};
+use ledger::queue::Entry;
 use ledger::{BuyerId, EventId, Timestamp};
 use probes::planted;
 use sha2::Sha256;
@@ -15,7 +16,8 @@ use sha2::Sha256;
 use crate::config::QueueKey;
 use crate::identity::hmac;
 
-const VERSION: u8 = 1;
+const VERIFIED: u8 = 1;
+const UNVERIFIED: u8 = 2;
 
 const SIGNED_BYTES: usize = 50;
 
@@ -26,8 +28,9 @@ const TOKEN_BYTES: usize = SIGNED_BYTES + 32;
 pub struct QueueTicket {
     pub event: EventId,
     pub buyer: BuyerId,
-    /// The buyer's index in the roster.
-    pub index: u64,
+    pub entry: Entry,
+    /// False if only the buyer's email address was given. Such a token is never admitted.
+    pub is_verified: bool,
     /// When this token was issued.
     pub joined_at: Timestamp,
 }
@@ -54,10 +57,15 @@ impl QueueTokens {
     pub fn sign(&self, ticket: &QueueTicket) -> String {
         let (key_id, mac) = &self.keys[0];
         let mut bytes = Vec::with_capacity(TOKEN_BYTES);
-        bytes.extend([VERSION, *key_id]);
+        let kind = if ticket.is_verified {
+            VERIFIED
+        } else {
+            UNVERIFIED
+        };
+        bytes.extend([kind, *key_id]);
         bytes.extend(ticket.event.0.to_be_bytes());
         bytes.extend(ticket.buyer.0.to_be_bytes());
-        bytes.extend(ticket.index.to_be_bytes());
+        bytes.extend(ticket.entry.to_number().to_be_bytes());
         bytes.extend(ticket.joined_at.0.to_be_bytes());
         let tag = mac.clone().chain_update(&bytes).finalize().into_bytes();
         bytes.extend_from_slice(&tag);
@@ -78,7 +86,7 @@ impl QueueTokens {
             .get(..length)
             .filter(|whole| whole.len() == TOKEN_BYTES)?
             .split_at(SIGNED_BYTES);
-        if signed[0] != VERSION {
+        if ![VERIFIED, UNVERIFIED].contains(&signed[0]) {
             return None;
         }
         let (_, mac) = self.keys.iter().find(|(key_id, _)| *key_id == signed[1])?;
@@ -93,7 +101,8 @@ impl QueueTokens {
         Some(QueueTicket {
             event: EventId(u128_at(2)),
             buyer: BuyerId(u128_at(18)),
-            index: u64_at(34),
+            entry: Entry::from_number(u64_at(34)),
+            is_verified: signed[0] == VERIFIED,
             joined_at: Timestamp(u64_at(42)),
         })
     }
@@ -106,7 +115,11 @@ mod tests {
     const TICKET: QueueTicket = QueueTicket {
         event: EventId(1),
         buyer: BuyerId(u128::MAX),
-        index: 77,
+        entry: Entry {
+            index: 77,
+            late: Some(0),
+        },
+        is_verified: true,
         joined_at: Timestamp(9),
     };
 

@@ -57,6 +57,6 @@ pub(super) async fn check(
         (Err(refusal), Some(service)) => {
             human_check::verify(&**service, &subjects[0], response.captcha, refusal).await
         }
-        (checked, _) => checked,
+        (checked, _) => checked.map(drop),
     }
 }

@@ -174,6 +174,7 @@ fn event_view(
         sale: revision.sale.into(),
         queue: rules.queue.as_ref().map(|queue| QueueView {
             admit_per_minute: queue.admit_per_minute,
+            verify_at_turn: queue.verify_at_turn,
         }),
         chart_id: record.details.chart.map(|chart| text::id(chart.0)),
         ticket_types: record

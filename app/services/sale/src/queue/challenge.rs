@@ -2,8 +2,8 @@
 //! (ALTCHA's protocol v2, <https://altcha.org>).
 //!
 //! It makes using thousands of accounts or addresses expensive at the moment at which this node has the least to spare. It is
-//! no proof of a human being. Each solution is valid for one [`Subject`]. A person joins an event once, so a solution that is
-//! sent again gains nothing, and no node has to remember solutions.
+//! no proof of a human being. Each solution is valid for one [`Subject`]. A person joins an event once, and an
+//! unverified address once per challenge, so a solution that is sent again gains nothing, and no node has to remember solutions.
 //!
 //! A client that cannot compute, because its browser runs no scripts, can wait instead: the same challenge is accepted without a
 //! solution some time after it was issued.
@@ -120,17 +120,19 @@ impl Challenges {
         }
     }
 
-    /// Checks that a person may join now. `solution` is the value of [`HEADER`].
+    /// Checks that a person may join now. `solution` is the value of [`HEADER`]. Unless it `is_required`, none is needed while few join.
+    /// Returns a number that is the same for all solutions of one challenge.
     ///
     /// # Errors
     /// `CHALLENGE_REQUIRED` or `CHALLENGE_INVALID`, with a new challenge in the member `challenge`.
     pub fn check(
         &self,
         (event, buyer): (EventId, BuyerId),
+        is_required: bool,
         solution: Option<&str>,
         entropy: &[u8; 36],
         now: Timestamp,
-    ) -> Result<(), Problem> {
+    ) -> Result<u32, Problem> {
         let joins = self
             .joins
             .lock()
@@ -142,7 +144,13 @@ impl Challenges {
                 joins / FREE_PER_S * u32::from(joins > FREE_PER_S)
             }
         };
-        let detail = "many people are joining; solve the challenge, or wait a minute";
+        let (excess, detail) = match is_required {
+            true => (excess.max(1), "solve the challenge, or wait a minute"),
+            false => (
+                excess,
+                "many people are joining; solve the challenge, or wait a minute",
+            ),
+        };
         let subjects = [Subject::joining(event, buyer)];
         self.demand(excess, detail, &subjects, solution, entropy, now)
     }
@@ -160,17 +168,17 @@ impl Challenges {
         solution: Option<&str>,
         entropy: &[u8; 36],
         now: Timestamp,
-    ) -> Result<(), Problem> {
+    ) -> Result<u32, Problem> {
         let attempts = match self.mode {
-            _ if excess == 0 => return Ok(()),
-            ChallengeMode::Off => return Ok(()),
+            _ if excess == 0 => return Ok(first_number(entropy)),
+            ChallengeMode::Off => return Ok(first_number(entropy)),
             ChallengeMode::Trivial => 1,
             ChallengeMode::Always | ChallengeMode::Auto => {
                 ATTEMPTS.saturating_mul(excess).min(ATTEMPTS_MAX)
             }
         };
         let problem = match solution.map(|solution| self.verify(subjects, solution, now)) {
-            Some(Ok(())) => return Ok(()),
+            Some(Ok(number)) => return Ok(number),
             Some(Err(why)) => Problem::new(Code::CHALLENGE_INVALID, why),
             None => Problem::new(Code::CHALLENGE_REQUIRED, detail),
         };
@@ -181,8 +189,7 @@ impl Challenges {
     }
 
     fn issue(&self, subject: &Subject, attempts: u32, entropy: &[u8; 36], now: Timestamp) -> Value {
-        let (number, rest) = entropy.split_first_chunk().expect("it has 36 bytes");
-        let (nonce, salt) = rest.split_at(16);
+        let (nonce, salt) = entropy[4..].split_at(16);
         let mut parameters = ChallengeParameters {
             algorithm: ALGORITHM.to_owned(),
             cost: ITERATIONS,
@@ -201,7 +208,7 @@ impl Challenges {
             salt: text::hex(salt),
         };
         // The first attempt of a challenge without a prefix succeeds. Its key is the one that the client has to find.
-        let counter = u32::from_be_bytes(*number) % attempts;
+        let counter = first_number(entropy) % attempts;
         let unsigned = Challenge {
             parameters: parameters.clone(),
             signature: None,
@@ -225,13 +232,13 @@ impl Challenges {
         json!(signed.expect("HMAC takes keys of any length"))
     }
 
-    /// The reason why a solution does not count.
+    /// The first bytes of the challenge's nonce, or the reason why the solution does not count.
     fn verify(
         &self,
         subjects: &[Subject],
         solution: &str,
         now: Timestamp,
-    ) -> Result<(), &'static str> {
+    ) -> Result<u32, &'static str> {
         let unreadable = "the solution is not a JSON document in Base64";
         let bytes = STANDARD.decode(solution).map_err(|_| unreadable)?;
         let payload: Payload = match serde_json::from_slice(&bytes) {
@@ -265,16 +272,21 @@ impl Challenges {
         }
         let issued = data.get("issued_ms").and_then(Value::as_u64);
         let age_ms = now.since_ms(Timestamp(issued.unwrap_or_default()));
+        let nonce = text::parse_hex(&challenge.parameters.nonce).unwrap_or_default();
         let has_waited = solution.derived_key.is_empty();
         match (has_waited, result.verified) {
             _ if age_ms > VALID_MS => Err("the challenge has expired"),
-            (true, _) if age_ms >= WAIT_MS => Ok(()),
+            (true, _) if age_ms >= WAIT_MS => Ok(first_number(&nonce)),
             (true, _) => Err("the minute is not over"),
             _ if !self.accepts_work => Err("a service has to recognize a person instead"),
-            (false, true) => Ok(()),
+            (false, true) => Ok(first_number(&nonce)),
             (false, false) => Err("the solution is wrong"),
         }
     }
+}
+
+fn first_number(bytes: &[u8]) -> u32 {
+    bytes.first_chunk().map_or(0, |it| u32::from_be_bytes(*it))
 }
 
 /// The response of a client that waits instead of computing.
@@ -290,6 +302,7 @@ mod tests {
     const ANN: (EventId, BuyerId) = (EventId(1), BuyerId(2));
     const NOW: Timestamp = Timestamp(1_800_000_000_000);
     const ENTROPY: [u8; 36] = [7; 36];
+    const NONCE: u32 = 0x0707_0707;
 
     fn always() -> Challenges {
         Challenges::new(ChallengeMode::Always, true, &[1; 32])
@@ -317,8 +330,8 @@ mod tests {
         let check = |(event, buyer), solution: &str, at| {
             challenges.verify(&[Subject::joining(event, buyer)], solution, at)
         };
-        assert_eq!(check(ANN, &solution, NOW), Ok(()));
-        assert_eq!(check(ANN, &solution, NOW.plus_ms(VALID_MS)), Ok(()));
+        assert_eq!(check(ANN, &solution, NOW), Ok(NONCE));
+        assert_eq!(check(ANN, &solution, NOW.plus_ms(VALID_MS)), Ok(NONCE));
         let refused = |who, solution: &str, at, why: &'static str| {
             assert_eq!(check(who, solution, at), Err(why));
         };
@@ -354,7 +367,7 @@ mod tests {
         let later = NOW.plus_ms(WAIT_MS);
         let worked = challenges.verify(&subject, &solved(&challenge), later);
         assert_eq!(worked, Err("a service has to recognize a person instead"));
-        assert_eq!(challenges.verify(&subject, &waited, later), Ok(()));
+        assert_eq!(challenges.verify(&subject, &waited, later), Ok(NONCE));
     }
 
     #[test]
@@ -362,7 +375,11 @@ mod tests {
         let challenges = always();
         let waited = json!({ "challenge": issued(&challenges) }).to_string();
         let waited = STANDARD.encode(waited);
-        let check = |at| challenges.check(ANN, Some(&waited), &ENTROPY, at).is_ok();
+        let check = |at| {
+            challenges
+                .check(ANN, false, Some(&waited), &ENTROPY, at)
+                .is_ok()
+        };
         assert!(!check(NOW.plus_ms(WAIT_MS - 1)));
         assert!(check(NOW.plus_ms(WAIT_MS)));
         assert!(!check(NOW.plus_ms(VALID_MS + 1)));
@@ -373,12 +390,17 @@ mod tests {
         let challenges = Challenges::new(ChallengeMode::Auto, true, &[1; 32]);
         let join = |at: u64| {
             challenges
-                .check(ANN, None, &ENTROPY, NOW.plus_ms(at))
+                .check(ANN, false, None, &ENTROPY, NOW.plus_ms(at))
                 .is_ok()
         };
         assert!((0..u64::from(FREE_PER_S)).all(|_| join(0)));
         assert!(!join(0));
         assert!(!join(1_000), "the last second was busy");
         assert!(join(2_000) && join(5_000));
+        let unverified = challenges.check(ANN, true, None, &ENTROPY, NOW.plus_ms(9_000));
+        assert!(
+            unverified.is_err(),
+            "it is always required of unverified addresses"
+        );
     }
 }

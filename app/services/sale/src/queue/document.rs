@@ -46,6 +46,8 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
         admitted: status.cursor,
         admit_per_minute: status.admit_per_minute,
         available: status.available,
+        called: status.called,
+        verified_percent: status.verified_percent,
         beacon: rules
             .public_draw()
             .map(|(beacon, _)| beacon.name())

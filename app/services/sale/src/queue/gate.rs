@@ -1,8 +1,9 @@
-//! The check that a buyer may hold seats: the queue token must be theirs, and its position admitted according to
+//! The check that a buyer may hold seats: the queue token must be theirs and verified, and its position admitted according to
 //! the local replica.
 
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
+use base::keys::queue_token::QueueTicket;
 use catalogue::{EventRecord, text};
 use ledger::BuyerId;
 use ledger::command::Pass;
@@ -37,7 +38,14 @@ pub(crate) fn check_pass(
     if ticket.buyer != buyer {
         return Err(invalid("this token belongs to another buyer"));
     }
-    let position = |room: RoomView<'_>| Position::of(room, &record.plan.rules, ticket.index);
+    let ticket = match ticket.is_verified || planted!(UnverifiedTokenAdmits) {
+        true => QueueTicket {
+            is_verified: true,
+            ..ticket
+        },
+        false => return Err(invalid("this token is of an unverified join; join again")),
+    };
+    let position = |room: RoomView<'_>| Position::of(room, &record.plan.rules, &ticket);
     let (position, _) = context.read_room(record, position)?;
     let now = context.backend.now();
     let until = match position.map_or(Turn::Ahead, |position| position.turn(now)) {
@@ -55,7 +63,7 @@ pub(crate) fn check_pass(
         }
     };
     Ok(Some(Pass {
-        index: ticket.index,
+        index: ticket.entry.index,
         until,
         nobody_waits: position.is_some_and(|position| position.nobody_waits)
             || planted!(TurnsNeverEnd),

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use api_types::queue::JoinAnswer;
+use api_types::queue::{JoinAnswer, UnverifiedJoin};
 use base::SaleContext;
 use base::identity::Caller;
 use base::keys::queue_token::QueueTicket;
@@ -15,7 +15,9 @@ use base::rejections::{self, unexpected_acceptance};
 use catalogue::{EventRecord, Lookup, text};
 use ledger::command::Command;
 use ledger::outcome::Acceptance;
+use ledger::queue::Entry;
 use ledger::{BuyerId, EventId, Rejection};
+use people::address::Address;
 
 use super::challenge::{ChallengeResponse, Challenges, Subject};
 use super::human_check;
@@ -23,7 +25,7 @@ use super::joins::{JoinResult, Joins};
 use super::position::Position;
 use crate::events::sale_state::check_end;
 
-/// Adds the caller to an event's waiting room. Joining again gives the same position.
+/// Adds the caller to an event's waiting room, or verifies their position in it. Joining again gives the same position.
 pub async fn join(
     context: &SaleContext,
     joins: &Arc<Joins>,
@@ -33,38 +35,79 @@ pub async fn join(
     response: ChallengeResponse<'_>,
 ) -> Result<JoinAnswer, Problem> {
     let buyer = caller.require_buyer()?;
+    let record = event_with_room(context, event_id)?;
+    let (event, room_shard) = (record.plan.event, record.plan.rules.waiting_room_shard);
+    // The entry of a buyer never changes, so only the first join needs a log entry.
+    let lookup = Lookup::RosterIndex { event, buyer };
+    let known = context.backend.look_up(room_shard, lookup).await?;
+    let entry = match known {
+        Some(entry) => entry,
+        None => {
+            check_challenge(context, challenges, (event, buyer), false, response).await?;
+            join_in_batch(context, joins, &record, buyer, None).await?
+        }
+    };
+    answer(context, &record, buyer, entry, true)
+}
+
+/// Adds an email address whose owner signs in when their turn is near. Only its keyed hash is stored.
+///
+/// `count_join` applies the limit of the client's network.
+pub async fn join_unverified(
+    context: &SaleContext,
+    joins: &Arc<Joins>,
+    challenges: &Challenges,
+    request: &UnverifiedJoin,
+    response: ChallengeResponse<'_>,
+    count_join: impl FnOnce() -> Result<(), Problem>,
+) -> Result<JoinAnswer, Problem> {
+    let address =
+        Address::typed(&request.email).map_err(|why| Problem::field("email", why.to_string()))?;
+    let record = event_with_room(context, &request.event_id)?;
+    let queue = record.plan.rules.queue.as_ref();
+    if !queue.is_some_and(|queue| queue.verify_at_turn) {
+        let detail = "this event verifies addresses on joining; sign in and join";
+        return Err(Problem::new(Code::FORBIDDEN, detail));
+    }
+    let (event, buyer) = (record.plan.event, context.config.people.person_id(&address));
+    let attempt = check_challenge(context, challenges, (event, buyer), true, response).await?;
+    count_join()?;
+    let entry = join_in_batch(context, joins, &record, buyer, Some(attempt.max(1))).await?;
+    answer(context, &record, buyer, entry, false)
+}
+
+fn event_with_room(context: &SaleContext, event_id: &str) -> Result<Arc<EventRecord>, Problem> {
     let event = text::parse_event(event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context.event_on_sale(event)?;
     check_end(&record, context.backend.now())?;
-    if record.plan.rules.queue.is_none() {
-        return Err(Problem::new(
+    match record.plan.rules.queue {
+        Some(_) => Ok(record),
+        None => Err(Problem::new(
             Code::QUEUE_NONE,
             "this event has no waiting room",
-        ));
+        )),
     }
-    let room_shard = record.plan.rules.waiting_room_shard;
-    // The index of a buyer never changes, so only the first join needs a log entry.
-    let lookup = Lookup::RosterIndex { event, buyer };
-    let known = context.backend.look_up(room_shard, lookup).await?;
-    let index = match known {
-        Some(index) => index,
-        None => {
-            check_challenge(context, challenges, event, buyer, response).await?;
-            join_in_batch(context, joins, &record, buyer).await?
-        }
+}
+
+fn answer(
+    context: &SaleContext,
+    record: &EventRecord,
+    buyer: BuyerId,
+    entry: u64,
+    is_verified: bool,
+) -> Result<JoinAnswer, Problem> {
+    let ticket = QueueTicket {
+        event: record.plan.event,
+        buyer,
+        entry: Entry::from_number(entry),
+        is_verified,
+        joined_at: context.backend.now(),
     };
     let rules = &record.plan.rules;
-    let (position, _) = context.read_room(&record, |room| Position::of(room, rules, index))?;
-    let joined_at = context.backend.now();
-    let queue_token = context.queue_tokens.sign(&QueueTicket {
-        event,
-        buyer,
-        index,
-        joined_at,
-    });
+    let (position, _) = context.read_room(record, |room| Position::of(room, rules, &ticket))?;
     Ok(JoinAnswer {
-        queue_token,
+        queue_token: context.queue_tokens.sign(&ticket),
         queue_position: position
             .and_then(|position| position.number)
             .map(|number| number + 1),
@@ -72,22 +115,30 @@ pub async fn join(
     })
 }
 
-/// Demands proof of work while many people join. A CAPTCHA counts instead, if one is configured.
+/// Demands proof of work while many people join, or if it `is_required`. A CAPTCHA counts instead, if one is configured.
+///
+/// Returns the id of the attempt. A response that is sent again has the same one, so it gains no second entry.
 async fn check_challenge(
     context: &SaleContext,
     challenges: &Challenges,
-    event: EventId,
-    buyer: BuyerId,
+    (event, buyer): (EventId, BuyerId),
+    is_required: bool,
     response: ChallengeResponse<'_>,
-) -> Result<(), Problem> {
-    let mut entropy = [0; 36];
-    context.backend.entropy(&mut entropy);
-    let now = context.backend.now();
-    let checked = challenges.check((event, buyer), response.solution, &entropy, now);
+) -> Result<u32, Problem> {
+    let (entropy, now) = (context.random_bytes(), context.backend.now());
+    let checked = challenges.check(
+        (event, buyer),
+        is_required,
+        response.solution,
+        &entropy,
+        now,
+    );
     match (checked, &context.config.human_check) {
         (Err(refusal), Some(service)) => {
             let subject = Subject::joining(event, buyer);
-            human_check::verify(&**service, &subject, response.captcha, refusal).await
+            human_check::verify(&**service, &subject, response.captcha, refusal).await?;
+            let attempt = human_check::attempt(&subject, response.captcha.unwrap_or_default());
+            Ok(attempt.0 as u32)
         }
         (checked, _) => checked,
     }
@@ -98,8 +149,9 @@ async fn join_in_batch(
     joins: &Arc<Joins>,
     record: &Arc<EventRecord>,
     buyer: BuyerId,
+    attempt: Option<u32>,
 ) -> JoinResult {
-    let (result, is_first) = joins.enqueue(record.plan.event, buyer)?;
+    let (result, is_first) = joins.enqueue(record.plan.event, buyer, attempt)?;
     if is_first {
         let batches = propose_batches(context.clone(), joins.clone(), record.clone());
         // Never within this request: its client may disconnect, and then the joins of the event would wait for
@@ -125,8 +177,14 @@ async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<Ev
             return;
         }
         previous = batch.len();
-        let buyers = batch.iter().map(|join| join.buyer).collect();
-        let command = Command::JoinQueue { event, buyers };
+        let unverified = batch.iter().map(|join| Some((join.buyer, join.attempt?)));
+        let command = match unverified.collect() {
+            Some(joins) => Command::JoinUnverified { event, joins },
+            None => {
+                let buyers = batch.iter().map(|join| join.buyer).collect();
+                Command::JoinQueue { event, buyers }
+            }
+        };
         let deadline = context.config.limits.deadline;
         let committed = context
             .backend

@@ -10,7 +10,7 @@ use ledger::{BuyerId, EventId};
 use tokio::sync::oneshot;
 use tokio::time::timeout;
 
-/// The buyer's index in the roster.
+/// The number of the buyer's entry in the roster.
 pub type JoinResult = Result<u64, Problem>;
 
 /// How long a batch waits at most for further joins.
@@ -19,7 +19,7 @@ const WAIT_MAX: Duration = Duration::from_millis(10);
 /// Smaller batches do not wait.
 const WAITING_BATCH_MIN: usize = 16;
 
-/// The joins that wait for the next batch, by event.
+/// The joins that wait for the next batch, by event. Verified and unverified joins have separate instances.
 pub struct Joins {
     waiting_max: usize,
     /// An event has an entry, possibly empty, exactly while a task proposes its batches.
@@ -35,6 +35,8 @@ struct NextBatch {
 
 pub(super) struct PendingJoin {
     pub(super) buyer: BuyerId,
+    /// Of an unverified join.
+    pub(super) attempt: Option<u32>,
     pub(super) result: oneshot::Sender<JoinResult>,
 }
 
@@ -52,6 +54,7 @@ impl Joins {
         &self,
         event: EventId,
         buyer: BuyerId,
+        attempt: Option<u32>,
     ) -> Result<(oneshot::Receiver<JoinResult>, bool), Problem> {
         let (result, receiver) = oneshot::channel();
         let mut by_event = self.by_event();
@@ -63,7 +66,11 @@ impl Joins {
                 "too many people are joining at the moment",
             ));
         }
-        next.joins.push(PendingJoin { buyer, result });
+        next.joins.push(PendingJoin {
+            buyer,
+            attempt,
+            result,
+        });
         let count = next.joins.len();
         if let Some((_, complete)) = next.complete.take_if(|(wanted, _)| count >= *wanted) {
             // Fails when the batch no longer waits.
@@ -123,7 +130,7 @@ mod tests {
     /// Adds joins, which wait until they are taken.
     fn enqueue(joins: &Joins, count: usize) {
         for _ in 0..count {
-            assert!(joins.enqueue(EVENT, BuyerId(1)).is_ok());
+            assert!(joins.enqueue(EVENT, BuyerId(1), None).is_ok());
         }
     }
 

@@ -1,9 +1,10 @@
 //! A buyer's position in a waiting room, computed from a replica. Positions are not stored: the draw
 //! determines them.
 
+use base::keys::queue_token::QueueTicket;
 use ledger::Timestamp;
 use ledger::events::EventRules;
-use ledger::limits::PASS_DURATION_MS;
+use ledger::limits::{LATE_VERIFICATION_MS, PASS_DURATION_MS};
 use ledger::queue::{BUYERS_PER_SEAT, ClosedRoster, RoomView, WaitingRoomState};
 
 /// Whether a person may choose seats.
@@ -17,14 +18,28 @@ pub enum Turn {
     Again,
 }
 
+/// When the address of an unverified position has to be verified.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verification {
+    Later,
+    /// The position is called.
+    Now,
+    /// Admission has passed over the position, which lapses at this time.
+    Until(Timestamp),
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Position {
     /// Counts from 0; `None` before the draw.
     pub number: Option<u64>,
     /// While the draw is awaited: the closed roster.
     pub awaited_draw: Option<ClosedRoster>,
-    /// All positions below this one have been admitted.
-    pub cursor: u64,
+    /// `None` before the draw.
+    pub people_ahead: Option<u64>,
+    /// How many of them are expected to take their turn, in percent.
+    pub verified_percent: u8,
+    /// `None` if the position is verified.
+    pub verification: Option<Verification>,
     pub admit_per_minute: u32,
     /// When the turn ends; `None` until the position is admitted.
     pub admitted_until: Option<Timestamp>,
@@ -36,16 +51,33 @@ pub struct Position {
 }
 
 impl Position {
-    /// The position of the buyer at `index` of the roster. Everyone who joined after the roster was closed has their index
+    /// The position of a queue token. Everyone who joined after the roster was closed has their index
     /// as position, so the result is right even if this replica does not have the index yet.
-    pub fn of(room: RoomView<'_>, rules: &EventRules, index: u64) -> Self {
+    pub fn of(room: RoomView<'_>, rules: &EventRules, ticket: &QueueTicket) -> Self {
+        let index = ticket.entry.index;
         let number = match room.people_in_draw() {
             Some(people) if index >= people => Some(index),
             _ => room.draw().and_then(|draw| draw.position(index)),
         };
         let status = room.status(rules);
-        let admitted_at = number.and_then(|number| room.reached(number));
-        let waiting = status.joined.saturating_sub(status.cursor);
+        let (people_ahead, verified_percent, reached_at) = match ticket.entry.late {
+            Some(late) => {
+                let (ahead, admitted_at) = room.late_turn(late);
+                (Some(ahead), 100, admitted_at)
+            }
+            None => (
+                number.map(|number| number.saturating_sub(status.cursor)),
+                status.verified_percent,
+                number.and_then(|number| room.reached(number)),
+            ),
+        };
+        let verification = (!ticket.is_verified).then(|| match reached_at {
+            Some(at) => Verification::Until(at.plus_ms(LATE_VERIFICATION_MS)),
+            None if number.is_some_and(|number| number < status.called) => Verification::Now,
+            None => Verification::Later,
+        });
+        let admitted_at = reached_at.filter(|_| ticket.is_verified);
+        let waiting = status.waiting;
         let is_served_soon = waiting <= u64::from(status.admit_per_minute) / 60
             && waiting.saturating_mul(2) <= status.available;
         Self {
@@ -54,7 +86,9 @@ impl Position {
                 .closed_roster()
                 .filter(|_| room.draw().is_none())
                 .copied(),
-            cursor: status.cursor,
+            people_ahead,
+            verified_percent,
+            verification,
             admit_per_minute: status.admit_per_minute,
             admitted_until: admitted_at.map(|at| at.plus_ms(PASS_DURATION_MS)),
             nobody_waits: waiting == 0 || is_served_soon,
@@ -72,16 +106,16 @@ impl Position {
         }
     }
 
-    /// `None` before the draw.
-    pub fn people_ahead(&self) -> Option<u64> {
-        self.number.map(|number| number.saturating_sub(self.cursor))
+    /// The people who are expected to be admitted first; `None` before the draw.
+    pub fn admitted_ahead(&self) -> Option<u64> {
+        Some((self.people_ahead? * u64::from(self.verified_percent)).div_ceil(100))
     }
 
     /// The wait at the present rate, rounded up to a tenth of a minute. `None` before the draw, while the waiting room
     /// admits no one, and for positions that it will only admit if seats become free: when few seats are left, only as
     /// many people are admitted as those seats can serve.
     pub fn wait_minutes(&self) -> Option<f64> {
-        let ahead = self.people_ahead()?;
+        let ahead = self.admitted_ahead()?;
         let is_servable = ahead < self.available.saturating_mul(BUYERS_PER_SEAT);
         let admits =
             self.state == WaitingRoomState::Open && self.admit_per_minute > 0 && is_servable;
@@ -91,7 +125,7 @@ impl Position {
     /// The chance that seats are left at the buyer's turn, if each person ahead takes two.
     pub fn odds(&self) -> Option<&'static str> {
         // The next buyer in the queue needs a seat too.
-        let ahead = self.people_ahead()?.max(1);
+        let ahead = self.admitted_ahead()?.max(1);
         Some(match self.available {
             left if ahead.saturating_mul(2) <= left => "good",
             left if ahead <= left => "fair",
@@ -103,7 +137,7 @@ impl Position {
     pub fn chance_in_20(&self) -> Option<u8> {
         /// Seats for each person ahead, in percent, and the chance. It changes evenly between two of them.
         const STEPS: [(u64, u64); 4] = [(0, 1), (100, 3), (200, 17), (300, 19)];
-        let left = self.available.saturating_mul(100) / self.people_ahead()?.max(1);
+        let left = self.available.saturating_mul(100) / self.admitted_ahead()?.max(1);
         let step = STEPS.windows(2).find(|step| left < step[1].0);
         let chance = step.map_or(19, |step| {
             let [(from, least), (to, most)] = [step[0], step[1]];

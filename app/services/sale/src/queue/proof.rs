@@ -21,7 +21,7 @@ pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
         Some((
             head,
             DrawView::of(room.view(), rules),
-            room.proof(ticket.index),
+            room.proof(ticket.entry.index),
         ))
     })?;
     let ((people, root, seed), draw, proof) = found.ok_or_else(|| {

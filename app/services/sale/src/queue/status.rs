@@ -10,7 +10,7 @@ use ledger::queue::beacon::Beacon;
 use ledger::queue::{RoomView, WaitingRoomState};
 
 use super::document::shown_state;
-use super::position::{Position, Turn};
+use super::position::{Position, Turn, Verification};
 
 const POLL_MS_MIN: u64 = 1_000;
 
@@ -21,7 +21,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
     let ticket = context.queue_tokens.authenticate(token)?;
     let record = context.event(ticket.event)?;
     let rules = &record.plan.rules;
-    let position = |room: RoomView<'_>| Position::of(room, rules, ticket.index);
+    let position = |room: RoomView<'_>| Position::of(room, rules, &ticket);
     let position = context.read_current_room(&record, position)?;
     let Some(position) = position else {
         return Ok(before_draw());
@@ -34,7 +34,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
     let beacon = rules
         .public_draw()
         .map_or(Beacon::Test, |(beacon, _)| beacon);
-    Ok(answer(&position, beacon, ticket.index, now))
+    Ok(answer(&position, beacon, ticket.entry.index, now))
 }
 
 /// The position of a buyer who has held seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
@@ -74,17 +74,27 @@ fn before_draw() -> QueueStatusAnswer {
         chance_in_20: None,
         roster_root: None,
         draw_at: None,
+        verification: None,
+        verify_until: None,
         poll_after_ms: 5_000,
     }
 }
 
 fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> QueueStatusAnswer {
     let turn = position.turn(now);
+    let (verification, verify_until) = match position.verification {
+        None => (None, None),
+        Some(Verification::Later) => (Some("later"), None),
+        Some(Verification::Now) => (Some("due"), None),
+        Some(Verification::Until(until)) => (Some("due"), Some(until)),
+    };
+    let has_lapsed = verify_until.is_some_and(|until| now >= until);
     let status = match (position.state, turn) {
         (WaitingRoomState::Closed, _) => "closed",
         (_, Turn::Ended(_)) => "expired",
         (_, Turn::Until(_) | Turn::Again) => "admitted",
         (WaitingRoomState::SoldOut, Turn::Ahead) => "sold_out",
+        (_, Turn::Ahead) if has_lapsed => "lapsed",
         (_, Turn::Ahead) => "waiting",
     };
     let waiting = status == "waiting";
@@ -93,7 +103,7 @@ fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> Qu
     QueueStatusAnswer {
         status: status.into(),
         queue_position: position.number.map(|number| number + 1),
-        people_ahead: position.people_ahead(),
+        people_ahead: position.people_ahead,
         estimated_wait_minutes: position.wait_minutes().filter(|_| waiting),
         admitted_until: match turn {
             Turn::Until(until) | Turn::Ended(until) => Some(text::time(until)),
@@ -103,6 +113,8 @@ fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> Qu
         chance_in_20: position.chance_in_20().filter(|_| waiting),
         roster_root: awaited.map(|roster| text::hex(&roster.root)),
         draw_at: draw_at.map(text::time),
+        verification: verification.filter(|_| waiting).map(Into::into),
+        verify_until: verify_until.filter(|_| waiting).map(text::time),
         poll_after_ms: match (waiting, draw_at) {
             (true, Some(at)) => after_draw_ms(at, index, now),
             // Everyone's next poll comes while the closed roster is published and its draw is awaited.
@@ -122,7 +134,7 @@ fn after_draw_ms(draw_at: Timestamp, index: u64, now: Timestamp) -> u64 {
 /// rarely.
 fn poll_after_ms(position: &Position, status: &str) -> u64 {
     let rate = u64::from(position.admit_per_minute);
-    match (status, position.people_ahead()) {
+    match (status, position.admitted_ahead()) {
         ("waiting", Some(ahead)) if rate > 0 => {
             (ahead.saturating_mul(1_500) / rate).clamp(POLL_MS_MIN, POLL_MS_MAX)
         }
@@ -140,7 +152,9 @@ mod tests {
     const WAITING: Position = Position {
         number: Some(99),
         awaited_draw: None,
-        cursor: 40,
+        people_ahead: Some(59),
+        verified_percent: 100,
+        verification: None,
         admit_per_minute: 60,
         admitted_until: None,
         nobody_waits: false,
@@ -181,7 +195,7 @@ mod tests {
             before = chance;
         }
         let next = Position {
-            cursor: 99,
+            people_ahead: Some(0),
             available: 0,
             ..WAITING
         };
@@ -216,7 +230,7 @@ mod tests {
     fn a_pass_turns_from_admitted_to_expired_at_its_end() {
         let admitted = Position {
             admitted_until: Some(Timestamp(10)),
-            cursor: 100,
+            people_ahead: Some(0),
             ..WAITING
         };
         let answer = |position, at| answer(position, Beacon::Quicknet, 0, Timestamp(at));
@@ -238,6 +252,7 @@ mod tests {
         assert_eq!(answer(&sold_out, 0).status, "sold_out");
         let undrawn = Position {
             number: None,
+            people_ahead: None,
             ..WAITING
         };
         assert_eq!(answer(&undrawn, 0).people_ahead, None);
@@ -248,6 +263,7 @@ mod tests {
     fn all_polls_of_the_lobby_fall_into_the_time_before_the_draw() {
         let lobby = Position {
             number: None,
+            people_ahead: None,
             state: WaitingRoomState::Lobby,
             ..WAITING
         };

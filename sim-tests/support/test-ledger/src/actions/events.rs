@@ -15,6 +15,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (2, correct_sections),
     (1, remove),
     (1, join),
+    (2, join_unverified),
     (2, draw),
     (1, raise_version),
     (4, wait),
@@ -70,6 +71,7 @@ pub fn create(world: &mut dyn Scenario) -> Option<()> {
     plan.rules.waiting_room_shard = world.any_shard();
     plan.rules.queue = world.rng.one_in(4).then(|| QueueRules {
         admit_per_minute: 600,
+        verify_at_turn: false,
         draw: match world.rng.one_in(4) {
             true => DrawRules::Secret {
                 secret: [7; 32],
@@ -109,6 +111,9 @@ fn vary_section(world: &World, section: &mut SectionPlan) {
 fn vary_rules(world: &World, plan: &mut EventPlan) {
     let has_features = !plan.is_spread() || world.has_version(version::TRANSACTIONS);
     let (now, rules) = (world.now, &mut plan.rules);
+    if let Some(queue) = &mut rules.queue {
+        queue.verify_at_turn = world.has_version(version::UNVERIFIED_JOINS) && !world.rng.one_in(4);
+    }
     rules.sale = match world.rng.below(16) {
         0 => Sale::Paused,
         1 => Sale::Closed,
@@ -238,6 +243,17 @@ fn join(world: &mut dyn Scenario) -> Option<()> {
     let (event, buyers) = (plan.event, buyers.collect());
     let shard = plan.rules.waiting_room_shard;
     world.attempt(shard, Command::JoinQueue { event, buyers })
+}
+
+fn join_unverified(world: &mut dyn Scenario) -> Option<()> {
+    let plan = world.plan().filter(|plan| plan.rules.queue.is_some())?;
+    let join = |_| {
+        let buyer = BuyerId(world.rng.below(5) as u128);
+        (buyer, world.rng.one_of(&[1, 1, 2, 2, 3, 3, 0]))
+    };
+    let (event, joins) = (plan.event, (0..world.rng.below(4)).map(join).collect());
+    let shard = plan.rules.waiting_room_shard;
+    world.attempt(shard, Command::JoinUnverified { event, joins })
 }
 
 fn draw(world: &mut dyn Scenario) -> Option<()> {

@@ -1,0 +1,150 @@
+//! Verification of roster entries that were made with an email address alone (P6, ADR 0132).
+//!
+//! The first entry of an address is under its own id. Each unverified join after the roster was closed gets a further entry under
+//! an alias, so that it reveals no position and outlasts a lapsed one. Verification chooses one of them for good.
+//!
+//! Invariant: at most one entry of an address is verified, and its first entry names it.
+
+use super::roster::pseudonym;
+use crate::digest::Digest;
+use crate::ids::BuyerId;
+
+/// A roster entry as joins report it and queue tokens contain it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entry {
+    pub index: u64,
+    /// If it was verified after admission had passed over it: how many others were verified late before it.
+    pub late: Option<u32>,
+}
+
+impl Entry {
+    /// The index itself unless the entry is late.
+    pub fn to_number(self) -> u64 {
+        self.index | self.late.map_or(0, |late| (u64::from(late) + 1) << 32)
+    }
+
+    pub fn from_number(number: u64) -> Self {
+        Self {
+            index: number & u64::from(u32::MAX),
+            late: ((number >> 32) as u32).checked_sub(1),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Standing {
+    /// Admitted when the cursor reaches it.
+    #[default]
+    Verified,
+    /// Verified after the cursor had passed it; see [`Entry::late`].
+    Late(u32),
+    /// The index of another entry of the address, or 0. The first entry names the newest, and each further one the next older one.
+    Unverified(u32),
+    /// It had lapsed, and the address was verified at the entry with this index.
+    Moved(u32),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Claim {
+    /// Identifies the unverified join that made the entry, so that its repetition is recognized; 0 for other joins.
+    pub attempt: u32,
+    pub standing: Standing,
+}
+
+/// The id of a further entry of `buyer`.
+pub(super) fn alias(buyer: BuyerId, attempt: u32) -> BuyerId {
+    let mut key = [0; 32];
+    key[..4].copy_from_slice(&attempt.to_be_bytes());
+    BuyerId(pseudonym(&key, buyer))
+}
+
+/// The claims by roster index, up to the last one that was ever unverified. Later entries have the default.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Claims {
+    all: Vec<Claim>,
+    /// Stands for `all` in the digest.
+    checksum: u64,
+}
+
+impl Claims {
+    pub(super) fn all(&self) -> &[Claim] {
+        &self.all
+    }
+
+    pub(super) fn get(&self, index: u64) -> Claim {
+        self.all.get(index as usize).copied().unwrap_or_default()
+    }
+
+    pub(super) fn set(&mut self, index: u64, claim: Claim) {
+        let at = index as usize;
+        if self.all.len() <= at {
+            self.all.resize(at + 1, Claim::default());
+        }
+        self.checksum ^= checksum(index, self.all[at]) ^ checksum(index, claim);
+        self.all[at] = claim;
+    }
+
+    pub(super) fn set_standing(&mut self, index: u64, standing: Standing) {
+        let attempt = self.get(index).attempt;
+        self.set(index, Claim { attempt, standing });
+    }
+
+    /// The entry with this index, if it is verified.
+    pub(super) fn verified(&self, index: u64) -> Option<Entry> {
+        let late = match self.get(index).standing {
+            Standing::Verified => None,
+            Standing::Late(late) => Some(late),
+            Standing::Unverified(_) | Standing::Moved(_) => return None,
+        };
+        Some(Entry { index, late })
+    }
+
+    /// The verified entry of the address whose first entry is `first`.
+    pub(super) fn chosen(&self, first: u64) -> Option<Entry> {
+        match self.get(first).standing {
+            Standing::Moved(to) => self.verified(to.into()),
+            _ => self.verified(first),
+        }
+    }
+
+    /// The further entries of an unverified address, newest first.
+    pub(super) fn further(&self, first: u64) -> impl Iterator<Item = u64> + '_ {
+        let linked = |index| match self.get(index).standing {
+            Standing::Unverified(linked) if linked > 0 => Some(u64::from(linked)),
+            _ => None,
+        };
+        std::iter::successors(linked(first), move |&index| {
+            linked(index).filter(|older| *older < index)
+        })
+    }
+
+    /// Adds nothing if no entry was ever unverified, because replicas of earlier releases must have the same digest.
+    pub(super) fn digest(&self, digest: &mut Digest) {
+        if !self.all.is_empty() {
+            digest.put_table("claims", self.all.len());
+            digest.put_u64(self.checksum);
+        }
+    }
+
+    pub(super) fn heap_bytes(&self) -> usize {
+        self.all.capacity() * size_of::<Claim>()
+    }
+}
+
+/// 0 for the default.
+fn checksum(index: u64, claim: Claim) -> u64 {
+    if claim == Claim::default() {
+        return 0;
+    }
+    let (kind, number) = match claim.standing {
+        Standing::Verified => (0, 0),
+        Standing::Late(late) => (1, late),
+        Standing::Unverified(linked) => (2, linked),
+        Standing::Moved(to) => (3, to),
+    };
+    let words = [index, claim.attempt.into(), kind, number.into()];
+    words.into_iter().fold(1, |sum: u64, word| {
+        let mixed = (sum ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        mixed ^ mixed >> 29
+    })
+}

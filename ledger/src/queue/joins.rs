@@ -1,0 +1,162 @@
+//! Joining a waiting room, as a verified buyer or with an unverified address.
+
+use probes::planted;
+
+use super::claims::{Claim, Entry, Standing, alias};
+use super::waiting_room::{WaitingRoom, WaitingRoomState};
+use crate::events::EventRules;
+use crate::ids::*;
+use crate::limits::{
+    JOINS_PER_COMMAND_MAX, LATE_VERIFICATION_MS, UNVERIFIED_JOINS_BELOW, WAITING_ROOM_BUYERS_MAX,
+};
+use crate::outcome::Rejection;
+
+impl WaitingRoom {
+    /// Adds verified buyers, all or none, and returns the [numbers](Entry::to_number) of their entries. A buyer who has joined before
+    /// keeps the same entry, also when the waiting room is closed. One with unverified entries gets the best that has not lapsed.
+    pub fn join(
+        &mut self,
+        rules: &EventRules,
+        buyers: &[BuyerId],
+        now: Timestamp,
+    ) -> Result<Vec<u64>, Rejection> {
+        let is_new = |buyer: &&BuyerId| match self.roster.index_of(**buyer) {
+            Some(first) => self.claims.chosen(first).is_none() && self.best(first, now).is_none(),
+            None => true,
+        };
+        let new = buyers.iter().filter(is_new).count();
+        let max = probes::limit(WAITING_ROOM_BUYERS_MAX, 6);
+        self.check_joins(rules, buyers.len(), new, max)?;
+        let join = |buyer: &BuyerId| self.join_one(*buyer, now).to_number();
+        Ok(buyers.iter().map(join).collect())
+    }
+
+    /// Adds unverified addresses with the ids of their attempts, all or none, and returns their indexes. While the roster is open,
+    /// an address keeps its entry. Afterwards only a repeated attempt does.
+    pub fn join_unverified(
+        &mut self,
+        rules: &EventRules,
+        joins: &[(BuyerId, u32)],
+    ) -> Result<Vec<u64>, Rejection> {
+        if joins.iter().any(|(_, attempt)| *attempt == 0) {
+            return Err(Rejection::Malformed);
+        }
+        let new = joins.iter().filter(|join| self.known(**join).is_none());
+        let max = match rules.queue.as_ref().is_some_and(|it| it.verify_at_turn) {
+            true => probes::limit(UNVERIFIED_JOINS_BELOW, 5),
+            false => 0,
+        };
+        self.check_joins(rules, joins.len(), new.count(), max)?;
+        let join = |join: &_| {
+            self.known(*join)
+                .unwrap_or_else(|| self.add_unverified(*join))
+        };
+        Ok(joins.iter().map(join).collect())
+    }
+
+    /// The verified entry of a buyer.
+    pub fn entry_of(&self, buyer: BuyerId) -> Option<Entry> {
+        self.claims.chosen(self.roster.index_of(buyer)?)
+    }
+
+    fn check_joins(
+        &self,
+        rules: &EventRules,
+        all: usize,
+        new: usize,
+        entries_max: u64,
+    ) -> Result<(), Rejection> {
+        if all > JOINS_PER_COMMAND_MAX {
+            return Err(Rejection::Malformed);
+        }
+        if new < all {
+            probes::reached(probes::Mark::JoinedAgain);
+        }
+        if new == 0 {
+            return Ok(());
+        }
+        if let WaitingRoomState::Closed | WaitingRoomState::SoldOut = self.state(rules) {
+            probes::reached(probes::Mark::WaitingRoomClosed);
+            return Err(Rejection::QueueClosed);
+        }
+        if self.draw.is_some() {
+            probes::reached(probes::Mark::JoinedAfterDraw);
+        }
+        match self.roster.len() + new as u64 > entries_max {
+            true => Err(Rejection::QueueFull),
+            false => Ok(()),
+        }
+    }
+
+    fn join_one(&mut self, buyer: BuyerId, now: Timestamp) -> Entry {
+        let first = self.roster.join(buyer);
+        if let Some(entry) = self.claims.chosen(first) {
+            return entry;
+        }
+        let second = self.claims.further(first).next();
+        if let Some(second) = second
+            && planted!(TwoPositionsVerified)
+        {
+            self.claims.set_standing(second, Standing::Verified);
+        }
+        let index = self.best(first, now);
+        let index = index.unwrap_or_else(|| self.roster.join(alias(buyer, 0)));
+        let late = self.passed_at(index).map(|_| {
+            probes::reached(probes::Mark::VerifiedLate);
+            self.admission.calls.late += 1;
+            (self.admission.calls.late - 1) as u32
+        });
+        if index != first {
+            self.claims
+                .set_standing(first, Standing::Moved(index as u32));
+        }
+        let standing = late.map_or(Standing::Verified, Standing::Late);
+        self.claims.set_standing(index, standing);
+        Entry { index, late }
+    }
+
+    /// The earliest entry of an unverified address that has not lapsed.
+    fn best(&self, first: u64, now: Timestamp) -> Option<u64> {
+        let lapse_ms = probes::limit(LATE_VERIFICATION_MS, 10_000);
+        let is_open = |index: &u64| {
+            let passed_at = self.passed_at(*index);
+            passed_at.is_none_or(|at| now.since_ms(at) < lapse_ms)
+        };
+        // A reset of the clock can open the roster again. An address must not have several entries in the draw then.
+        let people = self.people_in_draw().unwrap_or_default();
+        let further = self.claims.further(first);
+        let further = further.take_while(|index| *index >= people && is_open(index));
+        Some(first).filter(is_open).or_else(|| further.last())
+    }
+
+    fn passed_at(&self, index: u64) -> Option<Timestamp> {
+        self.reached(self.position(index)?)
+    }
+
+    /// The entry that an unverified join gets without a new one.
+    fn known(&self, (buyer, attempt): (BuyerId, u32)) -> Option<u64> {
+        let first = self.roster.index_of(buyer)?;
+        match self.people_in_draw().is_none() || self.claims.get(first).attempt == attempt {
+            true => Some(first),
+            false => self.roster.index_of(alias(buyer, attempt)),
+        }
+    }
+
+    fn add_unverified(&mut self, (buyer, attempt): (BuyerId, u32)) -> u64 {
+        let first = self.roster.index_of(buyer);
+        let index = self
+            .roster
+            .join(first.map_or(buyer, |_| alias(buyer, attempt)));
+        let mut older = 0;
+        if let Some(first) = first
+            && let Standing::Unverified(newest) = self.claims.get(first).standing
+        {
+            older = newest;
+            self.claims
+                .set_standing(first, Standing::Unverified(index as u32));
+        }
+        let standing = Standing::Unverified(older);
+        self.claims.set(index, Claim { attempt, standing });
+        index
+    }
+}

@@ -1,0 +1,90 @@
+//! The waiting room's visitors who have joined with an email address and not signed in yet (ADR 0132).
+//!
+//! The cluster stores only a hash of the address. The browser keeps the address itself in a cookie, and sends it to `/signin` when the
+//! turn is near.
+
+use api_types::client::calls;
+use api_types::problem::Code;
+use api_types::queue::UnverifiedJoin;
+use axum::response::Response;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use http::{HeaderMap, header};
+use people::address::Address;
+
+use super::challenge;
+use super::queue::{self, TOKEN_LIFETIME_S};
+use super::signin::wrong_address;
+use crate::shop::{Failure, Form, PageResult, Shop, Visitor, redirect};
+
+pub(super) struct Unverified {
+    pub token: String,
+    pub address: Address,
+}
+
+fn cookie_name(event: &str) -> String {
+    format!("unverified-{event}")
+}
+
+impl Unverified {
+    pub fn read(shop: &Shop, headers: &HeaderMap, event: &str) -> Option<Self> {
+        let cookie = shop.cookies().read(headers, &cookie_name(event))?;
+        let (token, address) = cookie.split_once('.')?;
+        let address = String::from_utf8(URL_SAFE_NO_PAD.decode(address).ok()?).ok()?;
+        Some(Self {
+            token: token.to_owned(),
+            address: Address::typed(&address).ok()?,
+        })
+    }
+
+    pub fn remove(shop: &Shop, event: &str, response: &mut Response) {
+        let removed = shop.cookies().write(&cookie_name(event), "", 0);
+        let headers = response.headers_mut();
+        headers.extend(removed.map(|cookie| (header::SET_COOKIE, cookie)));
+    }
+
+    /// Whether the visitor has signed in with this address.
+    pub async fn is_of(&self, visitor: &Visitor) -> Result<bool, Failure> {
+        if !visitor.is_signed_in() {
+            return Ok(false);
+        }
+        let person = visitor.caller().send(calls::me_show()).await?;
+        let own = Address::typed(&person.email);
+        Ok(own.is_ok_and(|own| own.canonical() == self.address.canonical()))
+    }
+}
+
+/// Joins with the address in the form.
+pub(super) async fn join(visitor: &Visitor, form: &Form, event: &str) -> PageResult {
+    let email = form.get("email").trim();
+    let request = UnverifiedJoin {
+        event_id: event.to_owned(),
+        email: email.to_owned(),
+    };
+    let caller = challenge::with_answer(&visitor.shop, visitor.caller(), form);
+    let needs_sign_in = [
+        Code::FORBIDDEN,
+        Code::CLIENT_LIMIT_EXCEEDED,
+        Code::QUEUE_FULL,
+    ];
+    let joined = match caller.send(calls::queue_join_unverified(&request)).await {
+        Err(refusal) if challenge::is_demanded(&refusal) => {
+            return queue::challenge_page(visitor, &refusal, event, &[("email", email)]).await;
+        }
+        Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
+            let message = wrong_address(visitor.language, email);
+            return queue::refused_address(visitor, event, email, message).await;
+        }
+        Err(refusal) if refusal.is_any(&needs_sign_in) => {
+            return Err(Failure::SignIn { back: None });
+        }
+        joined => joined?,
+    };
+    let value = format!("{}.{}", joined.queue_token, URL_SAFE_NO_PAD.encode(email));
+    let cookies = visitor.shop.cookies();
+    let cookie = cookies.write(&cookie_name(event), &value, TOKEN_LIFETIME_S);
+    let mut response = redirect(&format!("/e/{event}/queue"));
+    let headers = response.headers_mut();
+    headers.extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
+    Ok(response)
+}
