@@ -4,7 +4,6 @@ use api_types::accounts::{CodeAnswer, CodeRequest};
 use api_types::problem::Problem;
 use base::clients::Client;
 use http::request::Parts;
-use people::CodePriority;
 use sale::accounts::codes::{self, Requester};
 
 use crate::CoreState;
@@ -20,7 +19,6 @@ pub async fn code_request(
     let requester = Requester {
         client,
         response: challenge_response(&parts.headers),
-        priority: CodePriority::Ordinary,
     };
     let count = || {
         state

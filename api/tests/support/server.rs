@@ -285,6 +285,7 @@ impl TestServer {
     /// Signs a buyer in with a code, as people do, and returns their token.
     pub async fn sign_in(&self, email: &str) -> String {
         let request = CodeRequest {
+            early: false,
             email: email.to_owned(),
             language: Default::default(),
             return_to: None,

@@ -22,6 +22,10 @@ pub struct CodeRequest {
     #[schema(max_length = 1000)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub return_to: Option<String>,
+    /// The buyer verifies a queue position before its turn is near. The email is sent after all other codes.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub early: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -240,7 +240,7 @@ codes! {
     CHALLENGE_REQUIRED = PRECONDITION_REQUIRED, "Solve the challenge and repeat the request";
     /// The solution is wrong, expired, or for another person or event. The member `challenge` is a new challenge.
     CHALLENGE_INVALID = FORBIDDEN, "The solution of the challenge does not count";
-    /// The waiting room has 10,000,000 people.
+    /// The waiting room has 10,000,000 people, or 8,000,000 for an unverified join.
     QUEUE_FULL = CONFLICT, "The waiting room is full";
     NOT_DRAWN_YET = CONFLICT, "The draw has not taken place yet";
     /// The value belongs to another round or was not published by the beacon.

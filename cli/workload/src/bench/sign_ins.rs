@@ -20,7 +20,7 @@ use cluster::SYSTEM_GROUP;
 use futures::future::{BoxFuture, try_join_all};
 use http_client::Connection;
 use mail::{MailAnswer, MailTransport, Message};
-use people::{CodePriority, PeopleCommand};
+use people::PeopleCommand;
 use raft_node::Node;
 use raft_node::platform::Platform;
 use sale::accounts::codes::{self, Requester};
@@ -241,9 +241,9 @@ async fn get_code(
             solution: None,
             captcha: None,
         },
-        priority: CodePriority::Ordinary,
     };
     let request = CodeRequest {
+        early: false,
         email,
         language: Default::default(),
         return_to: Some(RETURN_TO.to_owned()),

@@ -58,6 +58,13 @@ struct Pending {
 }
 
 impl Pending {
+    /// How long the email will take, if that is unusual.
+    fn wait(&self, visitor: &Visitor) -> Option<String> {
+        let left_ms = self.sent_at_ms.saturating_sub(visitor.shop.now().0);
+        let (a, minutes) = (AccountTexts::of(visitor.language), left_ms.div_ceil(60_000));
+        (minutes > 0).then(|| fill(a.code_wait, &[&minutes.to_string()]))
+    }
+
     fn read(shop: &Shop, headers: &HeaderMap) -> Option<Self> {
         let cookie = shop.cookies().read(headers, PENDING)?;
         let json = URL_SAFE_NO_PAD.decode(cookie).ok()?;
@@ -234,6 +241,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
         email: email.to_owned(),
         language: visitor.language,
         return_to: Some(return_to.to_owned()),
+        early: turn == "far",
     };
     let caller = challenge::with_answer(shop, visitor.caller(), form);
     let call = calls::code_request(&request).key(form.get("key"));
@@ -280,7 +288,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
             ..USUAL_WAIT_S => 0,
             wait_s => shop.now().0 + u64::from(wait_s) * 1_000,
         },
-        is_early: turn == "far",
+        is_early: request.early,
     };
     let mut response = redirect(if turn.is_empty() {
         "/signin"
@@ -299,7 +307,8 @@ pub(super) fn awaited_code(
     is_due: bool,
 ) -> Option<String> {
     let pending = Pending::read(&visitor.shop, headers)?;
-    (pending.email == address.shown() && !(is_due && pending.is_early)).then(String::new)
+    (pending.email == address.shown() && !(is_due && pending.is_early))
+        .then(|| pending.wait(visitor).unwrap_or_default())
 }
 
 /// Why the API refuses an address.
@@ -479,10 +488,8 @@ async fn code_page(
     message: Option<ProblemText>,
 ) -> Response {
     let a = AccountTexts::of(visitor.language);
-    let left_ms = pending.sent_at_ms.saturating_sub(visitor.shop.now().0);
-    let minutes = left_ms.div_ceil(60_000);
     html(&CodePage {
-        wait: (minutes > 0).then(|| fill(a.code_wait, &[&minutes.to_string()])),
+        wait: pending.wait(visitor),
         frame: visitor.frame(a.your_code),
         a,
         chosen: ChosenBefore::read(visitor, &pending.return_to).await,

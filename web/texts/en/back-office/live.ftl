@@ -62,3 +62,14 @@ payouts-owed = Orders with refunds that the box office has to pay out: { $count 
 chargebacks = Orders with a chargeback: { $count }. Respond to the dispute at the payment provider. Tickets stay valid until you refund them.
 mails-refused = Rejected ticket emails: { $count }. Ask for the correct email address.
 mails-wait = Tickets that the email server has not accepted for ten minutes: { $count }. Buyers find them in the shop too.
+verification = Email verification
+expected-people = People you expect
+estimate = Estimate
+# Variables: $minutes, $people, $rate
+codes-take = At { $rate } emails a minute, sign-in codes for { $people } people take about { $minutes } min.
+recommend-at-turn = Recommended: verify at the turn. Bots then need mailboxes only for the addresses that win the draw.
+recommend-on-joining = Recommended: verify on joining, which keeps more bots out.
+verified-at-turn = People now join with their email address, and get a code when their turn is near.
+verified-on-joining = People now sign in before they join.
+verify-at-turn = Verify at the turn
+verify-on-joining = Verify on joining

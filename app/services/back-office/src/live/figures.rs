@@ -13,6 +13,7 @@ use ledger::events::{Layout, SectionPlan};
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::reports::Sold;
 use ledger::{Ledger, SectionNo, Timestamp};
+use sale::accounts::code_queue::codes_per_second;
 use sale::events::browse::{counts_by_section, sale_state};
 use sale::queue::state_name;
 
@@ -164,9 +165,10 @@ fn queue(
     now: Timestamp,
 ) -> Result<Option<LiveQueueView>, Problem> {
     let rules = &record.plan.rules;
-    if rules.queue.is_none() {
+    let Some(queue) = &rules.queue else {
         return Ok(None);
-    }
+    };
+    let codes_per_minute = (codes_per_second(context) * 60.0) as u64;
     context.read(rules.waiting_room_shard, |ledger, _| {
         let room = ledger.waiting_room(record.plan.event)?;
         let status = room.status(rules);
@@ -182,6 +184,8 @@ fn queue(
             waiting: status.waiting,
             admitted: status.admitted,
             admit_per_minute: status.admit_per_minute,
+            verify_at_turn: queue.verify_at_turn,
+            codes_per_minute,
             empty: empty.map(span_view),
         })
     })

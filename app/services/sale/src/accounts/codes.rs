@@ -29,8 +29,6 @@ const RETURN_TO_BYTES_MAX: usize = 1_000;
 pub struct Requester<'a> {
     pub client: Option<AddressBlock>,
     pub response: ChallengeResponse<'a>,
-    /// Below cluster version 6, all codes are ordinary.
-    pub priority: CodePriority,
 }
 
 /// Sends a sign-in code. The result does not depend on whether the email address is known.
@@ -68,7 +66,11 @@ pub async fn send(
         None => SignInId(context.random_id()),
     };
     let (network, digits) = network_and_digits(context, person, requester.client);
-    let email_wait_s = code_queue::wait_s(context, requester.priority);
+    let priority = match request.early {
+        true => CodePriority::Last,
+        false => CodePriority::Ordinary,
+    };
+    let email_wait_s = code_queue::wait_s(context, priority);
     if known_sign_in(context, sign_in).is_none() {
         code_queue::check_wait(email_wait_s)?;
         let by_client = count_request()?;
@@ -83,7 +85,7 @@ pub async fn send(
     }
     let profile = Profile::new(address.to_string(), request.language);
     let return_to = request.return_to.as_deref();
-    let priority = (context.backend.version() >= MAIL_QUEUES).then_some(requester.priority);
+    let priority = (context.backend.version() >= MAIL_QUEUES).then_some(priority);
     let mail = match (priority, return_to) {
         (Some(_), None) => Bytes::new(),
         (Some(_), Some(path)) => {

@@ -19,6 +19,10 @@ const WAIT_MAX: Duration = Duration::from_millis(10);
 /// Smaller batches do not wait.
 const WAITING_BATCH_MIN: usize = 16;
 
+/// Unverified joins are most of a large crowd and have waited for their challenge, so their batches wait longer, for this size.
+const UNVERIFIED_BATCH: usize = 64;
+const UNVERIFIED_WAIT_MAX: Duration = Duration::from_millis(50);
+
 /// The joins that wait for the next batch, by event. Verified and unverified joins have separate instances.
 pub struct Joins {
     waiting_max: usize,
@@ -85,8 +89,8 @@ impl Joins {
     /// Each batch is a log entry, which costs the cluster as much as dozens of joins. So while many people join, a batch
     /// waits a moment for most of those who are expected at the present rate.
     pub(super) async fn next_batch(&self, event: EventId, previous: usize) -> Vec<PendingJoin> {
-        if let Some(complete) = self.expect_joins(event, previous) {
-            let _ = timeout(WAIT_MAX, complete).await;
+        if let Some((wait_max, complete)) = self.expect_joins(event, previous) {
+            let _ = timeout(wait_max, complete).await;
         }
         let mut by_event = self.by_event();
         let Some(next) = by_event.get_mut(&event) else {
@@ -100,18 +104,25 @@ impl Joins {
         next.joins.drain(..count).collect()
     }
 
-    /// Resolves when the next batch is complete. `None` if it should not wait.
-    fn expect_joins(&self, event: EventId, previous: usize) -> Option<oneshot::Receiver<()>> {
+    /// How long the next batch waits at most, and what resolves when it is complete. `None` if it should not wait.
+    fn expect_joins(
+        &self,
+        event: EventId,
+        previous: usize,
+    ) -> Option<(Duration, oneshot::Receiver<()>)> {
         let mut by_event = self.by_event();
         let next = by_event.get_mut(&event)?;
         let count = next.joins.len();
-        let wanted = (previous + count) * 3 / 4;
+        let (wanted, wait_max) = match next.joins.first().and_then(|join| join.attempt) {
+            Some(_) => (UNVERIFIED_BATCH, UNVERIFIED_WAIT_MAX),
+            None => ((previous + count) * 3 / 4, WAIT_MAX),
+        };
         if wanted < WAITING_BATCH_MIN || count >= wanted {
             return None;
         }
         let (complete, completed) = oneshot::channel();
         next.complete = Some((wanted, complete));
-        Some(completed)
+        Some((wait_max, completed))
     }
 
     fn by_event(&self) -> MutexGuard<'_, HashMap<EventId, NextBatch>> {

@@ -58,6 +58,7 @@ pub async fn sign_in(
 ) -> Result<Vec<String>, Error> {
     let sign_ins = in_parts(connections, emails, async |connection, email| {
         let request = calls::code_request(&CodeRequest {
+            early: false,
             email: email.clone(),
             language: Default::default(),
             return_to: None,

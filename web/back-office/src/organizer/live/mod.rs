@@ -8,10 +8,12 @@
 //! | `words`, `texts` | the figures in words |
 //! | `charts`, `shapes` | the drawings |
 //! | `tables` | categories and days |
+//! | `crowd` | the time for sign-in codes |
 //! | `message` | alerts |
 //! | `summary` | the parts that are not refreshed |
 
 mod charts;
+mod crowd;
 mod message;
 pub(crate) mod shapes;
 mod summary;
@@ -19,11 +21,12 @@ mod tables;
 mod words;
 
 use api_types::client::calls;
-use api_types::events::SaleState;
+use api_types::events::{SaleRequest, SaleState};
 use api_types::live::LiveSale;
 use api_types::problem::Code;
 use askama::Template;
 use catalogue::text;
+use ledger::limits::WAITING_ROOM_BUYERS_MAX;
 use locale::format::{fill, price};
 use serde::Deserialize;
 use web::shop::format::number;
@@ -32,12 +35,14 @@ use web::shop::{
 };
 
 use self::charts::Charts;
+use self::crowd::Crowd;
 use self::message::Message;
 use self::summary::Summary;
 use self::tables::{CategoryLine, DayLine};
 use self::words::{Clock, headline, numbers, waiting_room};
 use super::events::{Sold, state};
 use super::form_state::FormState;
+use super::limits::count;
 use super::rate::suggest;
 use super::sale;
 use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts};
@@ -72,6 +77,7 @@ struct LivePage {
     numbers: Vec<(String, String)>,
     /// `None` without a waiting room.
     waiting_room: Option<String>,
+    crowd: Option<Crowd>,
     suggested_rate: String,
     input: FormState,
     categories: Vec<CategoryLine>,
@@ -85,6 +91,8 @@ pub struct PageQuery {
     done: String,
     /// Set by the page's script, which needs no [`Summary`].
     refresh: bool,
+    /// The number of people that the organizer expects.
+    crowd: String,
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
@@ -93,6 +101,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
     if let Some(queue) = &live.queue {
         input.set("rate", queue.admit_per_minute.to_string());
     }
+    input.set("crowd", query.crowd);
     let mut page = LivePage::new(visitor, id, live, input);
     page.message = match &*query.done {
         "saved" => page.o.saved,
@@ -123,6 +132,14 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 return Ok(invalid_form(&page));
             }
         }
+        action @ ("verify_at_turn" | "verify_on_joining") => {
+            let change = SaleRequest {
+                verify_at_turn: Some(action == "verify_at_turn"),
+                ..SaleRequest::default()
+            };
+            let change = calls::sale_change(&id, &change);
+            visitor.person()?.send(change).await?;
+        }
         _ => return Err(Failure::BadForm),
     }
     Ok(redirect(&format!("/organizer/events/{id}/live")))
@@ -137,13 +154,21 @@ async fn read(visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
 }
 
 impl LivePage {
-    /// `input` is the form for the speed of the waiting room.
-    fn new(visitor: &Visitor, id: String, live: LiveSale, input: FormState) -> Self {
+    /// `input` has the forms of the waiting room.
+    fn new(visitor: &Visitor, id: String, live: LiveSale, mut input: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
         let zone = live.time_zone.as_deref().unwrap_or_default();
         let clock = Clock { language, zone };
         let now = text::parse_time(&live.at).unwrap_or_default();
+        let crowd = live.queue.as_ref().map(|queue| {
+            if input.text("crowd").is_empty() {
+                let assumed = Crowd::assumed(queue, live.counts.capacity);
+                input.set("crowd", assumed.to_string());
+            }
+            let people = count(o, &mut input, "crowd", WAITING_ROOM_BUYERS_MAX);
+            Crowd::of(language, queue, people.unwrap_or_default())
+        });
         let mut frame = visitor.frame(l.title);
         // A refused form must not disappear while the organizer corrects it.
         if input.faults() == 0 {
@@ -177,6 +202,7 @@ impl LivePage {
                 .queue
                 .as_ref()
                 .map(|queue| waiting_room(&clock, queue, live.sold_out.as_ref())),
+            crowd,
             suggested_rate: fill(o.rate_suggested, &[&suggested]),
             input,
             categories: CategoryLine::all(language, &live),
