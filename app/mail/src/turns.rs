@@ -129,9 +129,9 @@ mod tests {
         let mut turns = turns(16, None, [0, 99, 0, 99]);
         fill(&mut turns);
         turns.waiting = [99, 99, 0, 0];
-        assert_eq!(fill(&mut turns), [2, 11, 0, 3]);
+        assert_eq!(fill(&mut turns), [2, 12, 0, 2]);
         (0..10).for_each(|_| turns.finish(Codes, true));
-        assert_eq!(fill(&mut turns), [7, 6, 0, 3]);
+        assert_eq!(fill(&mut turns), [7, 7, 0, 2]);
     }
 
     #[test]
