@@ -53,7 +53,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
 }
 
 #[tokio::test]
-async fn a_refused_speed_of_the_waiting_room_stays_in_the_form() {
+async fn an_organizer_sets_the_speed_of_the_waiting_room_and_when_it_verifies_addresses() {
     let server = TestServer::start().await;
     let change = |event: &mut Value| event["queue"] = json!({"admit_per_minute": 60});
     let event = server.event(change).await;
@@ -73,6 +73,15 @@ async fn a_refused_speed_of_the_waiting_room_stays_in_the_form() {
     server.backend.advance(1_000);
     let saved = olga.open(&live.path).await;
     assert_eq!(saved.values("rate"), ["90"]);
+
+    saved.has("Recommended: verify on joining");
+    let large = olga.open(&format!("{}?crowd=2000000", live.path)).await;
+    large.has("At 8,400 emails a minute, sign-in codes for 2,000,000 people take about 239 min.");
+    large.has("Recommended: verify at the turn");
+    olga.press(&saved, "Verify at the turn", &[]).await;
+    server.backend.advance(1_000);
+    let changed = olga.open(&live.path).await;
+    changed.has("People now join with their email address");
 }
 
 /// What the script on another website gets.

@@ -43,6 +43,7 @@ mod passing_on;
 mod prices;
 mod productions;
 mod purchase;
+mod queue_address;
 mod receipts;
 mod reservations;
 mod review;

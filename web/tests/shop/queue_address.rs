@@ -1,0 +1,72 @@
+//! Joining a waiting room with an email address, in a browser without scripts.
+
+use base::config::ChallengeMode;
+use ledger::limits::{CALL_GRACE_MS, LATE_VERIFICATION_MS};
+use serde_json::json;
+
+use crate::browser::{Browser, Page};
+use crate::shop;
+use crate::signin::code;
+use crate::support::TestServer;
+
+const JOIN: &str = "Join the waiting room";
+
+/// Loads the waiting room again until it `fits`.
+async fn wait(server: &TestServer, browser: &mut Browser, event: &str, fits: &str) -> Page {
+    for _ in 0..200 {
+        let page = browser.open(&format!("/e/{event}/queue")).await;
+        if page.text().contains(fits) {
+            return page;
+        }
+        server.backend.advance(1_000);
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    }
+    panic!("the page never says {fits:?}");
+}
+
+#[tokio::test]
+async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near() {
+    let server = TestServer::with_config(|config| config.challenge = ChallengeMode::Off).await;
+    let queue = json!({"admit_per_minute": 0, "verify_at_turn": true});
+    let event = server.event(|event| event["queue"] = queue).await;
+    let [mut ann, mut bob] = [(); 2].map(|()| Browser::new(shop(&server, None)));
+    let start = ann.open(&format!("/e/{event}")).await;
+    let form = ann.press(&start, JOIN, &[]).await;
+    let refused = ann.press(&form, JOIN, &[("email", "ann")]).await;
+    refused.has("This email address is incomplete.");
+    let typo = ann.enter(&refused, &[("email", "ann@exmaple.org")]).await;
+    typo.has("You joined as ann@exmaple.org");
+    let again = ann.click(&typo, "Change").await;
+    let waiting = ann
+        .press(&again, JOIN, &[("email", "ann@example.org")])
+        .await;
+    bob.press(&form, JOIN, &[("email", "bob@example.org")])
+        .await;
+    assert_eq!(server.backend.copy().2.mails_waiting(), 0);
+    let early = ann.press(&waiting, "Verify my address now", &[]).await;
+    early.has("Your code is sent after those of people whose turn is near.");
+    early.has("You are number 2");
+
+    let (olga, sale) = (
+        server.token("olga", "organizer").await,
+        format!("/api/v1/events/{event}/sale"),
+    );
+    server
+        .patch(&sale, &olga, json!({"admit_per_minute": 600}))
+        .await
+        .expect(200);
+    let due = wait(&server, &mut ann, &event, "Verify your email address").await;
+    let sent = ann.press(&due, "Send me a code", &[]).await;
+    let verified = ann
+        .press(&sent, "Continue", &[("code", &code(&server).await)])
+        .await;
+    verified.has_not("You joined as");
+    server.backend.advance(CALL_GRACE_MS);
+    wait(&server, &mut ann, &event, "Find best seats").await;
+
+    server.backend.advance(LATE_VERIFICATION_MS);
+    let lapsed = wait(&server, &mut bob, &event, "Your place has expired.").await;
+    bob.press(&lapsed, JOIN, &[])
+        .await
+        .has("You joined as bob@example.org");
+}
