@@ -9,7 +9,7 @@ use tokio::net::TcpListener;
 use tokio::process::Command;
 use workload::client::Repeat;
 
-use crate::support::{USHER, read_head};
+use crate::support::{USHER, read_head, succeed};
 
 #[tokio::test]
 async fn a_request_is_repeated_unchanged_until_its_outcome_is_known() {
@@ -43,6 +43,17 @@ async fn a_request_is_repeated_unchanged_until_its_outcome_is_known() {
         let status = repeat.call(&mut connection, &request, |reply| reply.unwrap().status);
         assert_eq!(Some(&status.await), statuses.last(), "{statuses:?}");
     }
+}
+
+/// The benchmark fails by itself unless everybody gets a code and an account.
+#[tokio::test]
+async fn sign_ins_are_measured_through_the_mail_worker() {
+    let report = succeed(&["bench", "sign-ins", "--people", "300", "--json"]).await;
+    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
+    assert!(
+        report["log_bytes_each"].as_f64().unwrap() > 200.0,
+        "{report}"
+    );
 }
 
 #[tokio::test]

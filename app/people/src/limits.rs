@@ -115,7 +115,7 @@ pub const LETTERS_WAITING_MAX: usize = 2_000_000;
 /// Expired entries removed by one command, so that no command blocks the group for long.
 pub const EXPIRED_PER_COMMAND_MAX: usize = 64;
 /// The same for a command that does not advance the clock, from cluster version 6 on.
-pub const EXPIRED_PER_FURTHER_COMMAND_MAX: usize = 2;
+pub const EXPIRED_PER_FURTHER_COMMAND_MAX: usize = 1;
 /// Accounts that one command erases at the end of their retention period.
 pub const ERASED_PER_COMMAND_MAX: usize = 200;
 /// How long the store lists an erased person. Backups that are older must not be restored.

@@ -374,7 +374,7 @@ fn last_codes_have_their_own_queue_and_leave_half_of_each_limit() {
 /// The work of an entry has to be small after a rush, and replicas at cluster version 5 have to stay equal to those of its release.
 #[test]
 fn the_store_keeps_less_and_prunes_in_smaller_steps_from_version_6_on() {
-    for (version, profile, removed) in [(5, &b"profile"[..], 3 * 64), (6, b"", 64 + 2 * 2)] {
+    for (version, profile, removed) in [(5, &b"profile"[..], 3 * 64), (6, b"", 64 + 2)] {
         let mut people = People::default();
         let mut apply = |at, command| people.apply(Timestamp(at), version, &command).unwrap();
         for id in 0..200 {

@@ -12,7 +12,7 @@ use std::fmt;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
-use self::order::{Order, Position};
+use self::order::{Order, Position, START};
 
 const CHUNK_ROWS: usize = 1 << 8;
 
@@ -27,14 +27,14 @@ pub(crate) struct Table<K, V> {
     /// All but the last are full, and none is empty.
     chunks: Vec<Arc<Vec<(K, V)>>>,
     /// One for each of [`Row::INDEXES`], and then the one by key.
-    orders: Vec<Order>,
+    orders: Vec<Order<(u128, K)>>,
 }
 
-impl<K, V: Row> Default for Table<K, V> {
+impl<K: Copy, V: Row> Default for Table<K, V> {
     fn default() -> Self {
         Self {
             chunks: Vec::new(),
-            orders: vec![Order::default(); V::INDEXES.len() + 1],
+            orders: vec![Order::EMPTY; V::INDEXES.len() + 1],
         }
     }
 }
@@ -65,10 +65,6 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         let (replaced, entry) = (self.remove(&key), (key, value));
         let row = u32::try_from(self.len()).expect("every table has a limit far below 2^32");
-        for index in 0..self.orders.len() {
-            let position = self.position(index, &entry);
-            self.orders[index].insert(position, row);
-        }
         match self.chunks.last_mut() {
             Some(last) if last.len() < CHUNK_ROWS => {
                 let last = Arc::make_mut(last);
@@ -78,6 +74,11 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
             }
             _ => self.chunks.push(Arc::new(vec![entry])),
         }
+        for index in 0..self.orders.len() {
+            let position = self.position(index, row);
+            let key_of = |row| Self::sort_key(&self.chunks, index, row);
+            self.orders[index].insert(position, row, key_of);
+        }
         replaced
     }
 
@@ -85,10 +86,10 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
     pub fn remove(&mut self, key: &K) -> Option<V> {
         let (row, last) = (self.find(key)?, self.len() as u32 - 1);
         for index in 0..self.orders.len() {
-            let position = self.position(index, self.row(row));
+            let position = self.position(index, row);
             self.orders[index].remove(position);
             if row != last {
-                let position = self.position(index, self.row(last));
+                let position = self.position(index, last);
                 self.orders[index].replace(position, row);
             }
         }
@@ -121,12 +122,12 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
 
     pub fn range(&self, keys: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
         let order = &self.orders[Self::BY_KEY];
-        let before = |key: &K| order.find(|row| self.row(row).0 < *key);
-        let after = |key: &K| order.find(|row| self.row(row).0 <= *key);
+        let before = |key: &K| self.search(Self::BY_KEY, |(_, it)| it < *key);
+        let after = |key: &K| self.search(Self::BY_KEY, |(_, it)| it <= *key);
         let from = match keys.start_bound() {
             Bound::Included(key) => before(key),
             Bound::Excluded(key) => after(key),
-            Bound::Unbounded => Order::START,
+            Bound::Unbounded => START,
         };
         let to = match keys.end_bound() {
             Bound::Included(key) => after(key),
@@ -138,7 +139,7 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
 
     /// All records in the order of an index.
     pub fn sorted_by(&self, index: usize) -> impl DoubleEndedIterator<Item = (&K, &V)> + Clone {
-        self.between(index, [Order::START, self.orders[index].end()])
+        self.between(index, [START, self.orders[index].end()])
     }
 
     /// The records that have this number in an index, in the order of their keys.
@@ -175,24 +176,29 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
 
     fn find(&self, key: &K) -> Option<u32> {
         let order = &self.orders[Self::BY_KEY];
-        let row = order.get(order.find(|row| self.row(row).0 < *key))?;
+        let row = order.get(self.search(Self::BY_KEY, |(_, it)| it < *key))?;
         (self.row(row).0 == *key).then_some(row)
     }
 
-    /// The position that a record has, or would have, in an index.
-    fn position(&self, index: usize, entry: &(K, V)) -> Position {
-        let sort_key = |(key, value): &(K, V)| (Self::number(index, value), *key);
-        let wanted = sort_key(entry);
-        self.orders[index].find(|row| sort_key(self.row(row)) < wanted)
+    fn sort_key(chunks: &[Arc<Vec<(K, V)>>], index: usize, row: u32) -> (u128, K) {
+        let (key, value) = &chunks[row as usize / CHUNK_ROWS][row as usize % CHUNK_ROWS];
+        (Self::number(index, value), *key)
+    }
+
+    fn search(&self, index: usize, is_before: impl Fn((u128, K)) -> bool) -> Position {
+        self.orders[index].find(|row| Self::sort_key(&self.chunks, index, row), is_before)
+    }
+
+    /// The position that a row has, or would have, in an index.
+    fn position(&self, index: usize, row: u32) -> Position {
+        let wanted = Self::sort_key(&self.chunks, index, row);
+        self.search(index, |key| key < wanted)
     }
 
     fn span(&self, index: usize, number: u128) -> [Position; 2] {
-        let (order, of) = (&self.orders[index], |row| {
-            Self::number(index, &self.row(row).1)
-        });
         [
-            order.find(|row| of(row) < number),
-            order.find(|row| of(row) <= number),
+            self.search(index, |(it, _)| it < number),
+            self.search(index, |(it, _)| it <= number),
         ]
     }
 
