@@ -1,7 +1,10 @@
 //! The hall with the way to the seat, in the units of the hall plan.
+//!
+//! Writing and compressing its coordinates is most of the work for a ticket. They are therefore integers, and corners that cannot be
+//! seen on paper are left out.
 
 use krilla::color::rgb;
-use krilla::geom::{PathBuilder, Point, Rect};
+use krilla::geom::{PathBuilder, Rect, Transform};
 use krilla::num::NormalizedF32;
 use krilla::paint::{Fill, LineCap, LineJoin, Stroke};
 use krilla::surface::Surface;
@@ -27,6 +30,11 @@ pub struct Drawing {
 pub(crate) const INK: [u8; 3] = [0x14, 0x17, 0x1c];
 const FLOOR: [u8; 3] = [0xf1, 0xf2, 0xf4];
 const CHAIR: [u8; 3] = [0xae, 0xb5, 0xbf];
+
+/// Units of the written coordinates in a point. One is 0.035 mm.
+const UNITS: f32 = 10.0;
+/// Distance by which a line may miss a corner, in these units.
+const TOLERANCE: f32 = 2.0;
 
 pub(crate) fn fill([red, green, blue]: [u8; 3]) -> Option<Fill> {
     Some(Fill {
@@ -65,69 +73,107 @@ impl Drawing {
         let width = (right - left).max(1.0);
         let scale = self.scale(place.width(), place.height());
         let shift = (place.width() - width * scale) / 2.0;
-        let at = |[x, y]: [f32; 2]| {
-            Point::from_xy(
-                place.left() + shift + (x - left) * scale,
-                place.top() + (y - top) * scale,
-            )
+        let (unit, corner) = (1.0 / UNITS, [place.left() + shift, place.top()]);
+        let to_page = Transform::from_row(unit, 0.0, 0.0, unit, corner[0], corner[1]);
+        let in_units = |points: &[[f32; 2]]| -> Vec<[f32; 2]> {
+            let at = |[x, y]: &[f32; 2]| [x - left, y - top].map(|length| length * scale * UNITS);
+            points.iter().map(at).collect()
         };
-        let outlines = |outlines: &[Vec<[f32; 2]>]| {
+        surface.push_transform(&to_page);
+        surface.set_stroke(None);
+        for (outlines, colour) in [(&self.areas, FLOOR), (&self.stages, INK)] {
             let mut path = PathBuilder::new();
             for outline in outlines {
-                for (number, corner) in outline.iter().enumerate() {
-                    let Point { x, y } = at(*corner);
-                    match number {
-                        0 => path.move_to(x, y),
-                        _ => path.line_to(x, y),
-                    }
-                }
+                push_line(&mut path, &in_units(outline));
                 path.close();
             }
-            path.finish()
-        };
-        let dots = |dots: &[[f32; 2]]| {
-            let mut path = PathBuilder::new();
-            for dot in dots {
-                let Point { x, y } = at(*dot);
-                path.move_to(x, y);
-                // A line without length has round ends: a dot, in a tenth of the bytes of a circle.
-                path.line_to(x + 0.01, y);
-            }
-            path.finish()
-        };
-        surface.set_stroke(None);
-        for (outlines, colour) in [
-            (outlines(&self.areas), FLOOR),
-            (outlines(&self.stages), INK),
-        ] {
             surface.set_fill(fill(colour));
-            if let Some(outlines) = outlines {
-                surface.draw_path(&outlines);
+            if let Some(path) = path.finish() {
+                surface.draw_path(&path);
             }
         }
         surface.set_fill(None);
-        if let Some(chairs) = dots(&self.chairs) {
-            surface.set_stroke(stroke(CHAIR, (36.0 * scale).max(0.6)));
-            surface.draw_path(&chairs);
-        }
-        let mut way = PathBuilder::new();
-        for (number, corner) in self.way.iter().enumerate() {
-            let Point { x, y } = at(*corner);
-            match number {
-                0 => way.move_to(x, y),
-                _ => way.line_to(x, y),
+        let seat = self.seat.as_slice();
+        for (points, colour, width, are_dots) in [
+            (&self.chairs[..], CHAIR, (36.0 * scale).max(0.6), true),
+            (&self.way[..], INK, 2.0, false),
+            (seat, INK, 10.0, true),
+            (seat, colour, 7.5, true),
+        ] {
+            // Dots that overlap, as the chairs of a stadium do, are a line.
+            let is_joined =
+                |a: &[f32; 2], b: &[f32; 2]| !are_dots || length(minus(*a, *b)) <= width * UNITS;
+            let mut path = PathBuilder::new();
+            for line in in_units(points).chunk_by(is_joined) {
+                push_line(&mut path, line);
             }
-        }
-        if let Some(way) = way.finish() {
-            surface.set_stroke(stroke(INK, 2.0));
-            surface.draw_path(&way);
-        }
-        if let Some(seat) = self.seat.and_then(|seat| dots(&[seat])) {
-            for (colour, width) in [(INK, 10.0), (colour, 7.5)] {
-                surface.set_stroke(stroke(colour, width));
-                surface.draw_path(&seat);
+            if let Some(path) = path.finish() {
+                surface.set_stroke(stroke(colour, width * UNITS));
+                surface.draw_path(&path);
             }
         }
         surface.set_stroke(None);
+        surface.pop();
+    }
+}
+
+/// Adds a line through points. A single one becomes the shortest line, whose round ends are a dot in a tenth of the bytes of a circle.
+fn push_line(path: &mut PathBuilder, points: &[[f32; 2]]) {
+    let mut corners = corners(points).map(|corner| corner.map(f32::round));
+    let Some([x, y]) = corners.next() else {
+        return;
+    };
+    path.move_to(x, y);
+    let mut others = corners.skip_while(|corner| *corner == [x, y]);
+    let second = others.next().unwrap_or([x + 1.0, y]);
+    for [x, y] in [second].into_iter().chain(others) {
+        path.line_to(x, y);
+    }
+}
+
+/// The points without those that continue in the direction of the previous corner's successor (Reumann and Witkam, 1974).
+fn corners(mut points: &[[f32; 2]]) -> impl Iterator<Item = [f32; 2]> {
+    std::iter::from_fn(move || {
+        let (corner, rest) = points.split_first()?;
+        let [x, y] = minus(*rest.first().unwrap_or(corner), *corner);
+        let tolerance = TOLERANCE * length([x, y]);
+        let continues = |pair: &&[[f32; 2]]| {
+            let (step, offset) = (minus(pair[1], pair[0]), minus(pair[1], *corner));
+            x * step[0] + y * step[1] > 0.0 && (x * offset[1] - y * offset[0]).abs() <= tolerance
+        };
+        points = &rest[rest.windows(2).take_while(continues).count()..];
+        Some(*corner)
+    })
+}
+
+fn minus(a: [f32; 2], b: [f32; 2]) -> [f32; 2] {
+    [a[0] - b[0], a[1] - b[1]]
+}
+
+fn length([x, y]: [f32; 2]) -> f32 {
+    (x * x + y * y).sqrt()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_keeps_its_ends_its_turns_and_its_reversals() {
+        let kept = |points: &[[f32; 2]]| corners(points).collect::<Vec<_>>();
+        let line = [
+            [0.0, 0.0],
+            [10.0, 0.0],
+            [20.0, 1.0],
+            [30.0, 0.0],
+            [40.0, 5.0],
+            [40.0, 20.0],
+            [40.0, 30.0],
+            [40.0, 25.0],
+        ];
+        assert_eq!(kept(&line), [0, 3, 4, 6, 7].map(|at| line[at]));
+        for length in 0..3 {
+            assert_eq!(kept(&line[..length]), line[..length]);
+        }
     }
 }

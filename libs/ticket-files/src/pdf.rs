@@ -19,6 +19,7 @@ use krilla::tagging::{
     TagTree,
 };
 
+use crate::code::Code;
 use crate::document::{Document, Page};
 use crate::drawing::{INK, fill, stroke};
 use crate::layout::{Element, HEIGHT, Placed, Role, Sheet, WIDTH, receipt_sheets, sheets};
@@ -206,29 +207,22 @@ impl Writer<'_> {
     }
 
     fn code(&mut self, place: Rect, ticket: &Page) -> Result<(), String> {
-        let code = crate::code::code(&ticket.code)?;
-        let module = place.width() / code.size as f32;
+        let code = Code::of(&ticket.code)?;
+        // In modules, because integers are written and compressed several times faster than fractions.
         let mut path = PathBuilder::new();
-        for row in 0..code.size {
-            let mut column = 0;
-            while column < code.size {
-                let dark = (column..code.size)
-                    .take_while(|at| code[row][*at].value())
-                    .count();
-                if dark > 0 {
-                    let (x, y) = (column as f32 * module, row as f32 * module);
-                    let [left, top] = [place.left() + x, place.top() + y];
-                    let run = Rect::from_xywh(left, top, dark as f32 * module, module);
-                    path.push_rect(run.expect("a run has a length"));
-                }
-                column += dark.max(1);
-            }
+        for [row, column, length] in code.runs() {
+            let run = Rect::from_xywh(column as f32, row as f32, length as f32, 1.0);
+            path.push_rect(run.expect("a run has a length"));
         }
+        let module = place.width() / code.size as f32;
+        let to_page = Transform::from_row(module, 0.0, 0.0, module, place.left(), place.top());
         let content = self.surface.start_tagged(ContentTag::Other);
+        self.surface.push_transform(&to_page);
         self.surface.set_fill(fill([0, 0, 0]));
         if let Some(path) = path.finish() {
             self.surface.draw_path(&path);
         }
+        self.surface.pop();
         self.surface.end_tagged();
         self.push(Tag::Figure(Some(or_ticket(&ticket.hint))), [content]);
         Ok(())

@@ -1,13 +1,13 @@
 //! Goal: a printed ticket can be scanned, read aloud, and read by people.
 //!
-//! Method: Poppler prints the file to a picture, and ZBar decodes the code in it. `pdf()` checks PDF/UA-1
+//! Method: Poppler prints the file to a picture, and ZBar decodes the code in it and in the email's picture. `pdf()` checks PDF/UA-1
 //! itself. With `TICKET_PDF=ticket.pdf` the file is kept.
 
 use std::process::Command;
 use std::sync::Arc;
 
 use test_programs::debian;
-use ticket_files::{Document, Drawing, Logo, Page, Receipt, Table, pdf, receipt_pdf};
+use ticket_files::{Document, Drawing, Logo, Page, Receipt, Table, code_png, pdf, receipt_pdf};
 
 fn ticket(number: usize) -> Page {
     let fact = |name: &str, value: &str| (name.to_owned(), value.to_owned());
@@ -60,7 +60,7 @@ fn the_code_of_a_printed_ticket_can_be_read() {
         logo: Some(logo()),
     };
     let file = pdf(&document).expect("an accessible PDF");
-    assert!(file.len() < 150_000, "{} bytes", file.len());
+    assert!(file.len() < 70_000, "{} bytes", file.len());
     if let Ok(path) = std::env::var("TICKET_PDF") {
         std::fs::write(path, &file).expect("the path can be written");
     }
@@ -79,12 +79,14 @@ fn the_code_of_a_printed_ticket_can_be_read() {
         .status();
     assert!(printed.expect("pdftoppm starts").success());
     for (number, page) in pages.iter().enumerate() {
-        let mut reader = Command::new(&zbarimg);
-        reader
-            .args(["--quiet", "--raw"])
-            .arg(dir.join(format!("page-{}.png", number + 1)));
-        let read = reader.output().expect("zbarimg starts").stdout;
-        assert_eq!(String::from_utf8_lossy(&read).trim(), page.code);
+        let picture = code_png(&page.code).expect("a short content");
+        std::fs::write(dir.join("code.png"), picture).expect("it can be written");
+        for name in [&format!("page-{}.png", number + 1), "code.png"] {
+            let mut reader = Command::new(&zbarimg);
+            reader.args(["--quiet", "--raw"]).arg(dir.join(name));
+            let read = reader.output().expect("zbarimg starts").stdout;
+            assert_eq!(String::from_utf8_lossy(&read).trim(), page.code, "{name}");
+        }
     }
     std::fs::remove_dir_all(dir).expect("the directory is ours");
 }

@@ -3,9 +3,11 @@
 //! A text uses the first font of the list that has its letters: Archivo, the shop's font, then one for each script. `fonts/README.md`
 //! says where they come from.
 
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
-use harfrust::{BufferFlags, Direction, GlyphBuffer, ShapeOptions, ShaperData, UnicodeBuffer};
+use harfrust::{
+    BufferFlags, Direction, GlyphBuffer, ShapeOptions, ShapePlan, ShaperData, UnicodeBuffer, script,
+};
 use krilla::text::Font;
 use skrifa::charmap::Charmap;
 use skrifa::instance::{LocationRef, Size};
@@ -29,6 +31,10 @@ pub(crate) struct Face {
     /// Sizes of the glyphs in parts of the font size.
     pub metrics: GlyphMetrics<'static>,
     shaper: ShaperData,
+    /// For Latin text from left to right. Making a plan takes longer than shaping a line.
+    latin: OnceLock<ShapePlan>,
+    /// A bit for each ASCII letter that the font has.
+    ascii: u128,
     is_emoji: bool,
 }
 
@@ -92,6 +98,10 @@ impl Face {
             font: Font::new(bytes.into(), 0).expect("the embedded file is a font"),
             shaper: ShaperData::new(&file),
             metrics: file.glyph_metrics(Size::new(1.0), LocationRef::default()),
+            latin: OnceLock::new(),
+            ascii: (0..128_u8)
+                .filter(|letter| file.charmap().map(*letter).is_some())
+                .fold(0, |bits, letter| bits | 1 << letter),
             is_emoji: file.charmap().map('🎭').is_some(),
             letters: file.charmap(),
             file,
@@ -105,10 +115,11 @@ impl Face {
     pub(crate) fn has_all(&self, text: &str) -> bool {
         let is_plain =
             self.is_emoji && !text.contains(KEYCAP) && text.contains(|at: char| at.is_ascii());
-        !is_plain
-            && text
-                .chars()
-                .all(|letter| is_ignorable(letter) || self.letters.map(letter).is_some())
+        let has = |letter: char| match letter.is_ascii() {
+            true => self.ascii >> u32::from(letter) & 1 == 1,
+            false => is_ignorable(letter) || self.letters.map(letter).is_some(),
+        };
+        !is_plain && text.chars().all(has)
     }
 
     pub(crate) fn glyph(&self, letter: char) -> Option<GlyphId> {
@@ -131,7 +142,18 @@ impl Face {
         buffer.guess_segment_properties();
         buffer.set_flags(BufferFlags::REMOVE_DEFAULT_IGNORABLES);
         let shaper = self.shaper.shaper(&self.file).build();
-        shaper.shape(buffer, ShapeOptions::new())
+        let latin = || {
+            ShapePlan::new(
+                &shaper,
+                Direction::LeftToRight,
+                Some(script::LATIN),
+                None,
+                &[],
+            )
+        };
+        let is_latin = !is_rtl && buffer.script() == script::LATIN;
+        let plan = is_latin.then(|| self.latin.get_or_init(latin));
+        shaper.shape(buffer, ShapeOptions::new().plan(plan))
     }
 }
 

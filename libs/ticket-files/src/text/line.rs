@@ -12,6 +12,7 @@ use super::wrap::clusters;
 const USUAL: [f32; 2] = [0.72, 0.22];
 
 /// Glyphs of one font.
+#[derive(Clone)]
 pub(crate) struct Run {
     pub face: FaceNo,
     /// Their texts are parts of the whole text, not of the line.
@@ -20,6 +21,7 @@ pub(crate) struct Run {
     pub left: f32,
 }
 
+#[derive(Clone)]
 pub(crate) struct Line {
     pub runs: Vec<Run>,
     pub width: f32,

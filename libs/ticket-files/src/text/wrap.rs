@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use icu_segmenter::options::LineBreakOptions;
 use icu_segmenter::{GraphemeClusterSegmenter, LineSegmenter, LineSegmenterBorrowed};
-use unicode_bidi::BidiInfo;
+use unicode_bidi::{BidiInfo, ParagraphInfo};
 
 use super::face::Weight;
 use super::line::Line;
@@ -35,6 +35,8 @@ struct Cluster {
 pub(super) struct Wrapping<'a> {
     bidi: BidiInfo<'a>,
     weight: Weight,
+    /// Each paragraph as a single line, which most texts are.
+    unwrapped: Vec<Line>,
     clusters: Vec<Cluster>,
 }
 
@@ -50,11 +52,11 @@ impl<'a> Wrapping<'a> {
     pub(super) fn new(text: &'a str, weight: Weight) -> Self {
         let bidi = BidiInfo::new(text, None);
         let mut widths = vec![0.0; text.len()];
-        for paragraph in &bidi.paragraphs {
-            let whole = Line::new(&bidi, paragraph, paragraph.range.clone(), weight);
-            for glyph in whole.runs.iter().flat_map(|run| &run.glyphs) {
-                widths[glyph.text_range.start] += glyph.x_advance;
-            }
+        let whole = |it: &ParagraphInfo| Line::new(&bidi, it, it.range.clone(), weight);
+        let unwrapped: Vec<Line> = bidi.paragraphs.iter().map(whole).collect();
+        let runs = unwrapped.iter().flat_map(|line| &line.runs);
+        for glyph in runs.flat_map(|run| &run.glyphs) {
+            widths[glyph.text_range.start] += glyph.x_advance;
         }
         let mut breaks = BREAKS.segment_str(text).skip(1).peekable();
         let mut start = 0;
@@ -78,6 +80,7 @@ impl<'a> Wrapping<'a> {
         Self {
             bidi,
             weight,
+            unwrapped,
             clusters,
         }
     }
@@ -113,7 +116,10 @@ impl<'a> Wrapping<'a> {
     fn line(&self, start: usize, end: usize) -> Line {
         let paragraphs = &self.bidi.paragraphs;
         let paragraph = paragraphs.partition_point(|paragraph| paragraph.range.end <= start);
-        Line::new(&self.bidi, &paragraphs[paragraph], start..end, self.weight)
+        match paragraphs[paragraph].range == (start..end) {
+            true => self.unwrapped[paragraph].clone(),
+            false => Line::new(&self.bidi, &paragraphs[paragraph], start..end, self.weight),
+        }
     }
 
     /// After which cluster the line that begins at `start` ends.
