@@ -3,6 +3,8 @@
 //! The floor is divided into squares. Those under chairs and between neighbours are closed, and those close to chairs are the
 //! gaps between rows, in which people walk only as far as they must. The cheapest way (A*, Hart, Nilsson and Raphael, 1968)
 //! therefore leads through the aisles without any need to draw them. It crosses a row only if there is no way round it.
+//!
+//! One search finds the ways to all chairs of a row, for little more than the way to one of them.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -18,6 +20,8 @@ const SQUARE_MIN: i32 = 15;
 const SIDE_SQUARES_MAX: i32 = 2_000;
 /// Room for people's feet round the examined part of the floor, in centimetres.
 const MARGIN: i32 = 300;
+/// Chairs that one search is for. A longer row is divided.
+const CHAIRS_MAX: usize = 64;
 /// A chair closes the floor up to this distance, in centimetres.
 const RADIUS: f64 = 28.0;
 /// Neighbours that are further apart also close the floor between them.
@@ -34,26 +38,51 @@ const DIAGONAL: u32 = 14;
 const GAP_COST: u32 = 5;
 const CLOSED_COST: u32 = 5_000;
 
+/// The steps from a square, with their lengths.
+const STEPS: [(i32, i32, u32); 8] = [
+    (-1, -1, DIAGONAL),
+    (-1, 0, STEP),
+    (-1, 1, DIAGONAL),
+    (0, -1, STEP),
+    (0, 1, STEP),
+    (1, -1, DIAGONAL),
+    (1, 0, STEP),
+    (1, 1, DIAGONAL),
+];
+
+/// Column and line of a square.
+type Square = (i32, i32);
+
 impl Hall {
-    /// The corners of the way to a chair, the door first. Empty if the hall has no doors.
-    pub fn way(&self, section: &Section, chair: &Chair) -> Vec<Point> {
-        let Some(door) = self.door_of(section, chair.at) else {
+    /// The ways to a chair, and to the chairs beside it that are reached through the same door. Each consists of its corners, the
+    /// door first, and is empty if the hall has no doors. The result is the same for each of these chairs.
+    pub fn ways<'a>(&self, section: &'a Section, chair: &Chair) -> Vec<(&'a Chair, Vec<Point>)> {
+        let Places::Seated { rows, .. } = &section.places else {
             return Vec::new();
         };
-        let mut floor = Floor::between(self, section, door, chair.at);
-        floor.open_before(chair.at, self.front_of(section, chair));
-        floor.simplified(&floor.way(door, chair.at))
+        let Some(row) = rows.iter().find(|row| row.chairs.contains(chair)) else {
+            return Vec::new();
+        };
+        let door = self.door_of(section, chair.at);
+        let mut parts = row.chairs.chunks(CHAIRS_MAX);
+        let part = parts.find(|part| part.contains(chair)).unwrap_or_default();
+        let has_door = |other: &&Chair| self.door_of(section, other.at) == door;
+        let chairs: Vec<&Chair> = part.iter().filter(has_door).collect();
+        let Some(door) = door else {
+            return chairs.into_iter().map(|it| (it, Vec::new())).collect();
+        };
+        let floor = Floor::between(self, section, door, &chairs);
+        let end = |chair: &&Chair| (chair.at, self.front_of(&row.chairs, chair));
+        let ways = floor.ways(door, &chairs.iter().map(end).collect::<Vec<_>>());
+        let ways = ways.iter().map(|way| floor.simplified(way));
+        chairs.into_iter().zip(ways).collect()
     }
 
     /// The direction in which people look who sit on a chair: across their row, towards the focus.
-    fn front_of(&self, section: &Section, chair: &Chair) -> (f64, f64) {
+    fn front_of(&self, row: &[Chair], chair: &Chair) -> (f64, f64) {
         let focus = self.focus.minus(chair.at);
-        let Places::Seated { rows, .. } = &section.places else {
-            return focus;
-        };
-        let mut neighbours = rows.iter().flat_map(|row| row.chairs.windows(2));
-        let pair = neighbours.find(|pair| pair.contains(chair));
-        let Some([left, right]) = pair else {
+        let before = row.partition_point(|other| other.column < chair.column);
+        let [left, right, ..] = &row[before.saturating_sub(1)..] else {
             return focus;
         };
         let (x, y) = right.at.minus(left.at);
@@ -82,15 +111,16 @@ struct Floor {
     width: i32,
     height: i32,
     costs: Vec<u32>,
-    /// Chairs, and points between neighbours.
+    /// Chairs, and points between neighbours, from left to right.
     obstacles: Vec<Point>,
 }
 
 impl Floor {
-    /// The floor round a door, a chair and the chair's section.
-    fn between(hall: &Hall, section: &Section, door: Point, chair: Point) -> Self {
+    /// The floor round a door, chairs and their section.
+    fn between(hall: &Hall, section: &Section, door: Point, chairs: &[&Chair]) -> Self {
         let outline = hall.block_of(section).outline.iter().copied();
-        let points = || outline.clone().chain([door, chair]);
+        let chairs = chairs.iter().map(|chair| chair.at);
+        let points = || outline.clone().chain(chairs.clone()).chain([door]);
         let low = |axis: fn(Point) -> i32| points().map(axis).min().unwrap_or(0) - MARGIN;
         let high = |axis: fn(Point) -> i32| points().map(axis).max().unwrap_or(0) + MARGIN;
         let corner = Point::new(low(|p| p.x), low(|p| p.y));
@@ -119,6 +149,7 @@ impl Floor {
                 rows.iter().for_each(|row| floor.add_row(&row.chairs));
             }
         }
+        floor.obstacles.sort_unstable();
         for at in 0..floor.obstacles.len() {
             floor.cover(floor.obstacles[at]);
         }
@@ -130,22 +161,22 @@ impl Floor {
         floor
     }
 
-    fn square(&self, at: Point) -> Option<(i32, i32)> {
+    fn square(&self, at: Point) -> Option<Square> {
         let x = (at.x - self.corner.x).div_euclid(self.side);
         let y = (at.y - self.corner.y).div_euclid(self.side);
         ((0..self.width).contains(&x) && (0..self.height).contains(&y)).then_some((x, y))
     }
 
-    fn middle(&self, (x, y): (i32, i32)) -> Point {
+    fn middle(&self, (x, y): Square) -> Point {
         let along = |corner: i32, square: i32| corner + square * self.side + self.side / 2;
         Point::new(along(self.corner.x, x), along(self.corner.y, y))
     }
 
-    fn index(&self, (x, y): (i32, i32)) -> usize {
+    fn index(&self, (x, y): Square) -> usize {
         (y * self.width + x) as usize
     }
 
-    fn raise(&mut self, square: (i32, i32), cost: u32) {
+    fn raise(&mut self, square: Square, cost: u32) {
         let at = self.index(square);
         self.costs[at] = self.costs[at].max(STEP * cost);
     }
@@ -181,26 +212,20 @@ impl Floor {
         }
     }
 
-    /// Lets people reach a chair from its front.
-    fn open_before(&mut self, chair: Point, front: (f64, f64)) {
+    /// The squares from which a chair is reached: those before it up to the gap between the rows, and its own.
+    fn entries(&self, chair: Point, front: (f64, f64)) -> impl Iterator<Item = Square> {
         let length = (front.0 * front.0 + front.1 * front.1).sqrt().max(1.0);
-        for square in self.squares_near(chair, RADIUS) {
-            let (x, y) = self.middle(square).minus(chair);
+        let reach = RADIUS + 1.5 * f64::from(self.side);
+        self.squares_near(chair, reach).filter(move |square| {
+            let (x, y) = self.middle(*square).minus(chair);
             let before = (x * front.0 + y * front.1) / length;
             let aside = (x * front.1 - y * front.0).abs() / length;
-            let is_before = (0.0..=RADIUS).contains(&before) && aside <= f64::from(self.side);
-            if is_before || self.square(chair) == Some(square) {
-                let at = self.index(square);
-                self.costs[at] = STEP * GAP_COST;
-            }
-        }
+            let is_before = (0.0..=reach).contains(&before) && aside <= f64::from(self.side);
+            is_before || self.square(chair) == Some(*square)
+        })
     }
 
-    fn squares_near(
-        &self,
-        point: Point,
-        distance: f64,
-    ) -> impl Iterator<Item = (i32, i32)> + use<> {
+    fn squares_near(&self, point: Point, distance: f64) -> impl Iterator<Item = Square> + use<> {
         let reach = distance as i32 / self.side + 1;
         let x = (point.x - self.corner.x).div_euclid(self.side);
         let y = (point.y - self.corner.y).div_euclid(self.side);
@@ -251,54 +276,86 @@ impl Floor {
         })
     }
 
-    /// The middles of the squares on the cheapest way, with the exact ends.
-    fn way(&self, from: Point, to: Point) -> Vec<Point> {
-        let (Some(start), Some(end)) = (self.square(from), self.square(to)) else {
-            return vec![from, to];
+    /// The middles of the squares on the cheapest ways to chairs, with the exact ends. Each chair comes with its front.
+    fn ways(&self, door: Point, chairs: &[(Point, (f64, f64))]) -> Vec<Vec<Point>> {
+        let start = self.square(door).expect("the floor surrounds the door");
+        let mut entries = Vec::new();
+        for (number, (chair, front)) in chairs.iter().enumerate() {
+            entries.extend(self.entries(*chair, *front).map(|square| (square, number)));
+        }
+        entries.sort_unstable();
+        let (before, ends) = self.search(start, &entries, chairs.len());
+        let way = |((chair, _), end): (&(Point, _), Option<Square>)| {
+            let (mut way, mut square) = (vec![*chair], end.unwrap_or(start));
+            while square != start {
+                way.push(self.middle(square));
+                square = before[self.index(square)];
+            }
+            way.push(door);
+            way.reverse();
+            way
+        };
+        chairs.iter().zip(ends).map(way).collect()
+    }
+
+    /// Returns the predecessor of each square, and the cheapest entry of each chair. `entries` are sorted, and have the numbers of
+    /// their chairs.
+    fn search(
+        &self,
+        start: Square,
+        entries: &[(Square, usize)],
+        chairs: usize,
+    ) -> (Vec<Square>, Vec<Option<Square>>) {
+        let bounds = |axis: fn(&(Square, usize)) -> i32| {
+            let values = || entries.iter().map(axis);
+            (values().min().unwrap_or(0), values().max().unwrap_or(0))
+        };
+        let (columns, lines) = (bounds(|it| it.0.0), bounds(|it| it.0.1));
+        // What the way costs at least from a square to the rectangle round the entries.
+        let rest = |square: Square| {
+            let outside =
+                |at: i32, (low, high): (i32, i32)| (low - at).max(at - high).max(0) as u32;
+            let (x, y) = (outside(square.0, columns), outside(square.1, lines));
+            x.max(y) * STEP + x.min(y) * (DIAGONAL - STEP)
+        };
+        // The estimate and the index in one number, which is compared faster than a pair.
+        let queued = |cost: u32, square: Square| {
+            Reverse(u64::from(cost + rest(square)) << 32 | self.index(square) as u64)
         };
         let mut costs = vec![u32::MAX; self.costs.len()];
         let mut before = vec![start; self.costs.len()];
-        // What the way costs at least from a square to the end.
-        let rest = |square: (i32, i32)| {
-            let (x, y) = (square.0.abs_diff(end.0), square.1.abs_diff(end.1));
-            x.max(y) * STEP + x.min(y) * (DIAGONAL - STEP)
-        };
-        let mut open = BinaryHeap::from([(Reverse(rest(start)), Reverse(0), start)]);
+        let (mut ends, mut missing) = (vec![None; chairs], chairs);
+        let mut open = BinaryHeap::from([queued(0, start)]);
         costs[self.index(start)] = 0;
-        while let Some((_, Reverse(cost), square)) = open.pop() {
-            if square == end {
-                break;
-            }
-            if cost > costs[self.index(square)] {
+        while missing > 0
+            && let Some(next) = open.pop()
+        {
+            let at = next.0 as u32 as i32;
+            let (square, cost) = ((at % self.width, at / self.width), costs[at as usize]);
+            if next != queued(cost, square) {
                 continue;
             }
-            for (x, y) in (-1..=1).flat_map(|x| (-1..=1).map(move |y| (x, y))) {
+            if rest(square) == 0 {
+                let first = entries.partition_point(|(entry, _)| *entry < square);
+                for (_, chair) in entries[first..].iter().take_while(|it| it.0 == square) {
+                    missing -= usize::from(ends[*chair].is_none());
+                    ends[*chair].get_or_insert(square);
+                }
+            }
+            for (x, y, length) in STEPS {
                 let next = (square.0 + x, square.1 + y);
-                let inside =
-                    (0..self.width).contains(&next.0) && (0..self.height).contains(&next.1);
-                if (x, y) == (0, 0) || !inside {
+                if !(0..self.width).contains(&next.0) || !(0..self.height).contains(&next.1) {
                     continue;
                 }
                 let at = self.index(next);
-                let length = if x != 0 && y != 0 { DIAGONAL } else { STEP };
                 let total = cost + self.costs[at] * length / STEP;
                 if total < costs[at] {
-                    costs[at] = total;
-                    before[at] = square;
-                    open.push((Reverse(total + rest(next)), Reverse(total), next));
+                    (costs[at], before[at]) = (total, square);
+                    open.push(queued(total, next));
                 }
             }
         }
-        let mut way = vec![to];
-        let mut square = end;
-        while square != start {
-            square = before[self.index(square)];
-            way.push(self.middle(square));
-        }
-        way.pop();
-        way.push(from);
-        way.reverse();
-        way
+        (before, ends)
     }
 
     /// Leaves out corners at which the way hardly turns (Douglas and Peucker, 1973), unless the way would touch a chair.
@@ -324,7 +381,13 @@ impl Floor {
 
     /// Whether a straight part of a way is too close to a chair, other than the one at the way's end.
     fn touches(&self, from: Point, to: Point, way: &[Point]) -> bool {
-        let others = self.obstacles.iter().filter(|at| way.last() != Some(at));
+        let near = |a: i32, b: i32| a.min(b) - CLEARANCE as i32..=a.max(b) + CLEARANCE as i32;
+        let (x, y) = (near(from.x, to.x), near(from.y, to.y));
+        let first = self.obstacles.partition_point(|at| at.x < *x.start());
+        let others = self.obstacles[first..]
+            .iter()
+            .take_while(|at| at.x <= *x.end())
+            .filter(|at| y.contains(&at.y) && way.last() != Some(at));
         let mut distances = others.map(|at| distance_to_part(*at, from, to));
         distances.any(|distance| distance < CLEARANCE)
     }

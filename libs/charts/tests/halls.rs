@@ -124,7 +124,11 @@ fn a_way_leads_from_the_door_along_the_aisles() {
         .chairs()
         .find(|(_, chair)| &*chair.number == "12")
         .expect("a chair");
-    let way = hall.way(section, chair);
+    let ways = hall.ways(section, chair);
+    // One search is for many chairs, and does not depend on which of them is asked for.
+    assert!(ways.len() > 5, "{ways:?}");
+    assert_eq!(hall.ways(section, ways[0].0), ways);
+    let (_, way) = ways.iter().find(|way| way.0 == chair).expect("its way");
     let door = hall
         .door_of(section, chair.at)
         .expect("the stalls have a door");

@@ -256,7 +256,7 @@ fn a_way_leads_round_a_bounded_number_of_corners() {
     let (_, known) = Hall::read(hall(4, 0).as_bytes()).expect("four stages");
     let section = &known.sections[0];
     let (_, chair) = section.chairs().next().expect("ten chairs");
-    let way = known.way(section, chair);
+    let (_, way) = known.ways(section, chair).remove(0);
     assert_eq!(
         (way.first(), way.last()),
         (known.door_of(section, chair.at).as_ref(), Some(&chair.at))

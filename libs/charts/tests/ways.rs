@@ -78,7 +78,8 @@ fn a_way_crosses_no_chair() {
         let chosen = (0..WAYS)
             .map(|number| seats[(number * 7_919 + number * seats.len() / WAYS) % seats.len()]);
         for (section, chair) in chosen {
-            let way = hall.way(section, chair);
+            let mut ways = hall.ways(section, chair).into_iter();
+            let (_, way) = ways.find(|way| way.0 == chair).expect("its way");
             assert_eq!(way.last(), Some(&chair.at), "{example:?}");
             let parts: Vec<[Point; 2]> = way.windows(2).map(|part| [part[0], part[1]]).collect();
             let is_crossed = |wall: &[Point; 2]| {

@@ -89,8 +89,11 @@ fn check_readers(chart: &Chart, hall: &Hall) {
         .flatten()
     {
         if let Some((_, chair)) = section.chairs().last() {
-            let (way, door) = (hall.way(section, chair), hall.door_of(section, chair.at));
-            assert_eq!(way.first().copied(), door);
+            let ways = hall.ways(section, chair);
+            assert!(ways.iter().any(|way| way.0 == chair));
+            for (chair, way) in ways {
+                assert_eq!(way.first().copied(), hall.door_of(section, chair.at));
+            }
         }
     }
     for format in Format::ALL {

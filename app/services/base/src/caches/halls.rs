@@ -1,6 +1,6 @@
 //! Halls with all of their chairs, calculated when they are first needed.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use bytes::Bytes;
@@ -28,12 +28,15 @@ pub struct Halls {
     pub documents: DocumentCache,
 }
 
+/// Block and position of a chair.
+type ChairKey = (u16, Point);
+
 pub struct LoadedHall {
     pub hall: Hall,
     /// The document of the shop's map, compressed.
     map: OnceLock<Bytes>,
-    /// Cached paths to seats, by seat id. There is at most one per seat.
-    ways: Mutex<HashMap<String, Arc<[Point]>>>,
+    /// Cached paths to seats, at most one per seat.
+    ways: Mutex<BTreeMap<ChairKey, Arc<[Point]>>>,
 }
 
 impl LoadedHall {
@@ -64,20 +67,21 @@ impl LoadedHall {
 
     /// The way to a seat, if it was calculated before.
     pub fn known_way(&self, seat: &str) -> Option<Arc<[Point]>> {
+        let (section, chair) = self.chair(seat)?;
         let ways = self.ways.lock().unwrap_or_else(PoisonError::into_inner);
-        ways.get(seat).cloned()
+        ways.get(&(section.block, chair.at)).cloned()
     }
 
-    /// Calculates the way to a seat, which takes milliseconds in a stadium.
+    /// Calculates the way to a seat with those to its row, which takes milliseconds in a stadium.
     pub fn find_way(&self, seat: &str) -> Option<Arc<[Point]>> {
         if let Some(known) = self.known_way(seat) {
             return Some(known);
         }
         let (section, chair) = self.chair(seat)?;
-        let way: Arc<[Point]> = self.hall.way(section, chair).into();
+        let found = self.hall.ways(section, chair).into_iter();
         let mut ways = self.ways.lock().unwrap_or_else(PoisonError::into_inner);
-        ways.insert(seat.to_owned(), way.clone());
-        Some(way)
+        ways.extend(found.map(|(chair, way)| ((section.block, chair.at), way.into())));
+        ways.get(&(section.block, chair.at)).cloned()
     }
 }
 
