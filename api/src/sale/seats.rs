@@ -102,7 +102,7 @@ fn render(
     only: Option<SectionNo>,
 ) -> Result<Rendered, Problem> {
     let map = seat_map::read(state, record, only)?;
-    let plain = Bytes::from(map.document.to_string());
+    let plain = Bytes::from(serde_json::to_vec(&map.document).expect("a value is JSON"));
     let gzipped = (plain.len() > GZIP_BYTES_MIN).then(|| gzip(&plain, Compression::fast()));
     Ok(Rendered {
         tag: map.tag,

@@ -31,9 +31,18 @@ pub fn draw(loaded: &LoadedHall, seats: &str, way: &[Point]) -> Option<String> {
         true => (Point { x: 0, y: 0 }, hall.size),
         false => frame(chairs.iter().chain(way)),
     };
+    let is_visible = |outline: &[Point]| {
+        let overlaps = |axis: fn(&Point) -> i32| {
+            let values = || outline.iter().map(axis);
+            values().any(|at| at >= axis(&corner))
+                && values().any(|at| at <= axis(&corner) + axis(&size))
+        };
+        overlaps(|point| point.x) && overlaps(|point| point.y)
+    };
     let floors: String = hall
         .blocks
         .iter()
+        .filter(|block| is_visible(&block.outline))
         .map(|block| outline(&block.outline))
         .collect();
     let width = size.x.max(size.y);

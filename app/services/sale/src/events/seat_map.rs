@@ -152,9 +152,10 @@ pub fn read(
         .map(|section| section.encode(record))
         .collect();
     let event_id = text::id(record.plan.event.0);
-    let document = json!({
-        "event_id": event_id, "revision": revision, "index": index, "age_ms": age_ms, "sections": sections,
-    });
+    let mut document =
+        json!({"event_id": event_id, "revision": revision, "index": index, "age_ms": age_ms});
+    // `json!` would copy them.
+    document["sections"] = sections.into();
     Ok(SeatMap {
         tag: tag.finish(),
         age_ms,
@@ -176,16 +177,17 @@ struct SectionCopy {
 
 impl SectionCopy {
     fn of(seats: SeatsView<'_>, section: &Section, is_kept: bool) -> Self {
+        // With `collect`, which asks for one cell at a time, a stadium takes several times as long.
+        let mut states = Vec::new();
+        let push = |status| states.push(letter(status, is_kept) as u8);
+        section.states().for_each(push);
         Self {
             resold: seats.seats_on_sale(section.key().section).collect(),
             number: section.key().section,
             revision: section.revision(),
             shape: section.shape(),
             counts: shown_counts(section.counts(), is_kept),
-            states: section
-                .states()
-                .map(|status| letter(status, is_kept))
-                .collect(),
+            states: String::from_utf8(states).expect("the letters are ASCII"),
         }
     }
 
