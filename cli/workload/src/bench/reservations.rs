@@ -98,6 +98,10 @@ pub async fn rush(options: Rush, dir: &Path) -> Result<(), Error> {
     let plan = Plan {
         label: options.label,
         workload: options.workload,
+        read_models: match options.pids.is_empty() {
+            true => Vec::new(),
+            false => options.target.clone(),
+        },
         pids: options.pids,
         ..options.load.plan(options.target)?
     };
@@ -115,6 +119,7 @@ pub async fn local(options: Local, dir: &Path) -> Result<(), Error> {
             label: options.label,
             workload: options.workload,
             pids: cluster.node_pids(),
+            read_models: cluster.http_addresses(),
             ..options.load.plan(targets)?
         };
         options.load.run(plan, &[16, 64, 256]).await

@@ -37,6 +37,11 @@ impl<'a> Meter<'a> {
     }
 
     pub fn stop(self) -> Result<Spent, Error> {
+        self.read()
+    }
+
+    /// The result so far.
+    pub fn read(&self) -> Result<Spent, Error> {
         Ok(Spent {
             seconds: self.start.elapsed().as_secs_f64(),
             cpu: CpuUsage::now(self.servers)?.since(&self.before),

@@ -10,6 +10,7 @@
 
 mod client;
 mod fixed_requests;
+mod read_models;
 mod row;
 mod run_state;
 mod setup;
@@ -66,6 +67,8 @@ pub struct Plan {
     pub spread: u16,
     /// Server processes on this machine whose CPU time is measured.
     pub pids: Vec<u32>,
+    /// HTTP addresses of nodes. CPU time is counted until their read models are complete.
+    pub read_models: Vec<SocketAddr>,
     /// Organizers who watch the sale meanwhile.
     pub watchers: usize,
 }
@@ -82,6 +85,7 @@ impl Plan {
             rate: None,
             spread: 1,
             pids: Vec::new(),
+            read_models: Vec::new(),
             watchers: 0,
         }
     }
@@ -102,17 +106,24 @@ async fn measure(plan: Plan) -> Result<Row, Error> {
     let organizer = clients.first().map_or("", Client::organizer);
     let mut watchers = Watchers::start(&plan.targets, plan.watchers, &run.event_id, organizer);
     clients = client::run_all(clients, &run, WARM_UP, plan.rate).await?;
+    let bearer = clients.first().map_or("", |it| &it.bearer).to_owned();
+    read_models::await_complete(&plan.read_models, &bearer).await?;
     run.start_measuring();
     watchers.begin();
     let meter = Meter::start(&plan.pids)?;
     clients = client::run_all(clients, &run, plan.time, plan.rate).await?;
-    let spent = meter.stop()?;
+    let mut spent = meter.read()?;
     let ages = watchers.finish()?;
     drop(watchers);
+    read_models::await_complete(&plan.read_models, &bearer).await?;
+    let total = meter.stop()?;
+    spent.cpu.server = total.cpu.server;
+    let waited_ms = ((total.seconds - spent.seconds) * 1e3) as u64;
     let held = verify::verify(&mut clients, &run).await?;
     Ok(Row {
         figures_age_p50_ms: ages.map(|ages| ages.median),
         figures_age_max_ms: ages.map(|ages| ages.most),
+        read_model_wait_ms: (!plan.read_models.is_empty()).then_some(waited_ms),
         ..run.row(&plan, &spent, held)
     })
 }

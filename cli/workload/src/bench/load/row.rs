@@ -51,6 +51,9 @@ pub struct Row {
     pub figures_age_p50_ms: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub figures_age_max_ms: Option<u64>,
+    /// Time after the run until the read models were complete. `server_cpu_us` includes it, and the rates do not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub read_model_wait_ms: Option<u64>,
     /// The same measurement again, where that is part of the workload.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub repeated: Option<Box<Row>>,
