@@ -56,10 +56,8 @@ pub fn read_audit_record(bytes: &[u8]) -> Option<AuditRecord> {
 
 /// An order in a buyer's list.
 pub fn order_line(event: EventId, at: Timestamp, closed: Option<CloseReason>) -> Vec<u8> {
-    let mut out = event.0.to_be_bytes().to_vec();
-    out.extend_from_slice(&at.0.to_be_bytes());
-    out.push(closed.map_or(0, close_number));
-    out
+    let closed = [closed.map_or(0, close_number)];
+    [&event.0.to_be_bytes()[..], &at.0.to_be_bytes(), &closed].concat()
 }
 
 pub fn read_order_line(order: OrderId, bytes: &[u8]) -> Option<OrderLine> {

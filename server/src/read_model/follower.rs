@@ -6,16 +6,21 @@ use catalogue::feed::FeedError;
 use ledger::ShardId;
 use raft_node::feed::Feed;
 
+use super::batch::{Batch, Lines, atomic};
+use super::histories;
 use super::pacer::Pacer;
 use super::progress::Progress;
 use super::rebuild::Rebuild;
 use super::store::Slot;
-use super::{histories, lists};
 use crate::feed;
 use crate::machines::Replicas;
 
-/// Facts per batch. Between batches the writer checks how long it has worked.
-const STEP_FACTS: usize = 100;
+/// From this number of new facts on, a round waits for more ([`Schedule::rush_interval`](super::pacer::Schedule::rush_interval)).
+const RUSH_FACTS_MIN: u64 = 500;
+/// The lines of such a batch take about 2 MB.
+const BATCH_FACTS_MAX: u64 = 32_000;
+/// Facts per read. Between reads the writer checks whether it may go on.
+const STEP_FACTS: u64 = 500;
 /// The same for the histories alone, which take few of the facts.
 const BACKFILL_STEP_FACTS: u64 = 1_000;
 
@@ -24,6 +29,9 @@ pub struct Follower {
     group: ShardId,
     feed: Feed,
     progress: Progress,
+    /// The facts after those of `progress`, while they are read and written. That can take several rounds.
+    batch: Option<Batch>,
+    batch_begun_at: Option<Duration>,
     /// Since when the next fact cannot be read.
     unavailable_since: Option<Duration>,
     rebuilt_at: Option<Duration>,
@@ -37,6 +45,8 @@ impl Follower {
             group,
             feed,
             progress,
+            batch: None,
+            batch_begun_at: None,
             unavailable_since: None,
             rebuilt_at: None,
             backfill_failed_at: None,
@@ -50,29 +60,69 @@ impl Follower {
             if !pacer.has_time() {
                 return false;
             }
-            let from = self.progress.last + 1;
-            let lines = match feed::read(&self.feed, self.group, from, STEP_FACTS).await {
-                Ok(lines) if lines.is_empty() => return false,
-                Ok(lines) => lines,
-                Err(error) => {
-                    if self.is_rebuild_due(error, pacer) {
-                        self.rebuild(slot, replicas, pacer);
-                    }
-                    return false;
-                }
+            let Some(batch) = self.batch.take().or_else(|| self.begin_batch(end, pacer)) else {
+                return false;
             };
-            self.unavailable_since = None;
-            let mut batch = sled::Batch::default();
-            for line in &lines {
-                lists::put(&mut batch, self.group, line);
-                histories::put(&mut batch, self.group, line);
-                self.progress.last = line.number;
-            }
-            if !self.commit(slot, batch) {
+            let can_continue = match batch.added < batch.last {
+                true => self.read_step(batch, slot, replicas, pacer).await,
+                false => self.write_step(batch, slot),
+            };
+            if !can_continue {
                 return false;
             }
         }
         true
+    }
+
+    /// A batch for the facts before number `end`; `None` while a rush is left to make it larger.
+    fn begin_batch(&mut self, end: u64, pacer: &Pacer) -> Option<Batch> {
+        let after = self.progress.last;
+        let count = end - 1 - after;
+        if (RUSH_FACTS_MIN..BATCH_FACTS_MAX).contains(&count)
+            && !pacer.is_due(self.batch_begun_at, pacer.schedule.rush_interval)
+        {
+            return None;
+        }
+        self.batch_begun_at = Some(pacer.now());
+        Some(Batch::new(after, after + count.min(BATCH_FACTS_MAX)))
+    }
+
+    /// Adds facts to the batch. Returns false if the feed does not have the first of them.
+    async fn read_step(
+        &mut self,
+        mut batch: Batch,
+        slot: &Slot,
+        replicas: &Replicas,
+        pacer: &mut Pacer,
+    ) -> bool {
+        let limit = STEP_FACTS.min(batch.last - batch.added) as usize;
+        match feed::read(&self.feed, self.group, batch.added + 1, limit).await {
+            Ok(lines) if !lines.is_empty() => {
+                self.unavailable_since = None;
+                lines.iter().for_each(|line| batch.add(self.group, line));
+            }
+            // The facts before a gap are written first.
+            _ if batch.added > self.progress.last => batch.last = batch.added,
+            Ok(_) => return false,
+            Err(error) => {
+                if self.is_rebuild_due(error, pacer) {
+                    self.rebuild(slot, replicas, pacer);
+                }
+                return false;
+            }
+        }
+        self.batch = Some(batch);
+        true
+    }
+
+    /// Writes some lines of the batch. Returns false if the database is closed.
+    fn write_step(&mut self, mut batch: Batch, slot: &Slot) -> bool {
+        let lines = batch.take_step();
+        match batch.is_empty() {
+            true => self.progress.last = batch.last,
+            false => self.batch = Some(batch),
+        }
+        self.commit(slot, lines)
     }
 
     /// Adds skipped facts to the histories until a pause is due.
@@ -86,11 +136,11 @@ impl Follower {
                 return;
             }
             let limit = BACKFILL_STEP_FACTS.min(range.end - range.start) as usize;
-            let mut batch = sled::Batch::default();
+            let mut indexed = Lines::new();
             let end = match feed::read(&self.feed, self.group, range.start, limit).await {
                 Ok(lines) if !lines.is_empty() => {
                     for line in &lines {
-                        histories::put(&mut batch, self.group, line);
+                        histories::put(&mut indexed, self.group, line);
                     }
                     range.start + lines.len() as u64
                 }
@@ -101,7 +151,7 @@ impl Follower {
                 }
             };
             self.progress.index_until(position, end);
-            if !self.commit(slot, batch) {
+            if !self.commit(slot, indexed) {
                 return;
             }
         }
@@ -132,13 +182,14 @@ impl Follower {
         };
         (self.rebuilt_at, self.unavailable_since) = (Some(pacer.now()), None);
         self.progress.skip_to(last);
-        if self.commit(slot, sled::Batch::default()) {
+        if self.commit(slot, Lines::new()) {
             tracing::info!(shard = %group, changes = last, "the read model was rebuilt");
         }
     }
 
-    /// Writes a batch with the progress. Returns false if the database is closed.
-    fn commit(&self, slot: &Slot, mut batch: sled::Batch) -> bool {
+    /// Writes lines with the progress. Returns false if the database is closed.
+    fn commit(&self, slot: &Slot, lines: Lines) -> bool {
+        let mut batch = atomic(lines);
         self.progress.put(&mut batch, self.group);
         slot.with(|store| Ok(store.db.apply_batch(batch)?))
             .is_some()

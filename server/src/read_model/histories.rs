@@ -7,6 +7,7 @@ use catalogue::feed::{Fact, FeedLine};
 use catalogue::{AuditRecord, text};
 use ledger::ShardId;
 
+use super::batch::Lines;
 use super::progress::Progress;
 use super::store::{Store, StoreError};
 use super::{codec, keys};
@@ -18,19 +19,15 @@ const ID_BYTES: usize = 36;
 const FIRST_HYPHEN: usize = 8;
 
 /// Adds a fact of a group, if a history needs it.
-pub fn put(batch: &mut sled::Batch, group: ShardId, line: &FeedLine) {
+pub fn put(lines: &mut Lines, group: ShardId, line: &FeedLine) {
     match &line.fact {
         Fact::Change(change) => {
             if let Some(subject) = subject_of(change) {
                 let key = keys::change_of(subject, group, line.number);
-                batch.insert(key, codec::change(line.index, line.at, change));
+                lines.insert(key, codec::change(line.index, line.at, change));
             }
         }
-        Fact::Audit(fact) => {
-            for (key, value) in audit_pairs(&fact.record) {
-                batch.insert(key, value);
-            }
-        }
+        Fact::Audit(fact) => lines.extend(audit_pairs(&fact.record)),
     }
 }
 

@@ -14,6 +14,7 @@ use ledger::{ShardId, Timestamp};
 use proto::facts::{Reader, read_change};
 use raft_node::feed::{Facts, Feed};
 
+use super::batch::{Lines, atomic};
 use super::pacer::Pacer;
 use super::store::{Slot, Store, StoreError};
 use super::{codec, histories, keys};
@@ -48,7 +49,7 @@ struct OldFeed {
 #[derive(Default)]
 struct Part {
     entries: Vec<Facts>,
-    batch: sled::Batch,
+    lines: Lines,
     bytes: usize,
 }
 
@@ -147,7 +148,7 @@ impl OldFeed {
         while end > self.first && part.bytes < STEP_BYTES {
             let (key, bytes) = chunks.next().ok_or_else(damaged)??;
             let first = keys::last_u64(&key).ok_or_else(damaged)?;
-            let entries = read_chunk(self.shard, first, &bytes, &mut part.batch);
+            let entries = read_chunk(self.shard, first, &bytes, &mut part.lines);
             let entries = entries.filter(|entries| entries.last().map(Facts::end) == Some(end));
             let entries = entries.ok_or_else(damaged)?;
             part.bytes += bytes.len() + entries.len() * size_of::<Facts>();
@@ -178,23 +179,18 @@ impl OldFeed {
 
     fn commit(&mut self, store: &Store, mut part: Part) -> Result<(), StoreError> {
         let from = part.entries.first().map_or(self.first, |facts| facts.first);
-        part.batch.insert(
+        part.lines.insert(
             keys::imported(self.shard),
             codec::numbers([self.last, from]),
         );
-        store.db.apply_batch(part.batch)?;
+        store.db.apply_batch(atomic(part.lines))?;
         self.imported_from = from;
         Ok(())
     }
 }
 
-/// The entries of a chunk whose first change has the number `first`. Adds their lines for the histories to `batch`.
-fn read_chunk(
-    shard: ShardId,
-    first: u64,
-    bytes: &[u8],
-    batch: &mut sled::Batch,
-) -> Option<Vec<Facts>> {
+/// The entries of a chunk whose first change has the number `first`. Adds their lines for the histories to `lines`.
+fn read_chunk(shard: ShardId, first: u64, bytes: &[u8], lines: &mut Lines) -> Option<Vec<Facts>> {
     let (mut reader, mut entries, mut number) = (Reader(bytes), Vec::new(), first);
     while !reader.0.is_empty() {
         let (index, at_ms) = (reader.u64()?, reader.u64()?);
@@ -207,7 +203,7 @@ fn read_chunk(
                 at: Timestamp(at_ms),
                 fact: Fact::Change(read_change(&mut reader)?),
             };
-            histories::put(batch, shard, &line);
+            histories::put(lines, shard, &line);
             number = number.checked_add(1)?;
         }
         entries.push(Facts {

@@ -30,7 +30,8 @@ pub const FORMAT: u32 = 2;
 pub const OWNER: [u8; 1] = [0];
 
 fn key<const N: usize>(prefix: u8, parts: [&[u8]; N]) -> Vec<u8> {
-    let mut key = vec![prefix];
+    let mut key = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
+    key.push(prefix);
     parts.iter().for_each(|part| key.extend_from_slice(part));
     key
 }

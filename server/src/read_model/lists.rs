@@ -11,37 +11,38 @@ use ledger::outcome::LegSeats;
 use ledger::seats::{Ticket, TicketState, ticket_id};
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 
+use super::batch::Lines;
 use super::store::{Store, StoreError};
 use super::{codec, keys};
 
 /// Adds a fact of a group, if it changes a list.
-pub fn put(batch: &mut sled::Batch, shard: ShardId, line: &FeedLine) {
+pub fn put(lines: &mut Lines, shard: ShardId, line: &FeedLine) {
     let Some(change) = line.change() else {
         return;
     };
     let (order, closed) = match change {
         Change::OrderOpened { order } => (order, None),
         Change::OrderClosed { order, why } => (order, Some(*why)),
-        Change::SeatsSold(moved) => return add_tickets(batch, shard, moved, TicketState::Valid),
-        Change::SaleRevoked(moved) => return add_tickets(batch, shard, moved, TicketState::Void),
+        Change::SeatsSold(moved) => return add_tickets(lines, shard, moved, TicketState::Valid),
+        Change::SaleRevoked(moved) => return add_tickets(lines, shard, moved, TicketState::Void),
         Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
-            return add_ticket(batch, shard, seat, *ordinal, 0, TicketState::Void);
+            return add_ticket(lines, shard, seat, *ordinal, 0, TicketState::Void);
         }
         _ => return,
     };
     let key = keys::order_of(order.buyer, order.order);
-    batch.insert(key, codec::order_line(order.event, line.at, closed));
+    lines.insert(key, codec::order_line(order.event, line.at, closed));
 }
 
-fn add_tickets(batch: &mut sled::Batch, shard: ShardId, moved: &SeatChange, state: TicketState) {
+fn add_tickets(lines: &mut Lines, shard: ShardId, moved: &SeatChange, state: TicketState) {
     for ordinal in 0..moved.seats.count() as u8 {
-        add_ticket(batch, shard, moved, ordinal, ordinal, state);
+        add_ticket(lines, shard, moved, ordinal, ordinal, state);
     }
 }
 
 /// Adds the ticket for seat `ordinal` of a leg, which is seat `at` of the change.
 fn add_ticket(
-    batch: &mut sled::Batch,
+    lines: &mut Lines,
     shard: ShardId,
     moved: &SeatChange,
     ordinal: u8,
@@ -61,7 +62,7 @@ fn add_ticket(
         },
         state,
     };
-    batch.insert(
+    lines.insert(
         keys::ticket_of(ticket.buyer, ticket.id),
         codec::ticket(&ticket),
     );

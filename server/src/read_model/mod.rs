@@ -14,11 +14,13 @@
 //! | `lists`, `histories` | the two kinds of content, and their queries |
 //! | `progress` | how far the database has followed a feed |
 //! | `writer`, `follower`, `pacer` | the writer's rounds, its work for one group, and its share of the CPU |
+//! | `batch` | facts that are written together |
 //! | `rebuild` | content from the state instead of the feed |
 //! | `restored` | lines of events that have returned from the archive |
 //! | `import` | the feeds that earlier releases kept in this database |
 //! | `store`, `keys`, `codec` | the database and its format |
 
+mod batch;
 mod codec;
 mod follower;
 mod histories;

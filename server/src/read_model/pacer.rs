@@ -1,17 +1,27 @@
 //! The writer's share of the CPU, and the signal that stops it.
+//!
+//! The writer always has a small share. Beyond it, it works only while cores are idle, which it checks between steps of less than a
+//! millisecond. It keeps its priority, because it takes locks that the applier needs too (ADR 0135).
 
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use raft_node::platform::Clock;
 
+/// How often a writer that is behind looks for idle cores.
+const IDLE_CHECK_INTERVAL: Duration = Duration::from_millis(10);
+
 #[derive(Clone, Copy, Debug)]
 pub struct Schedule {
     /// Pause between two rounds of work, in which facts accumulate.
     pub pause: Duration,
-    /// Longest work without a pause.
+    /// Longest work after a pause while the cores are busy.
     pub work_max: Duration,
+    /// The writer continues while the machine has at most this number of runnable threads, its own included.
+    pub runnable_max: usize,
+    /// Time between two batches of a group in a rush. The longer it is, the more holds end within their batch.
+    pub rush_interval: Duration,
     /// Time between two flushes of the database to disk.
     pub flush_interval: Duration,
     /// Time between two rebuilds of the same group, or two attempts to open a database.
@@ -24,10 +34,14 @@ pub struct Schedule {
 
 impl Default for Schedule {
     fn default() -> Self {
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
         Self {
             pause: Duration::from_millis(100),
             // 4 % of a core, because a rush needs the cores for applying entries.
             work_max: Duration::from_millis(4),
+            // One core stays free for the next thread that wakes up.
+            runnable_max: (cores - 1).max(1),
+            rush_interval: Duration::from_secs(1),
             flush_interval: Duration::from_secs(2),
             retry_interval: Duration::from_secs(60),
             fetch_wait: Duration::from_secs(2),
@@ -56,6 +70,14 @@ impl Control {
         self.pauses.load(Ordering::Relaxed)
     }
 
+    /// Blocks the thread for a time, or until the writer is to stop. Returns whether it is to stop.
+    fn sleep(&self, time: Duration) -> bool {
+        let slept = self
+            .stop
+            .wait_timeout_while(self.stopped(), time, |stopped| !*stopped);
+        *slept.unwrap_or_else(PoisonError::into_inner).0
+    }
+
     // A flag cannot be half changed.
     fn stopped(&self) -> MutexGuard<'_, bool> {
         self.stopped.lock().unwrap_or_else(PoisonError::into_inner)
@@ -68,6 +90,12 @@ pub struct Pacer {
     clock: Arc<dyn Clock>,
     /// End of the last pause.
     resumed_at: Duration,
+    /// Beginning of the latest share.
+    share_at: Duration,
+    /// Beginning of the next one, from the first pause after the latest.
+    next_share_at: Option<Duration>,
+    /// Whether work was refused since the last pause.
+    is_behind: AtomicBool,
 }
 
 impl Pacer {
@@ -76,6 +104,9 @@ impl Pacer {
             schedule,
             control,
             resumed_at: clock.monotonic(),
+            share_at: clock.monotonic(),
+            next_share_at: None,
+            is_behind: AtomicBool::new(false),
             clock,
         }
     }
@@ -92,18 +123,58 @@ impl Pacer {
 
     /// Whether the writer may go on without a pause.
     pub fn has_time(&self) -> bool {
-        !self.is_due(Some(self.resumed_at), self.schedule.work_max)
+        // A round on idle cores ends too, so that all groups are served, and the database is flushed.
+        let has_time = !self.is_due(Some(self.share_at), self.schedule.work_max)
+            || !self.is_due(Some(self.resumed_at), self.schedule.pause) && self.are_cores_idle();
+        self.is_behind.fetch_or(!has_time, Ordering::Relaxed);
+        has_time
     }
 
-    /// Blocks the thread for a pause, or until the writer is to stop. Returns whether it is to stop.
+    /// Blocks the thread until its next share, or until cores are idle if it is behind. Returns whether the writer is to stop.
     pub fn pause(&mut self) -> bool {
-        let control = &self.control;
-        control.pauses.fetch_add(1, Ordering::Relaxed);
-        let slept =
-            control
-                .stop
-                .wait_timeout_while(control.stopped(), self.schedule.pause, |stopped| !*stopped);
-        self.resumed_at = self.clock.monotonic();
-        *slept.unwrap_or_else(PoisonError::into_inner).0
+        self.control.pauses.fetch_add(1, Ordering::Relaxed);
+        let is_behind = std::mem::take(self.is_behind.get_mut());
+        let usual_end = self.now() + self.schedule.pause;
+        let end = *self.next_share_at.get_or_insert(usual_end);
+        loop {
+            let left = end.saturating_sub(self.now());
+            let is_stopped = self.control.sleep(match is_behind {
+                true => left.min(IDLE_CHECK_INTERVAL),
+                false => left,
+            });
+            self.resumed_at = self.now();
+            if self.resumed_at >= end {
+                (self.share_at, self.next_share_at) = (self.resumed_at, None);
+                return is_stopped;
+            }
+            if is_stopped || is_behind && self.are_cores_idle() {
+                return is_stopped;
+            }
+        }
+    }
+
+    /// False on a system that does not tell.
+    fn are_cores_idle(&self) -> bool {
+        let load = std::fs::read_to_string("/proc/loadavg");
+        let runnable = load.ok().and_then(|load| runnable_threads(&load));
+        runnable.is_some_and(|count| count <= self.schedule.runnable_max)
+    }
+}
+
+/// The number in `/proc/loadavg` of the threads that run or wait for a core. Sandboxes that do not count them report 0.
+fn runnable_threads(load: &str) -> Option<usize> {
+    let (runnable, _all) = load.split(' ').nth(3)?.split_once('/')?;
+    runnable.parse().ok().filter(|count| *count > 0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_real_count_of_runnable_threads_is_used() {
+        assert_eq!(runnable_threads("2.26 3.58 5.83 3/142 1378\n"), Some(3));
+        assert_eq!(runnable_threads("0.00 0.00 0.00 0/0 0\n"), None);
+        assert_eq!(runnable_threads(""), None);
     }
 }

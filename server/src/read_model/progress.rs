@@ -1,4 +1,5 @@
-//! The database's position in a group's feed. It is written in the same batch as the content.
+//! The database's position in a group's feed. It is written with the last lines of a batch; after a crash before that, the
+//! batch is written again.
 
 use std::ops::Range;
 

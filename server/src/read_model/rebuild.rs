@@ -10,7 +10,7 @@ use super::{codec, histories, keys};
 use crate::machines::Replicas;
 
 /// Keys written in one batch, between two pauses.
-const BATCH_KEYS_MAX: usize = 500;
+const BATCH_KEYS_MAX: usize = 100;
 
 /// A copy of a state. Its lines are made while they are written.
 pub enum Rebuild {

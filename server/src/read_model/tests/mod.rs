@@ -7,6 +7,7 @@ mod replica;
 mod upgrade;
 
 use catalogue::text;
+use futures::FutureExt as _;
 use ledger::Command;
 use ledger::command::OpenOrder;
 
@@ -39,9 +40,50 @@ async fn lists_and_histories_follow_the_feed_across_restarts() {
     assert!(has_history(&model, first));
     model.stop().await;
 
-    let model = replica.model(root.path());
+    // Idle cores are enough to catch up.
+    let idle = Schedule {
+        runnable_max: usize::MAX,
+        ..rush
+    };
+    let schedule = if cfg!(target_os = "linux") {
+        idle
+    } else {
+        SCHEDULE
+    };
+    let model = replica.model_with(root.path(), schedule);
     replica.expect_consistent(&model).await;
     assert!(has_history(&model, first) && has_history(&model, second));
+}
+
+#[tokio::test]
+async fn a_hold_that_ends_within_its_batch_is_written_once() {
+    const ORDERS: u16 = 600;
+    let (root, replica) = (directory(), Replica::with_event(LARGE_FEED).await);
+    let no_time = Schedule {
+        work_max: Duration::ZERO,
+        ..SCHEDULE
+    };
+    let model = replica.model_with(root.path(), no_time);
+    eventually("a database", || model.is_open()).await;
+    replica.open_orders(0..ORDERS).await;
+    // A second writer, which has time, follows the feed while the test watches the database.
+    let watch = |store: &store::Store| Ok(store.db.watch_prefix(keys::orders_of(open(0).buyer)));
+    let writes = model.slot.with(watch).expect("a database");
+    replica.follow(&model).await;
+    let listed = model.orders_of(open(0).buyer, PageRequest::first(10));
+    let listed = listed.expect("it is ready").lines;
+    assert!(matches!(
+        listed[..],
+        [OrderLine {
+            closed: Some(_),
+            ..
+        }]
+    ));
+    let pairs = |store: &store::Store| Ok(store.db.scan_prefix([4]).count());
+    assert_eq!(model.slot.with(pairs), Some(ORDERS.into()));
+    let mut writes = std::pin::pin!(writes);
+    assert!(writes.as_mut().now_or_never().flatten().is_some());
+    assert!(writes.now_or_never().is_none());
 }
 
 #[tokio::test]

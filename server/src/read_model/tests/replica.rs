@@ -21,7 +21,8 @@ use tempfile::TempDir;
 
 use crate::machines::{self, Replicas};
 use crate::read_model::ReadModel;
-use crate::read_model::pacer::Schedule;
+use crate::read_model::follower::Follower;
+use crate::read_model::pacer::{Pacer, Schedule};
 use crate::read_model::progress::Progress;
 use crate::read_model::store::Owner;
 use crate::read_model::writer::Options;
@@ -35,6 +36,8 @@ pub const OWNER: Owner = Owner {
 pub const SCHEDULE: Schedule = Schedule {
     pause: Duration::from_millis(3),
     work_max: Duration::from_secs(1),
+    runnable_max: 0,
+    rush_interval: Duration::from_millis(10),
     flush_interval: Duration::from_millis(20),
     retry_interval: Duration::from_millis(10),
     fetch_wait: Duration::from_millis(20),
@@ -224,6 +227,19 @@ impl Replica {
             schedule,
         };
         ReadModel::start_with(&self.node, self.replicas.clone(), &platform, options)
+    }
+
+    /// Writes all facts of the shard into the database of a model whose own writer has no time.
+    pub async fn follow(&self, model: &ReadModel) {
+        let schedule = Schedule {
+            work_max: Duration::MAX,
+            ..SCHEDULE
+        };
+        let clock = Platform::os(self.dir.path()).expect("a directory").clock;
+        let mut pacer = Pacer::new(Arc::default(), clock, schedule);
+        let mut follower = Follower::new(SHARD, self.feed(SHARD), Progress::default());
+        let followed = follower.follow(&model.slot, &self.replicas, &mut pacer);
+        assert!(followed.await);
     }
 
     /// Waits until the model has every fact that the feeds have or will get.
