@@ -212,17 +212,28 @@ impl Floor {
         }
     }
 
-    /// The squares from which a chair is reached: those before it up to the gap between the rows, and its own.
-    fn entries(&self, chair: Point, front: (f64, f64)) -> impl Iterator<Item = Square> {
+    /// The squares from which a chair is reached: the open ones before it, or else those on any side. Its own is the last resort.
+    fn entries(&self, chair: Point, front: (f64, f64)) -> Vec<Square> {
         let length = (front.0 * front.0 + front.1 * front.1).sqrt().max(1.0);
         let reach = RADIUS + 1.5 * f64::from(self.side);
-        self.squares_near(chair, reach).filter(move |square| {
+        let is_before = |square: &Square| {
             let (x, y) = self.middle(*square).minus(chair);
-            let before = (x * front.0 + y * front.1) / length;
             let aside = (x * front.1 - y * front.0).abs() / length;
-            let is_before = (0.0..=reach).contains(&before) && aside <= f64::from(self.side);
-            is_before || self.square(chair) == Some(*square)
-        })
+            x * front.0 + y * front.1 >= 0.0 && aside <= f64::from(self.side)
+        };
+        let is_open = |square: &Square| {
+            let from = self.middle(*square);
+            self.costs[self.index(*square)] < STEP * CLOSED_COST
+                && from.distance(chair) <= reach
+                && !self.touches(from, chair, &[chair])
+        };
+        let near = || self.squares_near(chair, reach);
+        let mut entries: Vec<Square> = near().filter(is_before).filter(is_open).collect();
+        if entries.is_empty() {
+            entries.extend(near().filter(is_open));
+        }
+        entries.extend(self.square(chair));
+        entries
     }
 
     fn squares_near(&self, point: Point, distance: f64) -> impl Iterator<Item = Square> + use<> {
@@ -281,7 +292,8 @@ impl Floor {
         let start = self.square(door).expect("the floor surrounds the door");
         let mut entries = Vec::new();
         for (number, (chair, front)) in chairs.iter().enumerate() {
-            entries.extend(self.entries(*chair, *front).map(|square| (square, number)));
+            let squares = self.entries(*chair, *front).into_iter();
+            entries.extend(squares.map(|square| (square, number)));
         }
         entries.sort_unstable();
         let (before, ends) = self.search(start, &entries, chairs.len());

@@ -10,6 +10,8 @@ use charts::{Chair, Hall, Places, Point, Section};
 const CHAIR_RADIUS: f64 = 20.0;
 /// Ways in each hall.
 const WAYS: usize = 40;
+/// Up to this number of chairs, the ways to their whole rows are checked too.
+const SMALL_HALL: usize = 3_000;
 
 fn seats(hall: &Hall) -> Vec<(&Section, &Chair)> {
     let sections = hall.sections.iter();
@@ -77,9 +79,14 @@ fn a_way_crosses_no_chair() {
         // Far apart, and in no fixed distance to the ends of rows.
         let chosen = (0..WAYS)
             .map(|number| seats[(number * 7_919 + number * seats.len() / WAYS) % seats.len()]);
+        let mut ways = Vec::new();
         for (section, chair) in chosen {
-            let mut ways = hall.ways(section, chair).into_iter();
-            let (_, way) = ways.find(|way| way.0 == chair).expect("its way");
+            let row = hall.ways(section, chair);
+            assert!(row.iter().any(|way| way.0 == chair), "{example:?}");
+            let is_checked = |way: &(&Chair, _)| way.0 == chair || seats.len() <= SMALL_HALL;
+            ways.extend(row.into_iter().filter(is_checked).map(|way| (section, way)));
+        }
+        for (section, (chair, way)) in ways {
             assert_eq!(way.last(), Some(&chair.at), "{example:?}");
             let parts: Vec<[Point; 2]> = way.windows(2).map(|part| [part[0], part[1]]).collect();
             let is_crossed = |wall: &[Point; 2]| {
@@ -95,7 +102,7 @@ fn a_way_crosses_no_chair() {
         }
         assert!(
             failures.is_empty(),
-            "{example:?}: {} of {WAYS}\n{}",
+            "{example:?}: {} ways\n{}",
             failures.len(),
             failures.join("\n")
         );
