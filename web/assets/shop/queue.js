@@ -251,7 +251,7 @@ function jitter(ms) {
 
 // The position that the server has written into the page.
 if (view.dataset.view === "place") showPlace(latest);
-else draw(null);
+else if (view.dataset.view !== "verify") draw(null);
 let next = latest.poll_after_ms;
 if (view.dataset.view === "verify") {
   // The link in the email signs in on another tab.
