@@ -37,7 +37,7 @@ fn message(to: &str) -> Message {
     Message {
         to: to.to_owned(),
         subject: "Your tickets".to_owned(),
-        text: "Here they are.\n".to_owned(),
+        text: "Here they are.\n.\n.Enjoy\n".to_owned(),
         ..Message::default()
     }
 }
@@ -286,6 +286,11 @@ async fn a_session_is_used_for_several_mails_until_the_server_ends_it() {
         );
     }
     assert_eq!(server.look(|records| records.connections), 1);
+    let mail = server.look(|records| records.mails[0].clone());
+    assert!(
+        mail.contains("are.\n..\n..Enjoy\n"),
+        "dots are doubled: {mail}"
+    );
     // A mail that finds its session ended is sent in a new one.
     for (number, reply) in [
         (2, "421 4.7.0 too many mails in this session"),
