@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: compares the instructions and allocations of the busiest requests with recorded figures.
+//! `cargo xtask bench`: compares the instructions and allocations of the busiest requests, an arrival and a purchase with recorded figures.
 
 use serde_json::Value;
 
@@ -51,9 +51,9 @@ fn parse(json: &str) -> Result<Value, String> {
 fn compare(recorded: &Value, measured: &Value) -> Result<(), String> {
     let mut grown = Vec::new();
     println!("| | recorded | now | change |\n|---|--:|--:|--:|");
-    for request in ["join", "poll", "reservation"] {
+    for request in ["join", "poll", "reservation", "arrival", "purchase"] {
         for unit in ["instructions", "allocations"] {
-            let name = format!("{unit} of a {request}");
+            let name = format!("{unit} per {request}");
             let figure = |counts: &Value| {
                 let figure = counts[request][unit].as_f64();
                 figure.ok_or_else(|| format!("the {name} are missing"))
@@ -91,7 +91,7 @@ mod tests {
         assert_eq!((scaled(0.5), scaled(1.04)), (Ok(()), Ok(())));
         let failure = scaled(1.06).expect_err("too many");
         assert!(
-            failure.starts_with("more allocations of a poll than"),
+            failure.starts_with("more allocations per poll than"),
             "{failure}"
         );
         assert!(compare(&recorded, &Value::Null).is_err());

@@ -10,6 +10,7 @@ mod first_copy;
 mod harness;
 mod idle_clients;
 mod load;
+mod on_sale;
 mod overload;
 mod pauses;
 mod reservations;
@@ -31,13 +32,15 @@ pub use self::load::Row;
 
 #[derive(Clone, Debug, clap::Subcommand)]
 pub enum Command {
+    /// Measures a sale through the shop's pages, from the event page to the email with the tickets.
+    OnSale(on_sale::Options),
     /// Measures reservations in a running cluster, which must have `dev = true`, or what attackers and resellers gain.
     Rush(reservations::Rush),
     /// Measures reservations in a cluster that is started on this machine.
     Local(reservations::Local),
     /// Measures each step of a sale to 200,000 signed-in people: joining, polling, reserving and paying.
     Sale(sale::Options),
-    /// Counts the instructions and allocations of a join, a poll and a reservation.
+    /// Counts the instructions and allocations of a join, a poll, a reservation, an arrival and a purchase.
     Counts(counts::Options),
     /// Measures how long shards are unavailable after leaders are transferred or killed, and how long it
     /// takes to replace a lost node.
@@ -73,6 +76,7 @@ impl Command {
     /// Measures, and prints the results to standard output. Clusters keep their files in `dir`.
     pub fn run(self, dir: &Path) -> LocalBoxFuture<'_, Result<(), Error>> {
         match self {
+            Self::OnSale(options) => Box::pin(on_sale::run(options, dir)),
             Self::Rush(options) => Box::pin(reservations::rush(options, dir)),
             Self::Local(options) => Box::pin(reservations::local(options, dir)),
             Self::Sale(options) => Box::pin(sale::run(options, dir)),

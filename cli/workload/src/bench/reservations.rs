@@ -17,7 +17,7 @@ pub struct Rush {
     #[arg(long, value_enum, default_value = "hold")]
     workload: Workload,
     /// HTTP APIs of the nodes, as http://IP:PORT. Clients are distributed over them.
-    #[arg(long, required_unless_present_any = ["attackers", "scalper"], value_delimiter = ',', value_name = "URL", value_parser = parse_address)]
+    #[arg(long, required_unless_present_any = ["attackers", "scalper", "bot_addresses"], value_delimiter = ',', value_name = "URL", value_parser = parse_address)]
     target: Vec<SocketAddr>,
     /// Instead: sell an event in a temporary cluster, with this percentage of attackers and without any, and compare.
     #[arg(long, conflicts_with_all = ["target", "workload"], value_name = "PERCENT", value_parser = clap::value_parser!(u8).range(1..=90))]
@@ -25,6 +25,9 @@ pub struct Rush {
     /// Instead: sell events in a temporary cluster to a reseller with this number of accounts, and say what the rules leave of the profit.
     #[arg(long, conflicts_with_all = ["target", "workload", "attackers"], value_name = "ACCOUNTS", value_parser = clap::value_parser!(u16).range(5..=200))]
     scalper: Option<u16>,
+    /// Instead: sell an event with verification at the turn, at which bots join with this number of addresses, and say what they gain.
+    #[arg(long, conflicts_with_all = ["target", "workload", "attackers", "scalper"], value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=5_000))]
+    bot_addresses: Option<u16>,
     /// Processes of the nodes, if they run on this machine, to measure their CPU time.
     #[arg(long, value_delimiter = ',', value_name = "PID")]
     pids: Vec<u32>,
@@ -91,6 +94,9 @@ struct Load {
 pub async fn rush(options: Rush, dir: &Path) -> Result<(), Error> {
     if let Some(percent) = options.attackers {
         return attackers::run(percent, options.load.json, dir).await;
+    }
+    if let Some(count) = options.bot_addresses {
+        return attackers::unverified::run(count.into(), options.load.json, dir).await;
     }
     if let Some(accounts) = options.scalper {
         return scalper::run(accounts, options.load.json, dir).await;

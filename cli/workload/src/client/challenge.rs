@@ -13,11 +13,15 @@ struct Refusal {
 /// The header line with the solution; `None` if `refusal` is no answer with a challenge.
 pub fn solve(refusal: &[u8]) -> Option<String> {
     let Refusal { challenge } = serde_json::from_slice(refusal).ok()?;
+    Some(format!("altcha: {}\r\n", solution(challenge)?))
+}
+
+/// The value of the header or form field `altcha`; `None` if the challenge is malformed.
+pub fn solution(challenge: Challenge) -> Option<String> {
     let solution = solve_challenge(SolveChallengeOptions::new(&challenge)).ok()??;
     let payload = Payload {
         challenge,
         solution,
     };
-    let payload = serde_json::to_vec(&payload).ok()?;
-    Some(format!("altcha: {}\r\n", STANDARD.encode(payload)))
+    Some(STANDARD.encode(serde_json::to_vec(&payload).ok()?))
 }

@@ -42,6 +42,8 @@ struct NodeConfig<'a> {
     clients: Option<Clients>,
     #[serde(skip_serializing_if = "Option::is_none")]
     webhooks: Option<Webhooks>,
+    #[serde(flatten)]
+    further: &'a toml::Table,
 }
 
 /// The settings that a front does not have.
@@ -181,6 +183,7 @@ pub(super) fn write<'a>(
             allow: ["127.0.0.0/8", "::1"],
             allow_http: true,
         }),
+        further: &node.settings,
     };
     let text = toml::to_string(&config).expect("plain values under plain keys");
     std::fs::write(&node.config, text).map_err(|source| Error::File {

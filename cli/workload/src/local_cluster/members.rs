@@ -34,13 +34,22 @@ impl Roles {
 impl Cluster {
     /// Starts another node, which joins the cluster unless it is a front. Returns its index once it is ready.
     pub fn add_node<'a>(&'a mut self, role: Role) -> BoxFuture<'a, Result<usize, Error>> {
+        self.add_node_adapted(role, |_| {})
+    }
+
+    fn add_node_adapted<'a>(
+        &'a mut self,
+        role: Role,
+        adapt: impl Fn(&mut Node) + Send + 'a,
+    ) -> BoxFuture<'a, Result<usize, Error>> {
         Box::pin(async move {
             let id = self.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
             let free = || free_address().ok_or(Error::NoPort);
-            let node = Node {
+            let mut node = Node {
                 role,
                 ..Node::new(&self.dir, id, (free()?, free()?, free()?))
             };
+            adapt(&mut node);
             let itself = (role != Role::Front).then_some(&node);
             config_files::write(self, &node, self.with_role(Role::Core).chain(itself))?;
             let index = self.nodes.len();
@@ -55,15 +64,24 @@ impl Cluster {
 
     /// Adds shard nodes, gives them the votes in the shards, and adds fronts.
     pub fn add_roles<'a>(&'a mut self, roles: Roles) -> BoxFuture<'a, Result<(), Error>> {
+        self.add_roles_adapted(roles, |_| {})
+    }
+
+    /// The same after `adapt` has changed each new node.
+    pub fn add_roles_adapted<'a>(
+        &'a mut self,
+        roles: Roles,
+        adapt: impl Fn(&mut Node) + Copy + Send + 'a,
+    ) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
             for _ in 0..roles.shard_nodes {
-                self.add_node(Role::Shard).await?;
+                self.add_node_adapted(Role::Shard, adapt).await?;
             }
             if roles.shard_nodes > 0 {
                 self.rebalance().await?;
             }
             for _ in 0..roles.fronts {
-                self.add_node(Role::Front).await?;
+                self.add_node_adapted(Role::Front, adapt).await?;
             }
             Ok(())
         })

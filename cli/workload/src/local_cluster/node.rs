@@ -30,6 +30,8 @@ pub struct Node {
     pub program: Option<PathBuf>,
     /// A command with its arguments that runs the program in the same process, such as a profiler. Usually empty.
     pub wrapper: Vec<OsString>,
+    /// Further tables and keys of its configuration file. Usually empty.
+    pub settings: toml::Table,
     pub(super) config: PathBuf,
     pub(super) log: PathBuf,
     /// `None` while the node is down.
@@ -66,6 +68,7 @@ impl Node {
             removed: false,
             program: None,
             wrapper: Vec::new(),
+            settings: toml::Table::new(),
             config: Self::config_file(dir, id),
             log: dir.join(format!("node-{id}.log")),
             child: None,

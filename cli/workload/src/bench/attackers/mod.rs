@@ -7,6 +7,7 @@
 
 mod attacker;
 mod person;
+pub mod unverified;
 
 use std::fmt;
 use std::net::SocketAddr;
@@ -16,7 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use api_types::client::calls;
-use api_types::events::CreateRequest;
+use api_types::events::{CreateRequest, QueueRequest};
 use http_client::Connection;
 use serde::Serialize;
 
@@ -57,6 +58,7 @@ pub struct Outcome {
 struct Sale {
     nodes: Vec<SocketAddr>,
     event: String,
+    opens: Instant,
     /// When all people give up.
     end: Instant,
     is_over: AtomicBool,
@@ -66,6 +68,31 @@ struct Sale {
 }
 
 impl Sale {
+    async fn create(nodes: Vec<SocketAddr>, verify_at_turn: bool) -> Result<Arc<Self>, Error> {
+        let section = Grid::new(SEATS / 20, 20, 5_000).section("A".to_owned());
+        let event = CreateRequest {
+            release_window_seconds: Some(1),
+            ..requests::event("Rush", "Bench", HOLD_S, (4, 4), vec![section])
+        };
+        let event = CreateRequest {
+            queue: Some(QueueRequest {
+                verify_at_turn,
+                ..requests::waiting_room(ADMIT_PER_MINUTE)
+            }),
+            ..with_waiting_room(event, LOBBY, ADMIT_PER_MINUTE)
+        };
+        Ok(Arc::new(Self {
+            event: open_event::submit(&nodes, &event).await?.id,
+            nodes,
+            opens: Instant::now() + LOBBY,
+            end: Instant::now() + SALE_MAX,
+            is_over: false.into(),
+            bought: AtomicU64::new(0),
+            bought_by_attackers: AtomicU64::new(0),
+            refused: AtomicU64::new(0),
+        }))
+    }
+
     fn is_over(&self) -> bool {
         self.is_over.load(Ordering::Relaxed) || Instant::now() > self.end
     }
@@ -93,22 +120,7 @@ pub async fn run(percent: u8, json: bool, dir: &Path) -> Result<(), Error> {
 
 async fn sell(nodes: Vec<SocketAddr>, attackers_percent: u8) -> Result<Outcome, Error> {
     let bearers = people::with_tokens(&nodes, "", PEOPLE).await?;
-    let section = Grid::new(SEATS / 20, 20, 5_000).section("A".to_owned());
-    let event = CreateRequest {
-        release_window_seconds: Some(1),
-        ..requests::event("Rush", "Bench", HOLD_S, (4, 4), vec![section])
-    };
-    let event = with_waiting_room(event, LOBBY, ADMIT_PER_MINUTE);
-    let sale = Arc::new(Sale {
-        event: open_event::submit(&nodes, &event).await?.id,
-        nodes,
-        end: Instant::now() + SALE_MAX,
-        is_over: false.into(),
-        bought: AtomicU64::new(0),
-        bought_by_attackers: AtomicU64::new(0),
-        refused: AtomicU64::new(0),
-    });
-    let opened = Instant::now() + LOBBY;
+    let sale = Sale::create(nodes, false).await?;
     let mut tasks = Vec::new();
     let percent = usize::from(attackers_percent);
     for (number, bearer) in bearers.into_iter().enumerate() {
@@ -122,7 +134,7 @@ async fn sell(nodes: Vec<SocketAddr>, attackers_percent: u8) -> Result<Outcome, 
             }
         }));
     }
-    let sold_out = watch(&sale, opened).await;
+    let sold_out = watch(&sale).await;
     sale.is_over.store(true, Ordering::Relaxed);
     for task in tasks {
         task.abort();
@@ -143,7 +155,7 @@ async fn sell(nodes: Vec<SocketAddr>, attackers_percent: u8) -> Result<Outcome, 
 }
 
 /// Waits until all seats are sold, and returns the time since the opening.
-async fn watch(sale: &Sale, opened: Instant) -> Result<Duration, Error> {
+async fn watch(sale: &Sale) -> Result<Duration, Error> {
     let call = calls::event_show(&sale.event);
     let mut connection = Connection::new(sale.nodes[0]);
     let mut sold = 0;
@@ -154,7 +166,7 @@ async fn watch(sale: &Sale, opened: Instant) -> Result<Duration, Error> {
             sold = event.counts.sold;
         }
         if sold >= u64::from(SEATS) {
-            return Ok(opened.elapsed());
+            return Ok(sale.opens.elapsed());
         }
     }
     let seconds = SALE_MAX.as_secs();

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use api_types::client::calls;
-use api_types::queue::{JoinQuery, QueueState};
+use api_types::queue::{JoinQuery, QueueState, QueueStatusAnswer};
 use api_types::reserve::ReserveRequest;
 use http_client::bearer;
 
@@ -23,7 +23,7 @@ pub(super) struct Person {
     pub(super) bearer: String,
     /// The header line with the person's address.
     pub(super) address: String,
-    buyer: Buyer,
+    pub(super) buyer: Buyer,
 }
 
 /// The header line with an address.
@@ -54,18 +54,21 @@ impl Person {
 
     /// Buys one to four seats, unless they are sold out before.
     pub(super) async fn buy(mut self) {
-        let Some(token) = self.enter().await else {
-            return;
-        };
-        let mut count = 1 + self.rng.below(4) as u8;
+        let count = 1 + self.rng.below(4) as u8;
+        let bought = self.buy_up_to(count).await.unwrap_or(0);
+        self.sale.bought.fetch_add(bought.into(), Ordering::Relaxed);
+    }
+
+    /// Returns the number of seats; `None` if they are sold out before.
+    pub(super) async fn buy_up_to(&mut self, mut count: u8) -> Option<u8> {
+        let token = self.enter().await?;
         while !self.sale.is_over() {
             match self.reserve(&token, count).await {
                 Some(order) => {
                     self.pause(300, 2_000).await;
                     let method = format!("pm_card_{}", self.number);
                     if self.pay(&order, &method).await {
-                        self.sale.bought.fetch_add(count.into(), Ordering::Relaxed);
-                        return;
+                        return Some(count);
                     }
                 }
                 None => {
@@ -74,6 +77,7 @@ impl Person {
                 }
             }
         }
+        None
     }
 
     /// Joins the waiting room and returns the queue token when the person is admitted.
@@ -81,7 +85,7 @@ impl Person {
         self.pause(0, 5_000).await;
         let token = self.join().await?;
         while !self.sale.is_over() {
-            match self.status(&token).await {
+            match self.status(&token).await.map(|status| status.state()) {
                 Some(QueueState::Admitted) => return Some(token),
                 Some(QueueState::Waiting) | None => self.pause(500, 1_500).await,
                 Some(_) => return None,
@@ -107,11 +111,11 @@ impl Person {
         None
     }
 
-    async fn status(&mut self, token: &str) -> Option<QueueState> {
+    pub(super) async fn status(&mut self, token: &str) -> Option<QueueStatusAnswer> {
         let headers = format!("{}{}", bearer(token), self.address);
         let call = calls::queue_status();
         let answer = self.buyer.send(&adapter::request(&call, &headers)).await;
-        answer.of(&call).map(|status| status.state())
+        answer.of(&call)
     }
 
     /// The order, if there are seats.

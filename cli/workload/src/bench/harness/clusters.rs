@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use super::{Error, Program};
-use crate::local_cluster::{Cluster, Plan, RequestLimits, Roles};
+use crate::local_cluster::{Cluster, Node, Plan, RequestLimits, Roles};
 
 /// Core nodes of a cluster whose size is not an option.
 pub const CORE_NODES: u64 = 3;
@@ -16,6 +16,7 @@ pub struct Setup {
     plan: Plan,
     program: Option<PathBuf>,
     wrapper: Vec<OsString>,
+    settings: toml::Table,
     roles: Roles,
 }
 
@@ -26,6 +27,7 @@ impl Setup {
             plan: Plan::new(nodes, shards, dir),
             program: None,
             wrapper: Vec::new(),
+            settings: toml::Table::new(),
             roles: Roles::default(),
         }
     }
@@ -50,9 +52,14 @@ impl Setup {
         self
     }
 
-    /// A command that runs each core node, such as a profiler.
+    /// A command that runs each node, such as a profiler.
     pub fn wrapper(self, wrapper: Vec<OsString>) -> Self {
         Self { wrapper, ..self }
+    }
+
+    /// Further settings of each node.
+    pub fn settings(self, settings: toml::Table) -> Self {
+        Self { settings, ..self }
     }
 
     pub fn roles(mut self, shard_nodes: u64, fronts: u64) -> Self {
@@ -75,12 +82,13 @@ impl Setup {
     }
 
     async fn start(&self) -> Result<Cluster, Error> {
-        let started = Cluster::start_adapted(&self.plan, |node| {
+        let adapt = |node: &mut Node| {
             node.program.clone_from(&self.program);
             node.wrapper.clone_from(&self.wrapper);
-        });
-        let mut cluster = started.await?;
-        cluster.add_roles(self.roles).await?;
+            node.settings.clone_from(&self.settings);
+        };
+        let mut cluster = Cluster::start_adapted(&self.plan, adapt).await?;
+        cluster.add_roles_adapted(self.roles, adapt).await?;
         Ok(cluster)
     }
 }

@@ -16,6 +16,10 @@ pub enum Error {
     #[error(transparent)]
     Backup(#[from] ops::backup::BackupError),
     #[error(transparent)]
+    Fetch(#[from] ops::verify::online::fetch::Error),
+    #[error("the draw is not correct: {0}")]
+    Draw(#[from] ops::draw::Flaw),
+    #[error(transparent)]
     Config(#[from] server::config::ConfigError),
     #[error(transparent)]
     Node(#[from] server::RunError),

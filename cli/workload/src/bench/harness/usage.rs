@@ -40,6 +40,8 @@ pub struct UsageDelta {
     pub link_bytes: f64,
     /// Answered requests of the public API.
     pub requests: f64,
+    /// Requests that fronts have passed on to core nodes.
+    pub forwarded: f64,
 }
 
 /// Runs `work`, and returns its result with what all members have used meanwhile.
@@ -106,6 +108,19 @@ impl ResourceUsage {
         Ok(Self { at, nodes })
     }
 
+    /// Whether the read models are complete, and no message between shards, payment or email is pending.
+    pub fn is_idle(&self) -> bool {
+        let pending = [
+            "usher_ledger_messages_owed",
+            "usher_ledger_payments_owed",
+            "usher_api_mails_waiting",
+        ];
+        self.nodes.iter().all(|NodeUsage { scrape, .. }| {
+            scrape.sum("usher_read_model_complete", &[]) > 0.0
+                && pending.iter().all(|name| scrape.sum(name, &[]) == 0.0)
+        })
+    }
+
     /// The average of all nodes.
     pub fn mean(&self, what: impl Fn(&Process) -> f64) -> f64 {
         let all: f64 = self.nodes.iter().map(|node| what(&node.process)).sum();
@@ -133,6 +148,7 @@ impl ResourceUsage {
             frames: counted("usher_links_frames_total"),
             link_bytes: counted("usher_links_payload_bytes_total"),
             requests: counted("usher_api_requests_total"),
+            forwarded: counted("usher_front_forwarded_total"),
         }
     }
 

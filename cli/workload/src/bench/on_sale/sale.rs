@@ -1,0 +1,187 @@
+//! An event with a waiting room in an example hall, and the state that its buyers share.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use api_types::client::calls;
+use api_types::events::{About, Amount, CategoryPrice, CreateRequest, QueueRequest, SaleRequest};
+use api_types::queue::QueueDocument;
+use charts::halls::Example;
+use server::config::Role;
+
+use super::mail_server::MailServer;
+use super::proxy::Proxy;
+use crate::bench::harness::usage::ResourceUsage;
+use crate::bench::harness::{Error, Wait, with_waiting_room};
+use crate::client::open_event::{self, OpenedEvent, rfc3339};
+use crate::client::{now_ms, requests};
+use crate::local_cluster::Cluster;
+
+/// The benchmark opens the sale itself, when all people have arrived.
+const LOBBY: Duration = Duration::from_secs(86_400);
+const STARTS_IN_MS: i64 = 90 * 86_400_000;
+const PRICE: u64 = 7_400;
+/// The longest wait for one thing. Holds and sign-in codes last as long.
+pub const TIMEOUT: Duration = Duration::from_secs(600);
+pub const PAUSE: Duration = Duration::from_millis(250);
+
+#[derive(Clone, Copy)]
+pub struct Terms {
+    pub hall: Example,
+    pub verify_at_turn: bool,
+    pub admit_per_minute: u32,
+    /// The sale ends when this many seats are sold.
+    pub seats: u32,
+}
+
+impl Terms {
+    /// All people are admitted at once, and all of them buy.
+    pub fn of_sample(hall: Example, verify_at_turn: bool) -> Self {
+        Self {
+            hall,
+            verify_at_turn,
+            admit_per_minute: 10_000_000,
+            seats: u32::MAX,
+        }
+    }
+}
+
+pub struct Sale<'a> {
+    pub cluster: &'a Cluster,
+    pub mail: &'a MailServer,
+    pub terms: Terms,
+    pub event: OpenedEvent,
+    pub proxy: Proxy,
+    /// Seats that buyers have paid for, have reserved or are about to reserve.
+    pub claimed: Cell<u32>,
+    pub paid: Cell<u32>,
+    pub buyers: Cell<u32>,
+    /// Whether a buyer has found no seat.
+    pub is_sold_out: Cell<bool>,
+}
+
+impl<'a> Sale<'a> {
+    /// Creates the event, and waits until people can join at every node.
+    pub async fn create(
+        cluster: &'a Cluster,
+        mail: &'a MailServer,
+        terms: Terms,
+    ) -> Result<Self, Error> {
+        let cores: Vec<_> = cluster.with_role(Role::Core).map(|it| it.http).collect();
+        let chart = terms.hall.chart();
+        let plan = serde_json::to_string(&chart).expect("texts and numbers are JSON");
+        let prices = chart
+            .categories
+            .iter()
+            .map(|it| (it.key.clone(), CategoryPrice::One(Amount(PRICE))));
+        let event = requests::event("Concert", &chart.name, 600, (4, 4), Vec::new());
+        let event = CreateRequest {
+            sections: None,
+            chart: Some(open_event::store_chart(&cores, &plan).await?),
+            prices: prices.collect(),
+            queue: Some(QueueRequest {
+                verify_at_turn: terms.verify_at_turn,
+                ..requests::waiting_room(0)
+            }),
+            about: Some(About {
+                starts_at: Some(rfc3339(now_ms() + STARTS_IN_MS)),
+                time_zone: Some("Europe/Berlin".to_owned()),
+                ..About::default()
+            }),
+            ..with_waiting_room(event, LOBBY, 0)
+        };
+        let sale = Self {
+            cluster,
+            mail,
+            terms,
+            event: open_event::submit(&cores, &event).await?,
+            proxy: Proxy::new(&cluster.http_addresses()),
+            claimed: Cell::new(0),
+            paid: Cell::new(0),
+            buyers: Cell::new(0),
+            is_sold_out: Cell::new(false),
+        };
+        sale.await_room("lobby").await?;
+        Ok(sale)
+    }
+
+    /// The path of the event's page, followed by `rest`.
+    pub fn path(&self, rest: &str) -> String {
+        format!("/e/{}{rest}", self.event.id)
+    }
+
+    /// Closes the roster, and waits for the draw. Admission does not begin yet.
+    pub async fn draw(&self) -> Result<(), Error> {
+        self.change(Some("open"), None).await?;
+        self.await_room("open").await
+    }
+
+    pub async fn start_admission(&self) -> Result<(), Error> {
+        self.change(None, Some(self.terms.admit_per_minute)).await
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.is_sold_out.get() || self.paid.get() >= self.terms.seats
+    }
+
+    /// The waiting room's public document, from the node of this person.
+    pub async fn room(&self, person: u32) -> Result<QueueDocument, Error> {
+        let call = calls::queue_document(&self.event.id);
+        self.proxy.call(person, &call, "").await
+    }
+
+    /// Waits until all buyers have their tickets. That may take as long as one connection to the mail server needs.
+    pub async fn await_tickets(&self) -> Result<(), Error> {
+        let missing = || self.mail.mailboxes().awaiting_tickets.len() as u32;
+        let wait = Wait::new(TIMEOUT + PAUSE * missing(), PAUSE);
+        while let count @ 1.. = missing() {
+            wait.pause(&format!("the tickets of {count} buyers"))
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Waits until all background work has ended.
+    pub async fn settle(&self) -> Result<(), Error> {
+        self.await_tickets().await?;
+        let wait = Wait::new(TIMEOUT, PAUSE);
+        // A read model notices new facts only in its next round.
+        tokio::time::sleep(PAUSE).await;
+        while !ResourceUsage::read(self.cluster).await?.is_idle() {
+            wait.pause("the nodes' background work").await?;
+        }
+        Ok(())
+    }
+
+    async fn change(
+        &self,
+        action: Option<&str>,
+        admit_per_minute: Option<u32>,
+    ) -> Result<(), Error> {
+        let request = SaleRequest {
+            action: action.map(str::to_owned),
+            admit_per_minute,
+            ..SaleRequest::default()
+        };
+        let call = calls::sale_change(&self.event.id, &request);
+        let changed = self.proxy.call(0, &call, &self.event.organizer_header);
+        changed.await.map(drop)
+    }
+
+    async fn await_room(&self, state: &str) -> Result<(), Error> {
+        let wait = Wait::new(TIMEOUT, PAUSE);
+        for node in 0..self.cluster.http_addresses().len() as u32 {
+            loop {
+                match self.room(node).await {
+                    Ok(room) if room.state == state => break,
+                    Ok(_) | Err(Error::Unexpected { status: 404, .. }) => {
+                        wait.pause(&format!("the waiting room's state `{state}`"))
+                            .await?;
+                    }
+                    Err(error) => return Err(error),
+                }
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,81 @@
+//! The checks of a sale: its draw, and what was sold.
+
+use std::time::Duration;
+
+use api_types::client::calls;
+use api_types::queue::ProofDocument;
+use http_client::Connection;
+use ops::draw::DrawFile;
+use ops::verify::online::verify_nodes;
+
+use super::sale::Sale;
+use super::visitor::Waiting;
+use crate::bench::harness::{Error, send};
+
+/// People who look for themselves in the draw's file. Each search reads all of it.
+const PROOFS: usize = 100;
+const PATIENCE: Duration = Duration::from_secs(120);
+
+/// Repeats the draw from its published file, and compares it with the positions that people were told. `queue` is sorted by them.
+pub async fn draw(sale: &Sale<'_>, people: u32, queue: &[Waiting]) -> Result<(), Error> {
+    let (mut core, call) = (
+        Connection::new(sale.cluster.newest().http),
+        calls::queue_draw(&sale.event.id),
+    );
+    let file = DrawFile::verify(&send(&mut core, &call, "", "the draw's file").await?)?;
+    if file.draw.people != u64::from(people) {
+        let drawn = file.draw.people;
+        return Err(Error::Failed(format!(
+            "{people} people have joined, and {drawn} were drawn"
+        )));
+    }
+    if !queue.is_sorted_by(|one, next| one.position < next.position) {
+        return Err(Error::Failed("two people have one position".to_owned()));
+    }
+    let call = calls::queue_proof();
+    for person in queue.iter().step_by(queue.len() / PROOFS + 1) {
+        let drawn = match sale
+            .proxy
+            .call(person.number, &call, &person.bearer())
+            .await?
+        {
+            ProofDocument::Beacon(it) => file.person(&it.proof.pseudonym),
+            ProofDocument::Secret(_) => None,
+        };
+        if drawn.map(|it| it.position) != Some(person.position.into()) {
+            let told = person.position;
+            return Err(Error::Failed(format!(
+                "a person was told position {told}, and the draw has {drawn:?}"
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Compares the replicas with each other and with the payment provider, as `usher verify` does, and with what the buyers have paid for.
+pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
+    let cluster = sale.cluster;
+    let report = verify_nodes(
+        &cluster.admin_addresses(),
+        Some(cluster.provider.address),
+        PATIENCE,
+    )
+    .await?;
+    if report.is_broken() {
+        return Err(Error::Failed(report.lines().join("\n")));
+    }
+    let (mut core, call) = (
+        Connection::new(cluster.newest().http),
+        calls::event_show(&sale.event.id),
+    );
+    let (counts, paid) = (
+        send(&mut core, &call, "", "the event").await?.counts,
+        sale.paid.get(),
+    );
+    match (counts.sold, counts.held) == (paid.into(), 0) {
+        true => Ok(()),
+        false => Err(Error::Failed(format!(
+            "buyers have paid for {paid} seats, and the event has {counts:?}"
+        ))),
+    }
+}
