@@ -7,16 +7,20 @@
 use std::fmt;
 use std::net::SocketAddr;
 use std::path::Path;
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use api_types::accounts::{CodeRequest, SignInRequest};
 use api_types::client::calls;
 use api_types::queue::{QueueState, UnverifiedJoin};
 use futures::future::try_join_all;
+use http_client::bearer;
 use serde::Serialize;
 
 use super::person::Person;
 use super::{ADMIT_PER_MINUTE, PEOPLE, Sale, watch};
-use crate::bench::harness::{CORE_NODES, Error, Setup, ask, connections, people, print};
+use crate::bench::harness::{CORE_NODES, Error, Setup, ask, people, print};
+use crate::bench::on_sale::{self, MailServer};
 use crate::local_cluster::RequestLimits;
 use crate::one_thread::on_one_thread;
 
@@ -33,22 +37,27 @@ struct Outcome {
 }
 
 pub async fn run(addresses: usize, json: bool, dir: &Path) -> Result<(), Error> {
-    let setup = Setup::new(dir, CORE_NODES, 8).limits(RequestLimits::SIGNING_IN);
-    let measured = setup.run(async |cluster| {
-        let mut addresses = addresses;
-        for verify_at_turn in [true, false] {
-            let nodes = cluster.http_addresses();
-            let outcome = on_one_thread(move || sell(nodes, addresses, verify_at_turn)).await?;
-            print(json, &outcome);
-            addresses = outcome.mailboxes;
-        }
-        Ok(())
-    });
+    let mail = Arc::new(MailServer::start().await?);
+    let setup = on_sale::shop(Setup::new(dir, CORE_NODES, 8), &mail, None);
+    let measured = setup
+        .limits(RequestLimits::SIGNING_IN)
+        .run(async |cluster| {
+            let mut addresses = addresses;
+            for verify_at_turn in [true, false] {
+                let (nodes, mail) = (cluster.http_addresses(), mail.clone());
+                let outcome =
+                    on_one_thread(move || sell(nodes, mail, addresses, verify_at_turn)).await?;
+                print(json, &outcome);
+                addresses = outcome.mailboxes;
+            }
+            Ok(())
+        });
     measured.await
 }
 
 async fn sell(
     nodes: Vec<SocketAddr>,
+    mail: Arc<MailServer>,
     addresses: usize,
     verify_at_turn: bool,
 ) -> Result<Outcome, Error> {
@@ -61,7 +70,7 @@ async fn sell(
             person.buy().await;
             return Ok(false);
         }
-        if verify_at_turn && !sign_in_near_turn(&mut person, number).await? {
+        if verify_at_turn && !sign_in_near_turn(&mut person, number, &mail).await? {
             return Ok(false);
         }
         let bought = person.buy_up_to(4).await.unwrap_or(0);
@@ -89,11 +98,15 @@ async fn sell(
 }
 
 /// Joins with an unverified address, and signs in with it when its turn is near. Returns false if the sale ends before.
-async fn sign_in_near_turn(bot: &mut Person, number: usize) -> Result<bool, Error> {
-    let emails = [format!("bot-{number}@example.org")];
+async fn sign_in_near_turn(
+    bot: &mut Person,
+    number: usize,
+    mail: &MailServer,
+) -> Result<bool, Error> {
+    let email = format!("bot-{number}@example.org");
     let join = calls::queue_join_unverified(&UnverifiedJoin {
         event_id: bot.sale.event.clone(),
-        email: emails[0].clone(),
+        email: email.clone(),
     });
     bot.pause(0, 5_000).await;
     let token = ask(&mut bot.buyer, &join, "a join").await?.queue_token;
@@ -104,8 +117,21 @@ async fn sign_in_near_turn(bot: &mut Person, number: usize) -> Result<bool, Erro
             .and_then(|it| it.people_ahead)
             .is_some_and(|ahead| ahead < NEAR)
         {
-            let mut connections = connections(&bot.sale.nodes, 1);
-            bot.bearer = people::sign_in(&mut connections, &emails).await?.concat();
+            let code = mail.next_code(&email);
+            let request = calls::code_request(&CodeRequest {
+                email,
+                language: Default::default(),
+                return_to: None,
+                early: false,
+            });
+            let start = calls::session_start(&SignInRequest {
+                sign_in_id: ask(&mut bot.buyer, &request, "a request for a code")
+                    .await?
+                    .sign_in_id,
+                code: code.await?,
+                role: None,
+            });
+            bot.bearer = bearer(&ask(&mut bot.buyer, &start, "a sign-in code").await?.token);
             return Ok(true);
         }
         bot.pause(500, 1_500).await;

@@ -11,6 +11,9 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
+use super::sale::TIMEOUT;
+use crate::bench::harness::Error;
+
 /// Time from the end of an email until it is accepted.
 const DELAY: Duration = Duration::from_millis(100);
 
@@ -24,7 +27,7 @@ pub struct MailServer {
 #[derive(Default)]
 pub struct Mailboxes {
     /// By address: the people who wait for a sign-in code.
-    pub awaiting_code: HashMap<String, oneshot::Sender<String>>,
+    awaiting_code: HashMap<String, oneshot::Sender<String>>,
     /// Addresses of the buyers whose tickets have not arrived.
     pub awaiting_tickets: HashSet<String>,
     /// Accepted emails with a code, including those that are never read.
@@ -53,6 +56,21 @@ impl MailServer {
             tracing::error!(%error, "the mail server accepts no more connections");
         });
         Ok(server)
+    }
+
+    /// The next sign-in code for this address. Call it before the code is requested.
+    pub fn next_code(&self, address: &str) -> impl Future<Output = Result<String, Error>> + use<> {
+        let (sender, code) = oneshot::channel();
+        self.mailboxes()
+            .awaiting_code
+            .insert(address.to_owned(), sender);
+        async {
+            let code = tokio::time::timeout(TIMEOUT, code)
+                .await
+                .ok()
+                .and_then(Result::ok);
+            code.ok_or_else(|| Error::missing("a sign-in code"))
+        }
     }
 
     pub fn mailboxes(&self) -> MutexGuard<'_, Mailboxes> {
@@ -103,7 +121,7 @@ impl Mailboxes {
         if let Some(code) = code.filter(|word| word.parse::<u64>().is_ok()) {
             self.codes += 1;
             if let Some(person) = self.awaiting_code.remove(recipient) {
-                // This fails if the benchmark has ended with an error.
+                // This fails if the person has left.
                 let _ = person.send(code.to_owned());
             }
         } else if email.contains("Content-Type: application/pdf") {

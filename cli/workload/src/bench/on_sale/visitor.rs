@@ -5,7 +5,6 @@ use api_types::queue::QueueState;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http_client::bearer;
-use tokio::sync::oneshot;
 
 use super::browser::{Browser, Form};
 use super::sale::{PAUSE, Sale, TIMEOUT};
@@ -206,12 +205,7 @@ impl<'a> Visitor<'a> {
 
     /// Sends the page's form with the address, waits for the email, and enters its code.
     async fn sign_in(&mut self, further: &Form<'_>) -> Result<(), Error> {
-        let (sender, code) = oneshot::channel();
-        self.sale
-            .mail
-            .mailboxes()
-            .awaiting_code
-            .insert(self.email.clone(), sender);
+        let code = self.sale.mail.next_code(&self.email);
         let (return_to, key) = (self.browser.field("return_to")?, self.browser.field("key")?);
         let form = [
             ("action", "address"),
@@ -226,9 +220,7 @@ impl<'a> Visitor<'a> {
             self.has_left = true;
             return Ok(());
         }
-        let Ok(Ok(code)) = tokio::time::timeout(TIMEOUT, code).await else {
-            return Err(Error::missing("a sign-in code"));
-        };
+        let code = code.await?;
         self.browser
             .submit("/signin", &[("action", "code"), ("code", &code)])
             .await
