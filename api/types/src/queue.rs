@@ -31,6 +31,10 @@ pub struct QueueDocument {
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub called: u64,
+    /// Number of people who verified their address after admission had passed over them, and wait. They are ahead of all others.
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    pub late: u64,
     /// The estimated share of the waiting people who verify their address. Only they count in a buyer's wait and chance.
     #[serde(default = "all_percent")]
     #[schema(required = true, minimum = 0, maximum = 100)]

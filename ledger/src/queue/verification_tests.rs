@@ -138,6 +138,7 @@ fn admission_waits_for_a_called_position_and_a_late_one_goes_next() {
     assert!(sale.room.is_admitted(others[0].index) && !sale.room.is_admitted(late.index));
     let (before, copy) = (sale.status(), sale.room.view().image(0));
     let copy = RoomCopy::new(&sale.plan, copy, None);
+    assert_eq!(copy.view().status(&sale.plan.rules).late, 1);
 
     // With one admission in a step, the cursor stays where it is. A copy has to learn of it all the same.
     sale.plan

@@ -95,6 +95,8 @@ pub struct WaitingRoomStatus {
     pub admitted: u64,
     /// Number of buyers who wait: those from the cursor on, and those who were verified late.
     pub waiting: u64,
+    /// How many of them were verified late. They are admitted first.
+    pub late: u64,
     /// Unverified positions below it are asked to verify their address.
     pub called: u64,
     /// The estimated share of the waiting positions that are or will be verified.
@@ -281,6 +283,7 @@ impl WaitingRoom {
             cursor,
             admitted: cursor.saturating_sub(calls.passed) + calls.late_admitted,
             waiting: joined.saturating_sub(cursor) + calls.late_waiting(),
+            late: calls.late_waiting(),
             called: calls.called,
             verified_percent: calls.verified_percent(cursor) as u8,
             admit_per_minute: rules

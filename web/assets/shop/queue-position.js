@@ -19,18 +19,18 @@ export function isDistant(position) {
 }
 
 /** The status that follows `previous` according to the document; `null` if only the personal status can tell. */
-export function follow(previous, { state, admitted, admit_per_minute: rate, available, called = 0, verified_percent: share = 100 }) {
+export function follow(previous, { state, admitted, admit_per_minute: rate, available, called = 0, late = 0, verified_percent: share = 100 }) {
   if (previous.queue_position === null) return state === "lobby" ? previous : null;
   const people = previous.queue_position - 1 - admitted;
   // Nodes of release 0.3.0 do not state `available`.
   if (!["open", "paused"].includes(state) || people < 0 || available === undefined) return null;
   if (previous.verification && previous.queue_position <= called) return null;
-  const ahead = Math.ceil((people * share) / 100);
+  const ahead = late + Math.ceil((people * share) / 100);
   const admits = state === "open" && rate > 0 && ahead < available * BUYERS_PER_SEAT;
   const percent = Math.floor((available * 100) / Math.max(ahead, 1));
   return {
     ...previous,
-    people_ahead: people,
+    people_ahead: late + people,
     estimated_wait_minutes: admits ? Math.ceil((ahead * 10) / rate) / 10 : null,
     odds: percent >= 200 ? "good" : percent >= 100 ? "fair" : "poor",
     chance_in_20: chance(percent),

@@ -47,6 +47,7 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
         admit_per_minute: status.admit_per_minute,
         available: status.available,
         called: status.called,
+        late: status.late,
         verified_percent: status.verified_percent,
         beacon: rules
             .public_draw()

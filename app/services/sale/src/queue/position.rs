@@ -36,7 +36,9 @@ pub struct Position {
     pub awaited_draw: Option<ClosedRoster>,
     /// `None` before the draw.
     pub people_ahead: Option<u64>,
-    /// How many of them are expected to take their turn, in percent.
+    /// How many of them were verified late.
+    pub late_ahead: u64,
+    /// How many of the others are expected to take their turn, in percent.
     pub verified_percent: u8,
     /// `None` if the position is verified.
     pub verification: Option<Verification>,
@@ -60,17 +62,14 @@ impl Position {
             _ => room.draw().and_then(|draw| draw.position(index)),
         };
         let status = room.status(rules);
-        let (people_ahead, verified_percent, reached_at) = match ticket.entry.late {
-            Some(late) => {
-                let (ahead, admitted_at) = room.late_turn(late);
-                (Some(ahead), 100, admitted_at)
-            }
-            None => (
-                number.map(|number| number.saturating_sub(status.cursor)),
-                status.verified_percent,
-                number.and_then(|number| room.reached(number)),
-            ),
+        let (late_ahead, reached_at) = match ticket.entry.late {
+            Some(late) => room.late_turn(late),
+            None => match number.and_then(|number| room.reached(number)) {
+                Some(at) => (0, Some(at)),
+                None => (status.late, None),
+            },
         };
+        let people_ahead = number.map(|number| number.saturating_sub(status.cursor) + late_ahead);
         let verification = (!ticket.is_verified).then(|| match reached_at {
             Some(at) => Verification::Until(at.plus_ms(LATE_VERIFICATION_MS)),
             None if number.is_some_and(|number| number < status.called) => Verification::Now,
@@ -87,7 +86,8 @@ impl Position {
                 .filter(|_| room.draw().is_none())
                 .copied(),
             people_ahead,
-            verified_percent,
+            late_ahead,
+            verified_percent: status.verified_percent,
             verification,
             admit_per_minute: status.admit_per_minute,
             admitted_until: admitted_at.map(|at| at.plus_ms(PASS_DURATION_MS)),
@@ -108,7 +108,8 @@ impl Position {
 
     /// The people who are expected to be admitted first; `None` before the draw.
     pub fn admitted_ahead(&self) -> Option<u64> {
-        Some((self.people_ahead? * u64::from(self.verified_percent)).div_ceil(100))
+        let others = self.people_ahead? - self.late_ahead;
+        Some(self.late_ahead + (others * u64::from(self.verified_percent)).div_ceil(100))
     }
 
     /// The wait at the present rate, rounded up to a tenth of a minute. `None` before the draw, while the waiting room

@@ -153,6 +153,7 @@ mod tests {
         number: Some(99),
         awaited_draw: None,
         people_ahead: Some(59),
+        late_ahead: 0,
         verified_percent: 100,
         verification: None,
         admit_per_minute: 60,
@@ -174,6 +175,12 @@ mod tests {
             (Some(1.0), Some("fair".into()))
         );
         assert_eq!(answer.poll_after_ms, 1_475);
+        let behind_late_people = Position {
+            late_ahead: 39,
+            verified_percent: 10,
+            ..WAITING
+        };
+        assert_eq!(behind_late_people.admitted_ahead(), Some(39 + 2));
     }
 
     #[test]
