@@ -37,6 +37,9 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     let typo = ann.enter(&refused, &[("email", "ann@exmaple.org")]).await;
     typo.has("You joined as ann@exmaple.org");
     let again = ann.click(&typo, "Change").await;
+    ann.press(&again, JOIN, &[("email", "ann@example.org")])
+        .await;
+    // The same address keeps its position.
     let waiting = ann
         .press(&again, JOIN, &[("email", "ann@example.org")])
         .await;

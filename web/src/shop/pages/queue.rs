@@ -123,10 +123,10 @@ pub fn cookie_name(event: &str) -> String {
     format!("queue-{event}")
 }
 
-pub async fn join(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
+pub async fn join(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) -> PageResult {
     match visitor.person() {
         Err(Failure::SignIn { .. }) if !form.get("email").is_empty() => {
-            queue_address::join(visitor, &form, &id).await
+            queue_address::join(visitor, &form, &id, &headers).await
         }
         Err(sign_in @ Failure::SignIn { .. }) => {
             let event = visitor.caller().send(calls::event_show(&id)).await?;
@@ -305,7 +305,7 @@ impl QueuePage {
 }
 
 /// `None` if the token is invalid, for example because another person has signed in: then the visitor joins again.
-fn known_position(
+pub(super) fn known_position(
     position: Result<QueueStatusAnswer, Refusal>,
 ) -> Result<Option<QueueStatusAnswer>, Refusal> {
     match position {

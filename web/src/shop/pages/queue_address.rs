@@ -5,7 +5,7 @@
 
 use api_types::client::calls;
 use api_types::problem::Code;
-use api_types::queue::UnverifiedJoin;
+use api_types::queue::{QueueState, UnverifiedJoin};
 use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -49,14 +49,30 @@ impl Unverified {
             return Ok(false);
         }
         let person = visitor.caller().send(calls::me_show()).await?;
-        let own = Address::typed(&person.email);
-        Ok(own.is_ok_and(|own| own.canonical() == self.address.canonical()))
+        Ok(self.has_address(&person.email))
+    }
+
+    fn has_address(&self, email: &str) -> bool {
+        Address::typed(email).is_ok_and(|it| it.canonical() == self.address.canonical())
     }
 }
 
-/// Joins with the address in the form.
-pub(super) async fn join(visitor: &Visitor, form: &Form, event: &str) -> PageResult {
+/// Joins with the address in the form, unless this browser has a position for it: after the draw, a new one would be at the end.
+pub(super) async fn join(
+    visitor: &Visitor,
+    form: &Form,
+    event: &str,
+    headers: &HeaderMap,
+) -> PageResult {
     let email = form.get("email").trim();
+    let known = Unverified::read(&visitor.shop, headers, event);
+    if let Some(known) = known.filter(|known| known.has_address(email)) {
+        let caller = visitor.caller().with_token(&known.token);
+        let position = queue::known_position(caller.send(calls::queue_status()).await)?;
+        if position.is_some_and(|position| position.state() != QueueState::Lapsed) {
+            return Ok(to_waiting_room(&visitor.shop, event, &known.token, email));
+        }
+    }
     let request = UnverifiedJoin {
         event_id: event.to_owned(),
         email: email.to_owned(),
@@ -80,11 +96,20 @@ pub(super) async fn join(visitor: &Visitor, form: &Form, event: &str) -> PageRes
         }
         joined => joined?,
     };
-    let value = format!("{}.{}", joined.queue_token, URL_SAFE_NO_PAD.encode(email));
-    let cookies = visitor.shop.cookies();
+    Ok(to_waiting_room(
+        &visitor.shop,
+        event,
+        &joined.queue_token,
+        email,
+    ))
+}
+
+fn to_waiting_room(shop: &Shop, event: &str, token: &str, email: &str) -> Response {
+    let value = format!("{token}.{}", URL_SAFE_NO_PAD.encode(email));
+    let cookies = shop.cookies();
     let cookie = cookies.write(&cookie_name(event), &value, TOKEN_LIFETIME_S);
     let mut response = redirect(&format!("/e/{event}/queue"));
     let headers = response.headers_mut();
     headers.extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
-    Ok(response)
+    response
 }
