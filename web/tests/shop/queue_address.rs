@@ -72,4 +72,16 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     bob.press(&lapsed, JOIN, &[])
         .await
         .has("You joined as bob@example.org");
+
+    // The link in the email verifies the position in a browser without its cookie.
+    let due = wait(&server, &mut bob, &event, "Verify your email address").await;
+    bob.press(&due, "Send me a code", &[]).await;
+    let mails = server.get("/dev/mails", "").await.expect(200);
+    let text = mails["mails"][0]["text"].as_str().expect("a mail");
+    let (_, query) = text.split_once("/signin/link?").expect("a link");
+    let query = query.split_whitespace().next().expect("its query");
+    let mut phone = Browser::new(shop(&server, None));
+    let link = phone.open(&format!("/signin/link?{query}")).await;
+    phone.press(&link, "Yes, sign in", &[]).await;
+    wait(&server, &mut phone, &event, "Find best seats").await;
 }

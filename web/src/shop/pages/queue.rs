@@ -195,6 +195,8 @@ pub(super) async fn refused_address(
 pub struct QueueQuery {
     /// Asks for the address again.
     change: Option<String>,
+    /// The visitor comes from entering the code of an unverified position, perhaps in another browser than the one that has joined.
+    verify: Option<String>,
 }
 
 pub async fn show(
@@ -208,9 +210,13 @@ pub async fn show(
         return Ok(redirect(&format!("/e/{id}/seats")));
     }
     let mut unverified = Unverified::read(&visitor.shop, &headers, &id);
-    if let Some(unverified) = &unverified
-        && unverified.is_of(visitor).await?
-    {
+    let site = headers.get("sec-fetch-site");
+    let is_from_shop = site.is_none_or(|site| site == "same-origin");
+    let has_verified = match &unverified {
+        Some(unverified) => unverified.is_of(visitor).await?,
+        None => query.verify.is_some() && visitor.is_signed_in() && is_from_shop,
+    };
+    if has_verified {
         return join_as(visitor, visitor.caller(), &id).await;
     }
     let own = visitor.shop.cookies().read(&headers, &cookie_name(&id));
