@@ -75,7 +75,11 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
 
     // The link in the email verifies the position in a browser without its cookie.
     let due = wait(&server, &mut bob, &event, "Verify your email address").await;
-    bob.press(&due, "Send me a code", &[]).await;
+    let sent = bob.press(&due, "Send me a code", &[]).await;
+    // The cookie ends with the code.
+    bob.cookies.retain(|name, _| !name.ends_with("signin"));
+    let expired = bob.press(&sent, "Continue", &[("code", "123456")]).await;
+    expired.has("Verify your email address");
     let mails = server.get("/dev/mails", "").await.expect(200);
     let text = mails["mails"][0]["text"].as_str().expect("a mail");
     let (_, query) = text.split_once("/signin/link?").expect("a link");

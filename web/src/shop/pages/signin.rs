@@ -201,9 +201,12 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
     match form.get("action") {
         "address" => send_code(visitor, &form).await,
         "code" => {
-            // After ten minutes the code is no longer valid either.
+            // After ten minutes the code is no longer valid either. A waiting room offers a new one itself.
             let Some(pending) = Pending::read(shop, &headers) else {
-                return Ok(redirect("/signin"));
+                return Ok(redirect(match form.get("return_to") {
+                    "" => "/signin",
+                    path => own_path(path),
+                }));
             };
             sign_in(visitor, pending, form.get("code")).await
         }
