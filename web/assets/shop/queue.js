@@ -133,20 +133,20 @@ function beginTurn() {
   }
 }
 
-/** The turn of an unverified position is near. The code is requested without a tap, but only once. */
+/** The turn of an unverified position is near. The code is requested without a tap, but only once: that of a second tab would replace it. */
 async function requestCode() {
   const isShown = view.dataset.view === "verify";
   const code = joined.querySelector("[name=code]");
   say(joined.dataset.due);
   if (isShown ? code : code?.value) return;
-  if (sessionStorage.getItem("code-requested") === queueToken) {
+  if (localStorage.getItem("code-requested") === queueToken) {
     if (!isShown) location.reload();
     return;
   }
+  localStorage.setItem("code-requested", queueToken);
   ring(joined.dataset.due);
   // The sound would end with the page.
   if (ring.isOn()) await pause(ANNOUNCED_MS);
-  sessionStorage.setItem("code-requested", queueToken);
   const form = joined.querySelector("[data-send]");
   form.elements.turn.value = "near";
   form.submit();
