@@ -26,7 +26,7 @@ use crate::shop::{
 use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 
 /// Longer than any sale with a waiting room.
-pub(super) const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
+const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
 /// Pages without scripts load everything again, so they do it rarely.
 const REFRESH_S_MIN: u32 = 10;
 /// A refresh would clear the code that the visitor is typing.

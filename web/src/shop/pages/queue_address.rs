@@ -12,10 +12,12 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{HeaderMap, header};
 use people::address::Address;
 
-use super::challenge;
-use super::queue::{self, TOKEN_LIFETIME_S};
 use super::signin::wrong_address;
+use super::{challenge, queue};
 use crate::shop::{Failure, Form, PageResult, Shop, Visitor, redirect};
+
+/// As long as a session. People join long before the opening, and after the draw a second join does not show their position.
+const LIFETIME_S: u64 = 30 * 86_400;
 
 pub(super) struct Unverified {
     pub token: String,
@@ -107,7 +109,7 @@ pub(super) async fn join(
 fn to_waiting_room(shop: &Shop, event: &str, token: &str, email: &str) -> Response {
     let value = format!("{token}.{}", URL_SAFE_NO_PAD.encode(email));
     let cookies = shop.cookies();
-    let cookie = cookies.write(&cookie_name(event), &value, TOKEN_LIFETIME_S);
+    let cookie = cookies.write(&cookie_name(event), &value, LIFETIME_S);
     let mut response = redirect(&format!("/e/{event}/queue"));
     let headers = response.headers_mut();
     headers.extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
