@@ -86,7 +86,7 @@ impl LedgerStatus {
             ..Self::default()
         };
         for event in ledger.events() {
-            let event = event.plan.event;
+            let (event, rules) = (event.plan.event, &event.plan.rules);
             let counts = ledger.counts(event);
             status.counts.available += counts.available;
             status.counts.held += counts.held;
@@ -94,7 +94,7 @@ impl LedgerStatus {
             status.counts.sold += counts.sold;
             status.counts.blocked += counts.blocked;
             if let Some(room) = ledger.waiting_room(event) {
-                status.waiting += (room.roster().len() as u64).saturating_sub(room.cursor());
+                status.waiting += room.status(rules).waiting;
             }
         }
         status

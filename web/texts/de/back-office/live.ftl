@@ -68,3 +68,4 @@ verified-at-turn = Derzeit stellen sich Personen mit ihrer E-Mail-Adresse an und
 verified-on-joining = Derzeit melden sich Personen an, bevor sie sich anstellen.
 verify-at-turn = Kurz vor dem Einlass bestätigen
 verify-on-joining = Beim Anstellen bestätigen
+rate-above-emails = Bei diesem Einlasstempo können Codes zu spät ankommen. Bleiben Sie unter der Hälfte der E-Mails pro Minute.

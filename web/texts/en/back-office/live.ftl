@@ -73,3 +73,4 @@ verified-at-turn = People now join with their email address, and get a code when
 verified-on-joining = People now sign in before they join.
 verify-at-turn = Verify at the turn
 verify-on-joining = Verify on joining
+rate-above-emails = Codes may arrive too late at this admission rate. Keep it below half of the emails a minute.

@@ -10,10 +10,15 @@ use crate::texts::LiveTexts;
 /// With a longer time, people would miss the draw while they wait for their code.
 const MINUTES_MAX: u64 = 10;
 
+/// Some codes go to false addresses, or are requested again.
+const CODES_PER_ADMISSION: u64 = 2;
+
 pub struct Crowd {
     pub verifies_at_turn: bool,
     pub estimate: String,
     pub advice: &'static str,
+    /// The codes of the people who are called would fall behind.
+    pub is_rate_high: bool,
 }
 
 impl Crowd {
@@ -28,6 +33,8 @@ impl Crowd {
         let figures = [minutes, people, queue.codes_per_minute].map(|it| number(language, it));
         Self {
             verifies_at_turn: queue.verify_at_turn,
+            is_rate_high: queue.verify_at_turn
+                && u64::from(queue.admit_per_minute) * CODES_PER_ADMISSION > queue.codes_per_minute,
             estimate: fill(l.codes_take, &[&figures[0], &figures[1], &figures[2]]),
             advice: match minutes > MINUTES_MAX {
                 true => l.recommend_at_turn,
