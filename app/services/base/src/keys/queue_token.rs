@@ -2,7 +2,7 @@
 //!
 //! The bytes are kind (1), key id (1), event (16), buyer (16), entry (8), time of joining (8) and the
 //! HMAC-SHA256 of all these (32), base64url. A token is bound to event and buyer, so another buyer cannot
-//! hold seats with it.
+//! hold seats with it. Anyone can get an unverified token for any address, so such a token hides the buyer's id.
 
 use api_types::problem::{Code, Problem};
 use base64::Engine;
@@ -64,7 +64,8 @@ impl QueueTokens {
         };
         bytes.extend([kind, *key_id]);
         bytes.extend(ticket.event.0.to_be_bytes());
-        bytes.extend(ticket.buyer.0.to_be_bytes());
+        let mask = buyer_mask(mac, kind, ticket.event, ticket.entry);
+        bytes.extend((ticket.buyer.0 ^ mask).to_be_bytes());
         bytes.extend(ticket.entry.to_number().to_be_bytes());
         bytes.extend(ticket.joined_at.0.to_be_bytes());
         let tag = mac.clone().chain_update(&bytes).finalize().into_bytes();
@@ -98,14 +99,28 @@ impl QueueTokens {
             |at: usize| u128::from_be_bytes(signed[at..at + 16].try_into().expect("16 bytes"));
         let u64_at =
             |at: usize| u64::from_be_bytes(signed[at..at + 8].try_into().expect("8 bytes"));
+        let (event, entry) = (EventId(u128_at(2)), Entry::from_number(u64_at(34)));
         Some(QueueTicket {
-            event: EventId(u128_at(2)),
-            buyer: BuyerId(u128_at(18)),
-            entry: Entry::from_number(u64_at(34)),
+            event,
+            buyer: BuyerId(u128_at(18) ^ buyer_mask(mac, signed[0], event, entry)),
+            entry,
             is_verified: signed[0] == VERIFIED,
             joined_at: Timestamp(u64_at(42)),
         })
     }
+}
+
+/// An entry belongs to one buyer, so no mask hides two ids.
+fn buyer_mask(mac: &Hmac<Sha256>, kind: u8, event: EventId, entry: Entry) -> u128 {
+    if kind == VERIFIED {
+        return 0;
+    }
+    let mac = mac
+        .clone()
+        .chain_update(b"mask")
+        .chain_update(event.0.to_be_bytes());
+    let hash = mac.chain_update(entry.index.to_be_bytes()).finalize();
+    catalogue::text::id_of(hash.into_bytes().into())
 }
 
 #[cfg(test)]
@@ -139,6 +154,19 @@ mod tests {
         assert_eq!(both.verify(&token), Some(TICKET));
         assert_eq!(new.verify(&token), None);
         assert_eq!(new.verify(&both.sign(&TICKET)), Some(TICKET));
+    }
+
+    #[test]
+    fn an_unverified_token_does_not_show_its_buyer() {
+        let tokens = QueueTokens::new(&[key(1)]).expect("a key");
+        let ticket = QueueTicket {
+            is_verified: false,
+            ..TICKET
+        };
+        let token = tokens.sign(&ticket);
+        assert_eq!(tokens.verify(&token), Some(ticket));
+        let bytes = URL_SAFE_NO_PAD.decode(token).expect("Base64");
+        assert_ne!(bytes[18..34], ticket.buyer.0.to_be_bytes());
     }
 
     #[test]

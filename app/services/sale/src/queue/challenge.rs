@@ -22,6 +22,7 @@ use base64::engine::general_purpose::STANDARD;
 use catalogue::text;
 use ledger::{BuyerId, EventId, Timestamp};
 use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
 /// The header in which a client sends its solution: a JSON document `{"challenge": ..., "solution": ...}` in Base64.
 pub const HEADER: &str = "altcha";
@@ -188,13 +189,19 @@ impl Challenges {
             .with("wait_until", text::time(now.plus_ms(WAIT_MS))))
     }
 
+    /// Anyone can get a challenge for any address, so it must not show the id of the address's owner.
+    fn name(&self, subject: &Subject) -> String {
+        let hash = Sha256::new().chain_update(&self.secret);
+        text::hex(&hash.chain_update(&subject.0).finalize()[..16])
+    }
+
     fn issue(&self, subject: &Subject, attempts: u32, entropy: &[u8; 36], now: Timestamp) -> Value {
         let (nonce, salt) = entropy[4..].split_at(16);
         let mut parameters = ChallengeParameters {
             algorithm: ALGORITHM.to_owned(),
             cost: ITERATIONS,
             data: Some(BTreeMap::from([
-                ("for".to_owned(), json!(text::hex(&subject.0))),
+                ("for".to_owned(), json!(self.name(subject))),
                 ("issued_ms".to_owned(), json!(now.0)),
             ])),
             // The crate would compare it with the system's clock, which the simulator replaces.
@@ -266,7 +273,7 @@ impl Challenges {
         }
         let data = challenge.parameters.data.unwrap_or_default();
         let issued_for = data.get("for").and_then(Value::as_str).unwrap_or_default();
-        let is_for = |subject: &Subject| text::hex(&subject.0) == issued_for;
+        let is_for = |subject: &Subject| self.name(subject) == issued_for;
         if !subjects.iter().any(is_for) {
             return Err("the challenge was issued for another person or event");
         }
@@ -327,6 +334,11 @@ mod tests {
     fn a_solution_is_valid_for_one_person_and_event_and_for_ten_minutes() {
         let challenges = always();
         let solution = solved(&issued(&challenges));
+        let shown = json!(issued(&challenges)).to_string();
+        assert!(
+            !shown.contains(&text::hex(&ANN.1.0.to_be_bytes())),
+            "{shown}"
+        );
         let check = |(event, buyer), solution: &str, at| {
             challenges.verify(&[Subject::joining(event, buyer)], solution, at)
         };
