@@ -406,8 +406,12 @@ mod tests {
         metrics.sign_ins.get_or_create(&Kind { kind }).inc();
         metrics.payments.count_call("capture", "done");
         metrics.mails.count("sent");
-        let due = metrics.mails.lead(1);
-        due.set(1, |_| 1);
+        let due = mail::DueMetrics {
+            metrics: &metrics.mails,
+            group: 1,
+            lane: mail::Lane::Codes,
+        };
+        due.set(Some((1, [1; _])));
         metrics.add(|registry| {
             authorities(true, registry);
             role(crate::config::Role::Front, registry);

@@ -23,7 +23,7 @@ mod worker;
 pub use gate::Gate;
 pub use limits::MailLimits;
 pub use message::{Attachment, Message};
-pub use metrics::MailMetrics;
+pub use metrics::{DueMetrics, MailMetrics};
 pub use people_mails::{PeopleMails, finish_mails};
 pub use queued::{Queued, TicketWriter};
 #[cfg(not(madsim))]

@@ -45,7 +45,7 @@ pub struct MailMetrics {
 type Counts = (usize, [usize; Obstacle::ALL.len()]);
 
 /// Metrics of the mails that are due in a source. They end when it is dropped, because then another node has them.
-pub(crate) struct DueMetrics<'a> {
+pub struct DueMetrics<'a> {
     pub metrics: &'a MailMetrics,
     pub group: u16,
     pub lane: Lane,
