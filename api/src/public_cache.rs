@@ -20,7 +20,8 @@ use crate::clients::identifying_headers;
 use crate::{extract, gzip, request_id};
 
 const CACHE_BYTES_MAX: usize = 64 << 20;
-const RESPONSE_BYTES_MAX: usize = 4 << 20;
+/// The list of 10,000 events has about 5 MB.
+const RESPONSE_BYTES_MAX: usize = 16 << 20;
 /// What a key counts besides its text and its body.
 const SLOT_BYTES: usize = 4 << 10;
 /// A response with at least this `max-age` is a file: it can be deleted, but it does not change.

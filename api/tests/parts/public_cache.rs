@@ -96,9 +96,9 @@ async fn only_successful_public_responses_of_limited_size_are_stored() {
         (caching("public, max-age=0"), 0),
         (caching(FOR_EVER).status(404), 0),
         (caching(FOR_EVER).header("set-cookie", "a=b"), 0),
-        (caching(FOR_EVER), 4 << 20),
-        // The first one that is stored.
-        (caching(FOR_EVER), 0),
+        (caching(FOR_EVER), 16 << 20),
+        // The first one that is stored. It is as large as the list of 10,000 events.
+        (caching(FOR_EVER), 5 << 20),
     ];
     for (number, (head, padding)) in (1..).zip(refused) {
         assert_eq!(origin.number("/a", head, padding).await, number);
