@@ -216,12 +216,12 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
         let body = json!({"email": format!("{name}@example.org"), "return_to": "/e/1"});
         server.post(CODES, "", body).await
     };
-    for (name, wait_s) in [("ann", 0), ("ben", 128), ("cleo", 256)] {
+    for (name, wait_s) in [("ann", 0), ("ben", 128)] {
         assert_eq!(ask(name).await.expect(202)["email_wait_s"], wait_s);
     }
     assert_eq!(
-        ask("dora").await.refused(503, "OVERLOADED")["email_wait_s"],
-        384
+        ask("cleo").await.refused(503, "OVERLOADED")["email_wait_s"],
+        256
     );
 
     let (ordinary, last) = (
@@ -233,7 +233,7 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
         },
     );
     assert_eq!(last.due(9, &|_| true).ids, [0]);
-    assert_eq!(ordinary.due(9, &|_| true).ids, [1, 2, 3]);
+    assert_eq!(ordinary.due(9, &|_| true).ids, [1, 2]);
     server.backend.advance(CODE_MS - 2 * CODE_DELIVERY_MS);
     let message = ordinary.message(1).await.expect("it is in time");
     assert_eq!(message.to, "ann@example.org");

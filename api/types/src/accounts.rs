@@ -37,7 +37,7 @@ pub struct CodeAnswer {
     /// Seconds after which another code should be offered. Only a few codes are sent to an address within half an hour.
     #[schema(minimum = 0, maximum = 3600)]
     pub resend_after_s: u32,
-    /// Estimated seconds until the email is sent. Above 300, a request is refused with `OVERLOADED`.
+    /// Estimated seconds until the email is sent. Above 240, a request is refused with `OVERLOADED`.
     #[schema(minimum = 0, maximum = 600)]
     #[serde(default)]
     pub email_wait_s: u32,

@@ -26,7 +26,7 @@ async fn the_page_says_how_long_the_email_will_take_or_that_it_would_be_too_late
     })
     .await;
     let mut pages = Vec::new();
-    for number in 0..7 {
+    for number in 0..6 {
         let mut browser = Browser::new(shop(&server, None));
         let (page, email) = (
             browser.open("/signin").await,
@@ -40,9 +40,9 @@ async fn the_page_says_how_long_the_email_will_take_or_that_it_would_be_too_late
     }
     pages[0].has("We sent a sign-in code");
     pages[1].has("Your email will take about 1 minute.");
-    pages[5].has("Your email will take about 5 minutes.");
-    pages[6].has("Your code would not arrive in time.");
-    assert_eq!(pages[6].values("email"), ["p6@example.org"]);
+    pages[4].has("Your email will take about 4 minutes.");
+    pages[5].has("Your code would not arrive in time.");
+    assert_eq!(pages[5].values("email"), ["p5@example.org"]);
 }
 
 #[tokio::test]

@@ -11,8 +11,9 @@ use people::limits::{CODE_DELIVERY_MS, CODE_MS};
 
 use super::code_mail;
 
-/// A longer wait is refused, so that an accepted code arrives in time also if sending slows down.
-const WAIT_S_MAX: u32 = (CODE_MS / 2_000) as u32;
+/// A longer wait is refused. The estimate counts only codes, which get four of nine turns while all kinds of emails wait. An accepted
+/// code has to be sent in time then too.
+const WAIT_S_MAX: u32 = ((CODE_MS - CODE_DELIVERY_MS) / 1_000 * 4 / 9) as u32;
 
 /// How many sign-in codes a second the cluster can send while it sends nothing else. It follows from the settings and the measured
 /// time per email. Without a mail server, it is the rate of the default settings.

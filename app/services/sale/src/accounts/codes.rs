@@ -37,7 +37,7 @@ pub struct Requester<'a> {
 /// for a repeated `key`.
 ///
 /// # Errors
-/// `OVERLOADED` if the email would wait for more than five minutes.
+/// `OVERLOADED` if the email would wait for more than four minutes.
 pub async fn send(
     context: &Context,
     challenges: &Challenges,
