@@ -150,6 +150,9 @@ impl Order {
             order.add_exchange(*link);
         }
         for (number, leg) in saved.legs.iter().enumerate() {
+            if leg.returned.count() > order.legs.get(number)?.count() {
+                return None;
+            }
             order.note_tickets(number, &leg.tickets);
             order.return_seats(number, leg.returned);
         }
