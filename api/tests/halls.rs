@@ -372,13 +372,17 @@ async fn a_client_that_asks_for_all_ways_is_refused_and_others_get_theirs() {
         .post("/api/v1/charts", &olga, stadium)
         .await
         .expect(201);
-    let (chart, section) = (&chart["chart_id"], &chart["sections"][0]);
+    let (chart, sections) = (&chart["chart_id"], &chart["sections"]);
     let chart = chart.as_str().expect("an id");
-    let section = section.as_str().expect("a name");
     let id = DocumentId(catalogue::text::parse_id(chart).expect("an id"));
     let hall = server.state.hall(id).expect("it was uploaded");
-    let places = (1..20).flat_map(|row| (1..40).map(move |number| (row, number)));
-    let seats = places.map(|(row, number)| format!("{section}-{row}-{number}"));
+    // One search finds the ways to a whole row.
+    let sections = sections
+        .as_array()
+        .expect("names")
+        .iter()
+        .filter_map(Value::as_str);
+    let seats = sections.flat_map(|section| (1..20).map(move |row| format!("{section}-{row}-1")));
     let seats: Vec<String> = seats.filter(|seat| hall.chair(seat).is_some()).collect();
     let ask = |peer: &str, seat: usize| {
         let path = format!("/api/v1/charts/{chart}/way?seat={}", seats[seat]);

@@ -93,6 +93,8 @@ fn config(identity: &Identity, dir: &Path, provider: &TestProvider) -> Config {
     config.cluster_id = identity.cluster_id;
     config.shards = identity.shards;
     config.secret = None;
+    // As in the recording: the email of a waiting code is written with the present name.
+    config.shop_name = "Lindhaven Tickets".to_owned();
     config
 }
 
