@@ -26,7 +26,11 @@ async fn wait(server: &TestServer, browser: &mut Browser, event: &str, fits: &st
 
 #[tokio::test]
 async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near() {
-    let server = TestServer::with_config(|config| config.challenge = ChallengeMode::Off).await;
+    let server = TestServer::with_config(|config| {
+        config.challenge = ChallengeMode::Off;
+        config.shop.public_url = Some("http://shop.example".to_owned());
+    })
+    .await;
     let queue = json!({"admit_per_minute": 0, "verify_at_turn": true});
     let event = server.event(|event| event["queue"] = queue).await;
     let [mut ann, mut bob] = [(); 2].map(|()| Browser::new(shop(&server, None)));
