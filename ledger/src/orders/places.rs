@@ -4,9 +4,10 @@
 
 use super::{Order, OrderLeg, SeatPrice};
 
-/// Bit 0 is the first place.
+/// Bit 0 is the first place. Places beyond the mask, which only a damaged snapshot has, are left out.
 pub(crate) fn mask(places: impl IntoIterator<Item = u8>) -> u64 {
-    let bits = places.into_iter().map(|place| 1u64 << place);
+    let bit = |place: u8| 1u64.checked_shl(place.into());
+    let bits = places.into_iter().filter_map(bit);
     bits.fold(0, |all, bit| all | bit)
 }
 
