@@ -123,7 +123,7 @@ mod tests {
         }
     }
 
-    /// Codes and announcements cannot make a ticket wait. Notices to tens of thousands of people once held up the codes.
+    /// Codes and announcements cannot make a ticket wait.
     #[test]
     fn tickets_start_at_once_during_a_rush_and_leave_codes_their_turns() {
         let mut turns = turns(16, None, [0, 99, 0, 99]);

@@ -1,4 +1,4 @@
-//! What a step or a part of the sale costs per person, including the background work that it causes.
+//! The cost per person of a step or a part of the sale, including the background work that it causes.
 
 use std::time::Instant;
 
