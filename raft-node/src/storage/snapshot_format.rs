@@ -32,7 +32,7 @@ const END_FRAME_BYTES: usize = FRAME_HEADER_BYTES + 8;
 /// Files are written and read in blocks of about this size.
 const BLOCK_BYTES: usize = 1 << 20;
 /// A file is synced after so many bytes, because one large sync would delay those of the log.
-const UNSYNCED_BYTES_MAX: u64 = 32 << 20;
+const UNSYNCED_BYTES_MAX: u64 = 4 << 20;
 /// A longer frame is verified before memory is allocated for it, because its length may be damaged.
 const UNVERIFIED_BYTES_MAX: u64 = 8 << 20;
 
