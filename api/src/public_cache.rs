@@ -1,10 +1,11 @@
 //! Cache of responses that are the same for all clients, such as pictures (ADR 0133).
 //!
 //! Invariants: a stored response depends only on its key, because its request has lost all cookies, tokens and preferences. One request
-//! at a time fetches a key. A body counts towards the memory until its last client has received it.
+//! at a time fetches a key. A body counts towards the memory until its last client has received it, and
+//! equal large bodies count once, so that clients who do not read cannot fill the memory with copies of one picture.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
@@ -24,6 +25,8 @@ const CACHE_BYTES_MAX: usize = 64 << 20;
 const RESPONSE_BYTES_MAX: usize = 16 << 20;
 /// What a key counts besides its text and its body.
 const SLOT_BYTES: usize = 4 << 10;
+/// Smaller bodies fit into a socket's buffer, so a client cannot keep them.
+const LARGE_BYTES_MIN: usize = 64 << 10;
 /// A response with at least this `max-age` is a file: it can be deleted, but it does not change.
 const FILE_MAX_AGE_S_MIN: u64 = 86_400;
 const FILE_LIFETIME_S: u64 = 300;
@@ -36,6 +39,7 @@ pub struct PublicCache {
     memory: Arc<Semaphore>,
     /// With the time of their last use.
     slots: Mutex<BTreeMap<Key, (Instant, Arc<Slot>)>>,
+    large_bodies: Mutex<Vec<Weak<CountedBody>>>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -63,9 +67,11 @@ struct CountedBody {
     _memory: OwnedSemaphorePermit,
 }
 
-impl AsRef<[u8]> for CountedBody {
+struct SharedBody(Arc<CountedBody>);
+
+impl AsRef<[u8]> for SharedBody {
     fn as_ref(&self) -> &[u8] {
-        &self.bytes
+        &self.0.bytes
     }
 }
 
@@ -74,6 +80,7 @@ impl Default for PublicCache {
         Self {
             memory: Arc::new(Semaphore::new(CACHE_BYTES_MAX)),
             slots: Mutex::default(),
+            large_bodies: Mutex::default(),
         }
     }
 }
@@ -153,7 +160,7 @@ impl PublicCache {
         let broken = |_| Problem::new(Code::NOT_READY, "the answer was incomplete; try again");
         // A copy, because a buffer can be larger than its content.
         let bytes = Bytes::copy_from_slice(&to_bytes(body, length).await.map_err(broken)?);
-        let body = Bytes::from_owner(CountedBody {
+        let body = self.share(CountedBody {
             bytes,
             _memory: memory,
         });
@@ -168,6 +175,21 @@ impl PublicCache {
             body: body.clone(),
         });
         Ok(Response::from_parts(parts, body.into()))
+    }
+
+    /// An equal body that is in memory already, or else this one.
+    fn share(&self, body: CountedBody) -> Bytes {
+        let mut body = Arc::new(body);
+        if body.bytes.len() >= LARGE_BYTES_MIN {
+            let mut known = lock(&self.large_bodies);
+            known.retain(|it| it.strong_count() > 0);
+            let mut alive = known.iter().filter_map(Weak::upgrade);
+            match alive.find(|it| it.bytes == body.bytes) {
+                Some(equal) => body = equal,
+                None => known.push(Arc::downgrade(&body)),
+            }
+        }
+        Bytes::from_owner(SharedBody(body))
     }
 }
 

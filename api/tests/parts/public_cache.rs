@@ -113,7 +113,9 @@ async fn only_successful_public_responses_of_limited_size_are_stored() {
 async fn a_full_cache_keeps_what_is_used_and_counts_what_clients_have_not_read() {
     const LARGE: usize = 3 << 20;
     let origin = Origin::default();
-    let number = async |target: &str| origin.number(target, caching(FOR_EVER), LARGE).await;
+    // Each fetch has a body of another length.
+    let length = || LARGE + origin.fetches.get() as usize;
+    let number = async |target: &str| origin.number(target, caching(FOR_EVER), length()).await;
     for other in 0..30 {
         assert_eq!(number("/busy").await, 1);
         number(&format!("/{other}")).await;
@@ -122,8 +124,13 @@ async fn a_full_cache_keeps_what_is_used_and_counts_what_clients_have_not_read()
 
     let mut unread = Vec::new();
     for other in 0..30 {
-        let request = request(&format!("/unread/{other}"), &[]);
+        let request = request(&format!("/one-picture?{other}"), &[]);
         unread.push(origin.answer(request, caching(FOR_EVER), LARGE).await);
+    }
+    assert_eq!(number("/early").await, number("/early").await);
+    for other in 0..30 {
+        let request = request(&format!("/unread/{other}"), &[]);
+        unread.push(origin.answer(request, caching(FOR_EVER), length()).await);
     }
     assert_ne!(number("/late").await, number("/late").await);
     drop(unread);
