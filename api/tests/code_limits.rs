@@ -243,3 +243,23 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
         Err(NoMessage::Never(_))
     ));
 }
+
+/// The mail server takes a code every 10 s, so the queue has room for 25.
+#[tokio::test]
+async fn one_client_cannot_fill_the_queue_of_a_slow_mail_server() {
+    let server = TestServer::with_config(|config| {
+        config.client_limits.trusted_proxies = Some(Vec::new());
+        config.mail_limits = Some(MailLimits {
+            connections: 1,
+            per_minute: Some(6),
+        });
+    })
+    .await;
+    let ask = async |peer, number| server.send(from(peer, &format!("{number}@a.org"))).await;
+    for number in 0..13 {
+        ask("192.0.2.1", number).await.expect(202);
+    }
+    let refused = ask("192.0.2.1", 13).await;
+    refused.refused(429, "CLIENT_LIMIT_EXCEEDED");
+    assert_eq!(ask("192.0.2.2", 14).await.expect(202)["email_wait_s"], 130);
+}

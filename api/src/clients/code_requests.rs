@@ -38,9 +38,9 @@ impl CodeRequests {
     }
 
     /// # Errors
-    /// The client has reached the limit with its request number `count`.
-    pub(crate) fn check(&self, count: u32, now: Timestamp) -> Result<(), Problem> {
-        if count <= self.max {
+    /// The client has reached the limit, or its `share` of a busy queue, with its request number `count`.
+    pub(crate) fn check(&self, count: u32, share: u32, now: Timestamp) -> Result<(), Problem> {
+        if count <= self.max.min(share) {
             return Ok(());
         }
         let left_s = (WINDOW_MS - now.0 % WINDOW_MS).div_ceil(1_000) as u32;

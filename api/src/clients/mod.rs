@@ -124,11 +124,12 @@ impl Clients {
     /// Counts a request for a sign-in code, and returns how many the client has sent within ten minutes.
     ///
     /// # Errors
-    /// They are too many, and the limits are enforced.
+    /// They are more than the setting or `share`, and the limits are enforced.
     pub fn request_code(
         &self,
         extensions: &Extensions,
         headers: &HeaderMap,
+        share: u32,
         now: Timestamp,
     ) -> Result<u32, Problem> {
         let Some(client) = self.apparent(extensions, headers) else {
@@ -136,7 +137,7 @@ impl Clients {
         };
         let count = self.codes.count(client, now);
         if self.trusted_proxies.is_some() {
-            self.codes.check(count, now)?;
+            self.codes.check(count, share, now)?;
         }
         Ok(count)
     }

@@ -20,11 +20,9 @@ pub async fn code_request(
         client,
         response: challenge_response(&parts.headers),
     };
-    let count = || {
-        state
-            .app
-            .clients
-            .request_code(&parts.extensions, &parts.headers, state.backend.now())
+    let count = |share| {
+        let (clients, now) = (&state.app.clients, state.backend.now());
+        clients.request_code(&parts.extensions, &parts.headers, share, now)
     };
     codes::send(state, &state.app.challenges, requester, count, key, request).await
 }

@@ -36,7 +36,9 @@ fn a_client_gets_a_limited_number_of_codes_within_ten_minutes() {
     let ask = |clients: &Clients, peer, at_s: u64| {
         let (extensions, headers) = request("10.0.0.1", peer);
         let at = Timestamp(at_s * 1_000);
-        clients.request_code(&extensions, &headers, at).is_ok()
+        clients
+            .request_code(&extensions, &headers, u32::MAX, at)
+            .is_ok()
     };
     let (enforced, _) = clients(Some(&["10.0.0.0/8"]));
     assert!(ask(&enforced, "192.0.2.1", 0) && ask(&enforced, "192.0.2.2", 599));

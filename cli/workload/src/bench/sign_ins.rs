@@ -248,7 +248,7 @@ async fn get_code(
         language: Default::default(),
         return_to: Some(RETURN_TO.to_owned()),
     };
-    let sent = codes::send(context, challenges, requester, || Ok(1), None, request);
+    let sent = codes::send(context, challenges, requester, |_| Ok(1), None, request);
     let sign_in_id = sent.await.map_err(refused)?.sign_in_id;
     let Ok(Ok(code)) = tokio::time::timeout(MAIL_TIMEOUT, rx).await else {
         return Err(Error::missing("a sign-in code"));
