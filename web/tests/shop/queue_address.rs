@@ -93,3 +93,25 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     phone.press(&link, "Yes, sign in", &[]).await;
     wait(&server, &mut phone, &event, "Find best seats").await;
 }
+
+#[tokio::test]
+async fn a_visitor_who_has_to_sign_in_first_is_told_so_and_keeps_the_typed_address() {
+    let server = TestServer::start().await;
+    let queue = json!({"admit_per_minute": 0, "verify_at_turn": true});
+    let event = server.event(|event| event["queue"] = queue).await;
+    let mut ann = Browser::new(shop(&server, None));
+    let form = ann.open(&format!("/e/{event}/queue")).await;
+    let olga = server.token("olga", "organizer").await;
+    let (sale, choice) = (
+        format!("/api/v1/events/{event}/sale"),
+        json!({"verify_at_turn": false}),
+    );
+    server.patch(&sale, &olga, choice).await.expect(200);
+    let sign_in = ann.press(&form, JOIN, &[("email", "ann@example.org")]);
+    let sign_in = sign_in.await;
+    sign_in.has("please confirm your email address first");
+    let sent = ann.enter(&sign_in, &[]).await;
+    sent.has("ann@example.org");
+    let code = code(&server).await;
+    ann.enter(&sent, &[("code", &code)]).await.has(JOIN);
+}

@@ -12,9 +12,10 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{HeaderMap, header};
 use people::address::Address;
 
-use super::signin::wrong_address;
+use super::signin::{self, wrong_address};
 use super::{challenge, queue};
 use crate::shop::{Failure, Form, PageResult, Shop, Visitor, redirect};
+use crate::texts::AccountTexts;
 
 /// As long as a session. People join long before the opening, and after the draw a second join does not show their position.
 const LIFETIME_S: u64 = 30 * 86_400;
@@ -94,7 +95,9 @@ pub(super) async fn join(
             return queue::refused_address(visitor, event, email, message).await;
         }
         Err(refusal) if refusal.is_any(&needs_sign_in) => {
-            return Err(Failure::SignIn { back: None });
+            let back = format!("/e/{event}/queue");
+            let why = AccountTexts::of(visitor.language).sign_in_to_join;
+            return Ok(signin::address_page_with(visitor, &back, email, why, None).await);
         }
         joined => joined?,
     };

@@ -457,6 +457,22 @@ async fn address_page(
     email: &str,
     message: Option<ProblemText>,
 ) -> Response {
+    let a = AccountTexts::of(visitor.language);
+    let why = match Area::of(return_to) {
+        Area::Organizer => a.sign_in_organizer,
+        Area::Shop => a.sign_in_why,
+    };
+    address_page_with(visitor, return_to, email, why, message).await
+}
+
+/// The form for the address, below the reason for signing in.
+pub(super) async fn address_page_with(
+    visitor: &Visitor,
+    return_to: &str,
+    email: &str,
+    why: &'static str,
+    message: Option<ProblemText>,
+) -> Response {
     let options = visitor.caller().send(calls::passkey_sign_in_options());
     let options = options.await.ok().map(|options| json!(options).to_string());
     let title = PageTexts::of(visitor.language).sign_in;
@@ -469,10 +485,7 @@ async fn address_page(
     html(&AddressPage {
         frame: visitor.frame(title).with_script("passkeys.js"),
         a,
-        why: match is_for_organizers {
-            true => a.sign_in_organizer,
-            false => a.sign_in_why,
-        },
+        why,
         options,
         return_to,
         chosen: ChosenBefore::read(visitor, return_to).await,

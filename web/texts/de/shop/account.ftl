@@ -1,4 +1,5 @@
 sign-in-why = Wir senden Ihnen einen Anmeldecode per E-Mail, ein Passwort brauchen Sie nicht. Ihre Tickets werden dieser E-Mail-Adresse zugeordnet.
+sign-in-to-join = Bitte bestätigen Sie zuerst Ihre E-Mail-Adresse, um den Warteraum zu betreten. Wir senden Ihnen einen Anmeldecode.
 sign-in-organizer = Für Veranstalter. Zum Schutz Ihrer Veranstaltungen senden wir Ihnen auch dann einen Anmeldecode per E-Mail, wenn Sie im Shop schon angemeldet sind.
 signed-out = Bitte melden Sie sich noch einmal an
 signed-out-more = Ihre Anmeldung ist abgelaufen. Alles, was Sie eingegeben haben, bleibt auf dieser Seite: Melden Sie sich in einem neuen Tab an, kommen Sie zurück, und schicken Sie es noch einmal ab.

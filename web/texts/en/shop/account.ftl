@@ -1,6 +1,7 @@
 ### Sign-in pages and the account page of the shop.
 
 sign-in-why = We will email you a sign-in code, so you need no password. Your tickets are linked to this email address.
+sign-in-to-join = To join the waiting room, please confirm your email address first. We will email you a sign-in code.
 sign-in-organizer = For organizers. To protect your events, we email you a sign-in code even if you are already signed in to the shop.
 # Heading above a form that was submitted after the session expired.
 signed-out = Please sign in again

@@ -1,4 +1,5 @@
 sign-in-why = Te enviaremos un código de acceso por correo, así que no necesitas contraseña. Tus entradas se vinculan a esta dirección.
+sign-in-to-join = Para entrar en la sala de espera, confirma primero tu dirección de correo. Te enviaremos un código de acceso.
 sign-in-organizer = Para organizadores. Para proteger tus eventos, te enviamos un código de acceso por correo aunque ya hayas iniciado sesión en la tienda.
 signed-out = Vuelve a iniciar sesión
 signed-out-more = Tu sesión ha caducado. Lo que has escrito se conserva en esta página: inicia sesión en otra pestaña, vuelve y envíalo de nuevo.

@@ -1,4 +1,5 @@
 sign-in-why = Nous vous envoyons un code de connexion par e-mail : pas besoin de mot de passe. Vos billets sont liés à cette adresse.
+sign-in-to-join = Pour rejoindre la salle d’attente, veuillez d’abord confirmer votre adresse e-mail. Nous vous enverrons un code de connexion.
 sign-in-organizer = Pour les organisateurs. Afin de protéger vos événements, nous vous envoyons un code de connexion par e-mail, même si votre session est déjà ouverte sur la billetterie.
 signed-out = Reconnectez-vous
 signed-out-more = Votre session a expiré. Votre saisie est conservée sur cette page : connectez-vous dans un nouvel onglet, puis revenez la renvoyer.
