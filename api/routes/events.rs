@@ -5,6 +5,7 @@ routes! {
     events_list(): GET "/api/v1/events" query events::ListQuery -> 200 events::EventList {
         access: Public, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         sale: sale::events::events_list,
+        cached: true,
     }
     /// An event with its sections.
     event_show(id): GET "/api/v1/events/{id}" -> 200 events::EventView {

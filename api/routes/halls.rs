@@ -23,6 +23,7 @@ routes! {
     chart_map(id): GET "/api/v1/charts/{id}/map" -> 200 Bytes {
         access: Public, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         response: handlers::halls::chart_map(client, id, headers),
+        cached: true,
         openapi: [json(json!({}))],
     }
     /// The path from the door to a seat, as points in centimetres. Empty if the hall has no doors.
@@ -47,6 +48,7 @@ routes! {
     picture_show(id): GET "/api/v1/pictures/{id}" -> 200 Bytes {
         access: Public, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         response: handlers::halls::picture_show(id),
+        cached: true,
         openapi: [file("image/jpeg").file("image/png").file("image/webp")],
     }
 }

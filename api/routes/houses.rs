@@ -16,6 +16,7 @@ routes! {
     house_of_event(id): GET "/api/v1/events/{id}/house" -> 200 houses::HouseTexts {
         access: Public, load: Browse, scope: Event, key: Unbound, body: SMALL,
         response: handlers::houses::house_of_event(id),
+        cached: true,
     }
     /// The members of the house.
     members_list(): GET "/api/v1/house/members" -> 200 houses::MemberList {

@@ -12,8 +12,8 @@
 //! }
 //! ```
 //!
-//! The name is the operation id, the label in metrics and the function of the client. Types are those of `api-types`. `query`, `json` and
-//! `openapi` are optional. An upload has `file content` instead of `json`. An answer is `()` if it is empty, and `Bytes` if it has no type.
+//! The name is the operation id, the label in metrics and the function of the client. Types are those of `api-types`. `query`, `json`,
+//! `cached` and `openapi` are optional. An upload has `file content` instead of `json`. An answer is `()` if it is empty, and `Bytes` if it has no type.
 //!
 //! | property | values |
 //! |---|---|
@@ -26,6 +26,7 @@
 //! | or `response` | a handler that returns a whole response, for headers, files or several statuses |
 //! | or `node` | as `response`, for a route about the node itself, which a front does not forward |
 //! | or `sale` | an axum handler in `api/src/sale/`. Front nodes answer only these routes themselves |
+//! | `cached` | `true` if a front answers from its cache of the core nodes' responses (ADR 0133) |
 //! | `openapi` | methods of `Operation` in `api/types/tests/openapi/operation.rs`, for what the row's first line cannot express |
 //!
 //! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first

@@ -5,6 +5,7 @@ routes! {
     standby_show(id): GET "/api/v1/events/{id}/standby" -> 200 standby::StandbyView {
         access: Public, load: Browse, scope: Event, key: Unbound, body: SMALL,
         response: handlers::standby::standby_show(id),
+        cached: true,
     }
     /// Adds the caller to the waiting list of a sold-out event. A repeated request changes the requested tickets, and keeps the position.
     standby_join(id): POST "/api/v1/events/{id}/standby", json standby::StandbyRequest -> 201 standby::StandbyEntryView {

@@ -29,14 +29,6 @@ use crate::front::recent_writes::changes_views;
 use crate::guard::Guard;
 use crate::{AppState, extract};
 
-/// Whether a front answers a route from its cache of the core nodes' responses (ADR 0133).
-pub(crate) fn is_cached(route: &str) -> bool {
-    matches!(
-        route,
-        "events_list" | "chart_map" | "picture_show" | "house_of_event" | "standby_show"
-    )
-}
-
 impl AppState {
     /// Returns the answer of a core node.
     ///
@@ -136,7 +128,7 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
         if !guard.has_method(request.method()) {
             return endpoint.call(request).await;
         }
-        if is_cached(guard.route) {
+        if guard.is_cached {
             let forward = |request| state.try_forward(request);
             return Box::pin(state.public_cache.get(request, forward)).await;
         }

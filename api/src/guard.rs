@@ -46,6 +46,7 @@ pub struct Guard {
     method: Method,
     class: LoadClass,
     pub access: Access,
+    pub is_cached: bool,
     scope: Option<Scope>,
     /// `None` for [`BodyRule::SMALL`].
     body: Option<BodyRule>,
@@ -84,6 +85,7 @@ impl Guard {
         Arc::new(Self {
             method: route.method.clone(),
             access: route.access,
+            is_cached: route.is_cached,
             scope: Scope::of(route.scope, route.path),
             body: route.body.right.map(|_| route.body),
             ..Self::public(state, route.name, route.class)
@@ -98,6 +100,7 @@ impl Guard {
             method: Method::GET,
             class,
             access: Access::Public,
+            is_cached: false,
             scope: None,
             body: None,
             series: RouteSeries::default(),

@@ -34,6 +34,8 @@ pub struct Route {
     pub scope: EventScope,
     pub key: KeyRule,
     pub body: BodyRule,
+    /// A front answers it from its cache of the core nodes' responses (ADR 0133).
+    pub is_cached: bool,
     pub(crate) handler: Handler,
 }
 
@@ -83,6 +85,11 @@ impl Route {
             !matches!(self.body.right, Some(BodyRight::Event(_)))
                 || matches!(self.scope, EventScope::Event),
             "the right `Event` of a body needs `scope: Event`; use `AnyEvent`"
+        );
+        assert!(
+            !self.is_cached
+                || matches!((&self.method, self.access), (&Method::GET, Access::Public)),
+            "only a GET with `access: Public` can be `cached`"
         );
         self
     }

@@ -78,12 +78,9 @@ fn with_middleware(state: &AppState, route: &Route) -> MethodRouter<AppState> {
     let (guard, handler) = (Guard::of(state, route), route.method_router());
     let is_about_node = route.class == LoadClass::Probe || route.name == METRICS;
     if state.is_front() && !is_about_node {
-        return match route.handler {
-            Handler::Sale(_) => front_routes::from_views(guard, handler),
-            Handler::Generated(_) if front_routes::is_cached(route.name) => {
-                front_routes::from_views(guard, handler)
-            }
-            Handler::Generated(_) => front_routes::forwarded(state, handler),
+        return match route.is_cached || matches!(route.handler, Handler::Sale(_)) {
+            true => front_routes::from_views(guard, handler),
+            false => front_routes::forwarded(state, handler),
         };
     }
     let handler = match route.key {

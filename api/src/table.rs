@@ -101,6 +101,7 @@ macro_rules! routes {
             access: $access:ident $($right:literal)?, load: $load:ident, scope: $scope:ident, key: $key:ident,
             body: $body:ident $(($($limit:tt)+))?,
             $kind:ident: $($function:ident)::+ $(($($argument:ident),*))?,
+            $(cached: $cached:literal,)?
             $(openapi: $openapi:tt,)?
         }
     )+) => {
@@ -118,6 +119,7 @@ macro_rules! routes {
             scope: EventScope::$scope,
             key: KeyRule::$key,
             body: BodyRule::$body $(($($limit)+))?,
+            is_cached: false $(|| $cached)?,
             handler: handler!(
                 $kind, $($function)::+, [$($($argument)*)?], [$($parameter)*], [$($($query)::+)?], [$($($json)::+)?],
                 $status, $area $(::$answer)?

@@ -22,6 +22,7 @@ macro_rules! routes {
             access: $access:ident $($right:literal)?, load: $load:ident, scope: $scope:ident, key: $key:ident,
             body: $body:ident $(($($limit:tt)+))?,
             $kind:ident: $($function:ident)::+ $(($($argument:ident),*))?,
+            $(cached: $cached:literal,)?
             $(openapi: [$($openapi:tt)+],)?
         }
     )+) => {
