@@ -66,6 +66,10 @@ impl EventRules {
         }
     }
 
+    pub fn verifies_at_turn(&self) -> bool {
+        self.queue.as_ref().is_some_and(|it| it.verify_at_turn)
+    }
+
     pub fn voucher(&self, number: u16) -> Option<&Voucher> {
         self.vouchers
             .iter()

@@ -106,12 +106,9 @@ impl Admission {
     }
 
     /// Moves the cursor and returns the number of buyers admitted.
-    pub(super) fn step(&mut self, terms: Terms, now: Timestamp) -> u64 {
-        self.step_with(None, terms, now)
-    }
-
+    ///
     /// `is_verified` takes a position. It is `None` if all are.
-    pub(super) fn step_with(
+    pub(super) fn step(
         &mut self,
         is_verified: Option<&dyn Fn(u64) -> bool>,
         terms: Terms,
@@ -284,7 +281,7 @@ mod tests {
         while let Some(next) = admission.next_step(terms, now).filter(|next| next.0 <= end) {
             assert!(next >= now);
             now = next;
-            admission.step(terms, now);
+            admission.step(None, terms, now);
         }
     }
 
@@ -330,15 +327,18 @@ mod tests {
     #[test]
     fn an_outage_is_followed_by_one_seconds_worth_of_admissions_at_most() {
         let mut admission = opened();
-        assert_eq!(admission.step(TERMS, Timestamp(1_000 + 3_600_000)), 10);
-        assert_eq!(admission.step(TERMS, Timestamp(1_000 + 3_600_100)), 1);
+        assert_eq!(
+            admission.step(None, TERMS, Timestamp(1_000 + 3_600_000)),
+            10
+        );
+        assert_eq!(admission.step(None, TERMS, Timestamp(1_000 + 3_600_100)), 1);
     }
 
     #[test]
     fn a_rate_of_zero_admits_no_one_and_schedules_no_step() {
         let mut admission = opened();
         let terms = Terms { rate: 0, ..TERMS };
-        assert_eq!(admission.step(terms, Timestamp(100_000)), 0);
+        assert_eq!(admission.step(None, terms, Timestamp(100_000)), 0);
         assert_eq!(admission.next_step(terms, Timestamp(100_000)), None);
     }
 
@@ -406,7 +406,7 @@ mod tests {
                 hold_ms: 600_000,
                 first_orders: counts_orders.then_some(first_orders),
             };
-            for _ in 0..admission.step(terms, Timestamp(now)) {
+            for _ in 0..admission.step(None, terms, Timestamp(now)) {
                 let takes_ms = 5_000 + next(50_000);
                 if next(10) < 6 {
                     choosing.push((now + takes_ms, takes_ms));

@@ -42,7 +42,7 @@ impl WaitingRoom {
             return Err(Rejection::Malformed);
         }
         let new = joins.iter().filter(|join| self.known(**join).is_none());
-        let max = match rules.queue.as_ref().is_some_and(|it| it.verify_at_turn) {
+        let max = match rules.verifies_at_turn() {
             true => probes::limit(UNVERIFIED_JOINS_BELOW, 5),
             false => 0,
         };

@@ -169,8 +169,8 @@ impl WaitingRoom {
             self.claims.verified(index).is_some()
         };
         match self.claims.all().is_empty() {
-            true => self.admission.step(terms, now),
-            false => self.admission.step_with(Some(&is_verified), terms, now),
+            true => self.admission.step(None, terms, now),
+            false => self.admission.step(Some(&is_verified), terms, now),
         }
     }
 

@@ -99,7 +99,7 @@ pub(super) fn check_verification_at_turn(
     rules: &EventRules,
     field: &'static str,
 ) -> Result<(), Problem> {
-    if !rules.queue.as_ref().is_some_and(|it| it.verify_at_turn) {
+    if !rules.verifies_at_turn() {
         return Ok(());
     }
     context.require_version(rules.waiting_room_shard, UNVERIFIED_JOINS)?;

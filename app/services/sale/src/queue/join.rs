@@ -64,8 +64,7 @@ pub async fn join_unverified(
     let address =
         Address::typed(&request.email).map_err(|why| Problem::field("email", why.to_string()))?;
     let record = event_with_room(context, &request.event_id)?;
-    let queue = record.plan.rules.queue.as_ref();
-    if !queue.is_some_and(|queue| queue.verify_at_turn) {
+    if !record.plan.rules.verifies_at_turn() {
         let detail = "this event verifies addresses on joining; sign in and join";
         return Err(Problem::new(Code::FORBIDDEN, detail));
     }
