@@ -7,10 +7,9 @@ use api_types::problem::Problem;
 use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use base::events;
-use base::gzip::gzip;
+use base::gzip::gzip_fast;
 use bytes::Bytes;
 use catalogue::EventRecord;
-use flate2::Compression;
 use http::{HeaderValue, StatusCode, header};
 use ledger::SectionNo;
 use sale::events::seat_map;
@@ -103,7 +102,7 @@ fn render(
 ) -> Result<Rendered, Problem> {
     let map = seat_map::read(state, record, only)?;
     let plain = Bytes::from(serde_json::to_vec(&map.document).expect("a value is JSON"));
-    let gzipped = (plain.len() > GZIP_BYTES_MIN).then(|| gzip(&plain, Compression::fast()));
+    let gzipped = (plain.len() > GZIP_BYTES_MIN).then(|| gzip_fast(&plain));
     Ok(Rendered {
         tag: map.tag,
         age_ms: map.age_ms,

@@ -9,11 +9,10 @@ use std::sync::LazyLock;
 use api::gzip::is_accepted;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
-use base::gzip::gzip;
+use base::gzip::gzip_best;
 use base::houses::colour::Colour;
 use bytes::Bytes;
 use catalogue::text;
-use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use sha2::{Digest, Sha256};
 
@@ -178,12 +177,9 @@ static COMPRESSED: LazyLock<Vec<Option<Bytes>>> = LazyLock::new(|| {
         .iter()
         .map(|(_, content_type, bytes)| match *content_type {
             WOFF2 => None,
-            CSS => Some(gzip(
-                &in_one_line(&without_comments(bytes)),
-                Compression::best(),
-            )),
-            JS => Some(gzip(&without_comments(bytes), Compression::best())),
-            _ => Some(gzip(bytes, Compression::best())),
+            CSS => Some(gzip_best(&in_one_line(&without_comments(bytes)))),
+            JS => Some(gzip_best(&without_comments(bytes))),
+            _ => Some(gzip_best(bytes)),
         });
     compressed.collect()
 });

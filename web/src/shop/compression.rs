@@ -3,16 +3,11 @@
 //! The page of a theatre's seats has 100 kB, and 8 kB compressed. Pages with secrets are not compressed: their size would tell a
 //! listener something about the secrets (BREACH attack).
 
-use std::cell::RefCell;
-use std::io::Write;
-
 use api::gzip::is_accepted;
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
-use bytes::Bytes;
-use flate2::write::DeflateEncoder;
-use flate2::{Compression, Crc};
+use base::gzip::gzip_fast;
 use http::{HeaderValue, header};
 use http_body_util::BodyExt;
 
@@ -20,28 +15,6 @@ use super::render::WithoutSecrets;
 
 /// Smaller bodies fit into one packet anyway.
 const BYTES_MIN: usize = 1_400;
-
-/// Deflate, without a name or a time, from an unknown system (RFC 1952).
-const GZIP_HEADER: [u8; 10] = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff];
-
-thread_local! {
-    /// Making an encoder costs more than compressing a page, and a `GzEncoder` cannot be used twice.
-    static ENCODER: RefCell<DeflateEncoder<Vec<u8>>> =
-        RefCell::new(DeflateEncoder::new(Vec::new(), Compression::fast()));
-}
-
-fn gzip(plain: &[u8]) -> Bytes {
-    let compressed = ENCODER.with_borrow_mut(|encoder| {
-        encoder.get_mut().extend(GZIP_HEADER);
-        encoder.write_all(plain)?;
-        encoder.reset(Vec::new())
-    });
-    let (mut compressed, mut crc) = (compressed.expect("memory can be written"), Crc::new());
-    crc.update(plain);
-    compressed.extend(crc.sum().to_le_bytes());
-    compressed.extend(crc.amount().to_le_bytes());
-    compressed.into()
-}
 
 /// Middleware that compresses text.
 pub async fn compress(request: Request, next: Next) -> Response {
@@ -69,7 +42,7 @@ pub async fn compress(request: Request, next: Next) -> Response {
     };
     let mut bytes = body.to_bytes();
     if bytes.len() >= BYTES_MIN {
-        bytes = gzip(&bytes);
+        bytes = gzip_fast(&bytes);
         let gzip = HeaderValue::from_static("gzip");
         parts.headers.insert(header::CONTENT_ENCODING, gzip);
         parts.headers.remove(header::CONTENT_LENGTH);

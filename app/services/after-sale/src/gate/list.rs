@@ -9,7 +9,7 @@ use std::sync::Arc;
 use api_types::gate::{DoorQuery, Holder, TicketsDocument};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base::gzip::gzip;
+use base::gzip::gzip_fast;
 use base::halls::Places;
 use base::identity::Caller;
 use base::keys::code::ShortCode;
@@ -17,7 +17,6 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use catalogue::EventRecord;
-use flate2::Compression;
 use ledger::{ShardId, TicketId};
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use sale::tickets::forms::refuses_old_codes;
@@ -151,7 +150,7 @@ fn make(
     };
     let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
     Ok(TicketList {
-        gzipped: gzip(&document, Compression::fast()),
+        gzipped: gzip_fast(&document),
         by_hash: rows.by_hash,
     })
 }

@@ -6,10 +6,9 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use bytes::Bytes;
 use catalogue::{DocumentId, seat_ids};
 use charts::{Chair, Hall, Point, Section};
-use flate2::Compression;
 
 use super::documents::DocumentCache;
-use crate::gzip::gzip;
+use crate::gzip::gzip_best;
 use crate::pools::SharedResults;
 
 /// Plans by the number of their format, with what it cannot express.
@@ -41,9 +40,7 @@ pub struct LoadedHall {
 
 impl LoadedHall {
     pub fn map(&self) -> Bytes {
-        self.map
-            .get_or_init(|| gzip(&self.hall.map(), Compression::best()))
-            .clone()
+        self.map.get_or_init(|| gzip_best(&self.hall.map())).clone()
     }
 
     /// For the limit of memory.
