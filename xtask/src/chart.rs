@@ -32,7 +32,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     let postgres = test_programs::postgres().ok_or("PostgreSQL is missing")?;
     let program = match &args.binary {
         Some(binary) => binary.canonicalize().map_err(at(binary))?,
-        None => dist::build("dev")?,
+        None => dist::plain_build("dev")?,
     };
     let folder = target().join("chart");
     empty_folder(&folder)?;

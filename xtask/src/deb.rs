@@ -10,11 +10,10 @@ use crate::run::{check_quietly, root, said, target};
 
 #[derive(clap::Args)]
 pub struct Args {
-    /// The profile that the binary is built with.
-    #[arg(long, default_value = "dist")]
-    profile: String,
+    #[command(flatten)]
+    build: dist::Args,
     /// Takes this binary instead of building one. The package is made quickly, and becomes larger.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", conflicts_with = "pgo")]
     binary: Option<PathBuf>,
 }
 
@@ -69,7 +68,7 @@ pub fn run(args: &Args) -> Result<(), String> {
 pub fn build(args: &Args) -> Result<Package, String> {
     let binary = match &args.binary {
         Some(binary) => binary.clone(),
-        None => dist::build(&args.profile)?,
+        None => dist::build(&args.build)?,
     };
     let version = env!("CARGO_PKG_VERSION");
     let machine = said(Command::new("dpkg-deb").arg("--version")).and_then(|_| architecture())?;

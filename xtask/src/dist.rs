@@ -4,17 +4,22 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::pgo;
 use crate::run::{cargo, check, check_quietly, target};
 
 #[derive(clap::Args)]
+#[group(skip)]
 pub struct Args {
     /// The build profile.
     #[arg(long, default_value = "dist")]
     profile: String,
+    /// Use profile-guided optimization. It takes two builds, and needs llvm-profdata.
+    #[arg(long)]
+    pgo: bool,
 }
 
 pub fn run(args: &Args) -> Result<(), String> {
-    let program = build(&args.profile)?;
+    let program = build(args)?;
     let symbols = program.with_extension("debug");
     split_symbols(&program, &symbols)?;
     println!("{}\n{}", program.display(), symbols.display());
@@ -22,13 +27,27 @@ pub fn run(args: &Args) -> Result<(), String> {
 }
 
 /// Builds `usher` with its symbols.
-pub fn build(profile: &str) -> Result<PathBuf, String> {
-    let package = ["--package", "usher", "--bin", "usher"];
-    check(cargo(
-        &[&["build", "--locked", "--profile", profile], &package[..]].concat(),
-    ))?;
+pub fn build(args: &Args) -> Result<PathBuf, String> {
+    match args.pgo {
+        true => pgo::build(&args.profile),
+        false => plain_build(&args.profile),
+    }
+}
+
+pub fn plain_build(profile: &str) -> Result<PathBuf, String> {
+    check(cargo_build(profile))?;
+    Ok(program(&target(), profile))
+}
+
+pub fn cargo_build(profile: &str) -> Command {
+    let mut build = cargo(&["build", "--locked", "--profile", profile]);
+    build.args(["--package", "usher", "--bin", "usher"]);
+    build
+}
+
+pub fn program(output: &Path, profile: &str) -> PathBuf {
     let folder = if profile == "dev" { "debug" } else { profile };
-    Ok(target().join(folder).join("usher"))
+    output.join(folder).join("usher")
 }
 
 /// Moves a program's symbols and debug information to the file `symbols`. `gdb` finds it beside the program and in

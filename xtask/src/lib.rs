@@ -11,6 +11,7 @@ mod dist;
 mod files;
 mod fuzz;
 mod hosts;
+mod pgo;
 mod real;
 mod record;
 mod release;
