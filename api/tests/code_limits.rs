@@ -262,4 +262,7 @@ async fn one_client_cannot_fill_the_queue_of_a_slow_mail_server() {
     let refused = ask("192.0.2.1", 13).await;
     refused.refused(429, "CLIENT_LIMIT_EXCEEDED");
     assert_eq!(ask("192.0.2.2", 14).await.expect(202)["email_wait_s"], 130);
+    // Other nodes give a client the same share, so it is small.
+    let refused = ask("192.0.2.2", 15).await;
+    refused.refused(429, "CLIENT_LIMIT_EXCEEDED");
 }

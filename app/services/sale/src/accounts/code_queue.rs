@@ -15,6 +15,9 @@ use super::code_mail;
 /// code has to be sent in time then too.
 const WAIT_S_MAX: u32 = ((CODE_MS - CODE_DELIVERY_MS) / 1_000 * 4 / 9) as u32;
 
+/// A client gets one share at each core node, and another one when their counts begin anew.
+const CLIENT_SHARES: f64 = 20.0;
+
 /// How many sign-in codes a second the cluster can send while it sends nothing else. It follows from the settings and the measured
 /// time per email. Without a mail server, it is the rate of the default settings.
 pub fn codes_per_second(context: &Context) -> f64 {
@@ -53,7 +56,7 @@ pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
 pub(super) fn client_share(context: &Context, wait_s: u32) -> u32 {
     let half_s = WAIT_S_MAX / 2;
     match wait_s > half_s {
-        true => (codes_per_second(context) * f64::from(half_s)).ceil() as u32,
+        true => (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32,
         false => u32::MAX,
     }
 }
