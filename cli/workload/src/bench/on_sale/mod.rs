@@ -167,7 +167,8 @@ async fn measure(cluster: &Cluster, mail: &MailServer, options: &Options) -> Res
         generator_memory_mib: memory_peak_mib(std::process::id()),
     };
     progress.print("verifying the ledger");
-    verify::ledger(&sale).await?;
+    let print_figures = |_: &Error| progress.print(&serde_json::json!(report).to_string());
+    verify::ledger(&sale).await.inspect_err(print_figures)?;
     Ok(report)
 }
 

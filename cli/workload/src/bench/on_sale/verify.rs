@@ -14,6 +14,8 @@ use crate::bench::harness::{Error, send};
 
 /// People who look for themselves in the draw's file. Each search reads all of it.
 const PROOFS: usize = 100;
+/// A sale that buyers have found sold out may have one available seat for this many sold ones, such as a wheelchair space.
+const LEFT_ONE_IN: u64 = 20;
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Repeats the draw from its published file, and compares it with the positions that people were told. `queue` is sorted by them.
@@ -72,7 +74,8 @@ pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
         send(&mut core, &call, "", "the event").await?.counts,
         sale.paid.get(),
     );
-    match (counts.sold, counts.held) == (paid.into(), 0) {
+    let has_ended_early = sale.is_sold_out.get() && counts.available * LEFT_ONE_IN > counts.sold;
+    match (counts.sold, counts.held) == (paid.into(), 0) && !has_ended_early {
         true => Ok(()),
         false => Err(Error::Failed(format!(
             "buyers have paid for {paid} seats, and the event has {counts:?}"
