@@ -258,6 +258,7 @@ impl<'a> Visitor<'a> {
 
     /// Lets the shop find adjacent seats, or else a single one.
     async fn reserve(&mut self) -> Result<(), Error> {
+        let wait = Wait::new(TIMEOUT, PAUSE);
         // The page lacks this form while no seat is available.
         while self.seats > 0 && self.browser.page.contains("class=\"find\"") {
             let (key, notice) = (self.browser.field("key")?, self.browser.field("notice")?);
@@ -274,6 +275,12 @@ impl<'a> Visitor<'a> {
             match self.browser.status {
                 409 => self.claim(self.seats - 1),
                 _ if self.browser.path.ends_with("/found") => return Ok(()),
+                // A core node has answered the poll, and the front's view does not have the admission yet.
+                _ if self.browser.path.ends_with("/queue") => {
+                    wait.pause("the front to accept a turn").await?;
+                    self.await_page(&self.sale.path("/seats"), "data-chart=")
+                        .await?;
+                }
                 _ => return Err(self.browser.lacks("a reservation")),
             }
         }
