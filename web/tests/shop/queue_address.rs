@@ -110,7 +110,7 @@ async fn a_visitor_who_has_to_sign_in_first_is_told_so_and_keeps_the_typed_addre
     let sign_in = ann.press(&form, JOIN, &[("email", "ann@example.org")]);
     let sign_in = sign_in.await;
     sign_in.has("please confirm your email address first");
-    let sent = ann.enter(&sign_in, &[]).await;
+    let sent = ann.press(&sign_in, "Send me a code", &[]).await;
     sent.has("ann@example.org");
     let code = code(&server).await;
     ann.enter(&sent, &[("code", &code)]).await.has(JOIN);
