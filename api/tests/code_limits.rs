@@ -2,6 +2,8 @@
 
 use crate::support;
 
+use std::sync::atomic::Ordering;
+
 use api::clients::Peer;
 use axum::body::Body;
 use catalogue::backend::read_people;
@@ -235,8 +237,13 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
     assert_eq!(last.due(9, &|_| true).ids, [0]);
     assert_eq!(ordinary.due(9, &|_| true).ids, [1, 2]);
     server.backend.advance(CODE_MS - 2 * CODE_DELIVERY_MS);
-    let message = ordinary.message(1).await.expect("it is in time");
-    assert_eq!(message.to, "ann@example.org");
+    // A node whose clock is a day ahead does not give the code up.
+    for lead_ms in [86_400_000, 0] {
+        let lead = &server.backend.clock_lead_ms;
+        lead.store(lead_ms, Ordering::SeqCst);
+        let message = ordinary.message(1).await.expect("it is in time");
+        assert_eq!(message.to, "ann@example.org");
+    }
     server.backend.advance(CODE_DELIVERY_MS);
     assert!(matches!(
         ordinary.message(1).await,

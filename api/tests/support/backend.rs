@@ -38,6 +38,8 @@ pub struct LocalBackend {
     changed: Vec<watch::Sender<u64>>,
     began: Instant,
     advanced_ms: AtomicU64,
+    /// How far this node's clock is ahead of the time in the entries of the people's store.
+    pub clock_lead_ms: AtomicU64,
     /// The time at which the clock was stopped; 0 while it runs.
     frozen_at: AtomicU64,
     random: AtomicU64,
@@ -149,6 +151,7 @@ impl LocalBackend {
             changed: (0..shards).map(|_| watch::channel(0).0).collect(),
             began: Instant::now(),
             advanced_ms: AtomicU64::new(0),
+            clock_lead_ms: AtomicU64::new(0),
             frozen_at: AtomicU64::new(0),
             random: AtomicU64::new(1),
             failing: Mutex::default(),
@@ -410,7 +413,8 @@ impl Shards for LocalBackend {
         match self.frozen_at.load(Ordering::SeqCst) {
             0 => {
                 let ran = self.began.elapsed().as_millis() as u64;
-                START.plus_ms(ran + self.advanced_ms.load(Ordering::SeqCst))
+                let lead_ms = self.clock_lead_ms.load(Ordering::SeqCst);
+                START.plus_ms(ran + self.advanced_ms.load(Ordering::SeqCst) + lead_ms)
             }
             frozen => Timestamp(frozen),
         }
@@ -672,7 +676,7 @@ impl Backend for LocalBackend {
         _: Duration,
     ) -> BoxFuture<'_, Result<Committed<PeopleOutcome>, BackendError>> {
         async move {
-            let at = self.now();
+            let at = Timestamp(self.now().0 - self.clock_lead_ms.load(Ordering::SeqCst));
             let mut state = self.lock();
             let version = state.catalogue.version();
             let outcome = state.people.apply(at, version, &command);

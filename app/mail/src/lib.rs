@@ -24,7 +24,7 @@ pub use gate::Gate;
 pub use limits::MailLimits;
 pub use message::{Attachment, Message};
 pub use metrics::{DueMetrics, MailMetrics};
-pub use people_mails::{PeopleMails, finish_mails};
+pub use people_mails::{PeopleMails, finish_mails, has_passed};
 pub use queued::{Queued, TicketWriter};
 #[cfg(not(madsim))]
 pub use smtp::{Encryption, Finding, Secret, ServerAddress, Smtp, SmtpSettings};

@@ -6,6 +6,7 @@ use std::time::Duration;
 use catalogue::backend::{Backend, BackendError, SYSTEM, read_people, take_turns};
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use ledger::Timestamp;
 use people::secrets::PeopleSecrets;
 use people::{CodePriority, PeopleCommand};
 
@@ -85,4 +86,21 @@ pub fn finish_mails(
     let command = PeopleCommand::FinishMails { numbers };
     let recorded = backend.propose_people(None, command, RECORD_DEADLINE);
     async move { recorded.await.map(drop) }.boxed()
+}
+
+/// Whether a mail has missed its deadline. Giving it up is final and a node's clock can be wrong, so the log has to confirm the time.
+///
+/// # Errors
+/// [`NoMessage::NotNow`] if the log cannot be written.
+pub async fn has_passed(backend: &dyn Backend, deadline: Timestamp) -> Result<bool, NoMessage> {
+    if backend.now() < deadline {
+        return Ok(false);
+    }
+    let is_confirmed = || read_people(backend, |people, _| people.now() >= deadline);
+    // The store's time moves only with its commands.
+    if !is_confirmed() {
+        let stamped = finish_mails(backend, Vec::new()).await;
+        stamped.map_err(|error| NoMessage::NotNow(error.to_string()))?;
+    }
+    Ok(is_confirmed())
 }

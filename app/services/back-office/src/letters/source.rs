@@ -10,7 +10,7 @@ use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::{BuyerId, EventId, OrderId};
-use mail::{DueMails, Lane, MailSource, Message, NoMessage};
+use mail::{DueMails, Lane, MailSource, Message, NoMessage, has_passed};
 use people::{LetterId, LetterResult, PeopleCommand};
 use sale::orders::recipient::recipient_of;
 use sale::tickets::words::dated_name;
@@ -44,10 +44,10 @@ impl LetterMails {
             })?;
             archives.extend(archive);
         }
-        self.write_from(id, &archives)
+        self.write_from(id, &archives).await
     }
 
-    fn write_from(
+    async fn write_from(
         &self,
         (letter, person): (LetterId, BuyerId),
         archives: &[Context],
@@ -59,7 +59,7 @@ impl LetterMails {
         });
         let never = |why: &str| NoMessage::Never(why.to_owned());
         let (content, events, at) = letter.ok_or_else(|| never("the letter is gone"))?;
-        if context.backend.now().since_ms(at) > SENT_WITHIN_MS {
+        if has_passed(&*context.backend, at.plus_ms(SENT_WITHIN_MS)).await? {
             return Err(never("the letter is a week old"));
         }
         let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());

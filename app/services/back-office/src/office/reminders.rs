@@ -19,7 +19,7 @@ use ledger::mail::MailReason;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use locale::format::fill;
-use mail::{DueMails, Lane, MailSource, Message, NoMessage};
+use mail::{DueMails, Lane, MailSource, Message, NoMessage, has_passed};
 use people::{PeopleCommand, Reminder};
 use sale::mails::{notice, order_message};
 use sale::orders::FoundOrder;
@@ -99,9 +99,11 @@ impl ReminderMails {
         if self.is_delivery(&reminder) {
             return self.tickets(order).await;
         }
-        let now = state.backend.now();
-        let order = order.filter(|order| order.phase() == OrderPhase::Held && order.until > now);
+        let order = order.filter(|order| order.phase() == OrderPhase::Held);
         let order = order.ok_or_else(|| never("the seats are paid, or not kept any more"))?;
+        if has_passed(&*state.backend, order.until).await? {
+            return Err(never("the reservation has ended"));
+        }
         let record = state.event(order.event);
         let record = record.map_err(|_| never("the event was deleted"))?;
         if record.plan.rules.sale == Sale::Cancelled {

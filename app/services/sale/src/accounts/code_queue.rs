@@ -5,7 +5,8 @@ use base::Context;
 use catalogue::backend::{BackendError, SYSTEM, read_people};
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use mail::{DueMails, Lane, MailSource, Message, NoMessage, finish_mails};
+use ledger::Timestamp;
+use mail::{DueMails, Lane, MailSource, Message, NoMessage, finish_mails, has_passed};
 use people::CodePriority;
 use people::limits::{CODE_DELIVERY_MS, CODE_MS};
 
@@ -72,7 +73,7 @@ impl<const IS_LAST: bool> CodeMails<IS_LAST> {
         false => CodePriority::Ordinary,
     };
 
-    fn write(&self, number: u64) -> Result<Message, NoMessage> {
+    async fn write(&self, number: u64) -> Result<Message, NoMessage> {
         let backend = &*self.context.backend;
         let mail = read_people(backend, |people, _| people.mail(number).cloned());
         let late = || NoMessage::Never("its code would expire before it is entered".to_owned());
@@ -81,9 +82,10 @@ impl<const IS_LAST: bool> CodeMails<IS_LAST> {
         if sign_in.session.is_some() {
             return Err(NoMessage::NotWanted);
         }
-        match backend.now().plus_ms(CODE_DELIVERY_MS) < sign_in.until() {
-            true => Ok(message),
-            false => Err(late()),
+        let deadline = Timestamp(sign_in.until().0.saturating_sub(CODE_DELIVERY_MS));
+        match has_passed(backend, deadline).await? {
+            true => Err(late()),
+            false => Ok(message),
         }
     }
 }
@@ -119,7 +121,7 @@ impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
     }
 
     fn message(&self, number: u64) -> BoxFuture<'_, Result<Message, NoMessage>> {
-        std::future::ready(self.write(number)).boxed()
+        self.write(number).boxed()
     }
 
     fn name(&self, number: &u64) -> String {

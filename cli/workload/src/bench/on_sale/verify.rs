@@ -74,8 +74,12 @@ pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
         send(&mut core, &call, "", "the event").await?.counts,
         sale.paid.get(),
     );
-    let has_ended_early = sale.is_sold_out.get() && counts.available * LEFT_ONE_IN > counts.sold;
-    match (counts.sold, counts.held) == (paid.into(), 0) && !has_ended_early {
+    if sale.is_sold_out.get() && counts.available * LEFT_ONE_IN > counts.sold {
+        return Err(Error::Failed(format!(
+            "buyers have found no seats, and the event has {counts:?}"
+        )));
+    }
+    match (counts.sold, counts.held) == (paid.into(), 0) {
         true => Ok(()),
         false => Err(Error::Failed(format!(
             "buyers have paid for {paid} seats, and the event has {counts:?}"
