@@ -263,12 +263,15 @@ async fn one_client_cannot_fill_the_queue_of_a_slow_mail_server() {
     })
     .await;
     let ask = async |peer, number| server.send(from(peer, &format!("{number}@a.org"))).await;
-    for number in 0..13 {
+    // Only the last one enters a busy queue. Address 0 gets so many codes that its next one needs a challenge.
+    for number in [0; CODES_PER_PERSON_MAX].into_iter().chain(1..=8) {
         ask("192.0.2.1", number).await.expect(202);
     }
     let refused = ask("192.0.2.1", 13).await;
     refused.refused(429, "CLIENT_LIMIT_EXCEEDED");
-    assert_eq!(ask("192.0.2.2", 14).await.expect(202)["email_wait_s"], 130);
+    // A request that is challenged adds no code, so it does not count.
+    ask("192.0.2.2", 0).await.refused(428, "CHALLENGE_REQUIRED");
+    assert_eq!(ask("192.0.2.2", 14).await.expect(202)["email_wait_s"], 140);
     // Other nodes give a client the same share, so it is small.
     let refused = ask("192.0.2.2", 15).await;
     refused.refused(429, "CLIENT_LIMIT_EXCEEDED");

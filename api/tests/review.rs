@@ -1,11 +1,13 @@
 //! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are delivered later
 //! come in time and nowhere earlier.
 
+use std::sync::atomic::Ordering;
+
 use back_office::office::ReminderMails;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::Language;
-use mail::MailSource;
+use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
 
 use crate::gate::Evening;
@@ -237,6 +239,12 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
         context: server.context.clone(),
     };
     assert!(source.due(10, &|_| true).ids.is_empty());
+    // A node whose clock is ahead does not send them early.
+    let lead = &server.backend.clock_lead_ms;
+    lead.store(5 * HOUR_MS, Ordering::SeqCst);
+    let early = source.message(source.due(10, &|_| true).ids[0]).await;
+    assert!(matches!(early, Err(NoMessage::NotNow(_))));
+    lead.store(0, Ordering::SeqCst);
     server.backend.advance(4 * HOUR_MS + 1_000);
     let due = source.due(10, &|_| true).ids;
     assert_eq!(due.len(), orders.len());

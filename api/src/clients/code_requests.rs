@@ -10,21 +10,13 @@ use ledger::Timestamp;
 
 const WINDOW_MS: u64 = 10 * 60_000;
 
+#[derive(Default)]
 pub(crate) struct CodeRequests {
-    max: u32,
     /// The number of the present window, and the requests in it.
     state: Mutex<(u64, BTreeMap<AddressBlock, u32>)>,
 }
 
 impl CodeRequests {
-    /// `max` is the number of requests within ten minutes.
-    pub(crate) fn new(max: u32) -> Self {
-        Self {
-            max,
-            state: Mutex::default(),
-        }
-    }
-
     /// Counts a request, and returns the number within the present ten minutes.
     pub(crate) fn count(&self, client: AddressBlock, now: Timestamp) -> u32 {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
@@ -38,9 +30,9 @@ impl CodeRequests {
     }
 
     /// # Errors
-    /// The client has reached the limit, or its `share` of a busy queue, with its request number `count`.
-    pub(crate) fn check(&self, count: u32, share: u32, now: Timestamp) -> Result<(), Problem> {
-        if count <= self.max.min(share) {
+    /// The client has exceeded `max` with its request number `count`.
+    pub(crate) fn check(count: u32, max: u32, now: Timestamp) -> Result<(), Problem> {
+        if count <= max {
             return Ok(());
         }
         let left_s = (WINDOW_MS - now.0 % WINDOW_MS).div_ceil(1_000) as u32;

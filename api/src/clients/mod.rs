@@ -57,6 +57,9 @@ pub struct Clients {
     connections: Arc<Limit>,
     streams: Arc<Limit>,
     codes: CodeRequests,
+    codes_max: u32,
+    /// Only the codes that enter a busy queue.
+    busy_codes: CodeRequests,
     rates: Arc<RequestRates>,
 }
 
@@ -68,7 +71,9 @@ impl Clients {
             trusted_proxies: limits.trusted_proxies.clone(),
             connections: limit("connections", limits.connections_max),
             streams: limit("streams", limits.streams_max),
-            codes: CodeRequests::new(limits.codes_max),
+            codes: CodeRequests::default(),
+            codes_max: limits.codes_max,
+            busy_codes: CodeRequests::default(),
             rates,
         }
     }
@@ -121,23 +126,28 @@ impl Clients {
         self.streams.take(self.client(peer, headers)).map(Some)
     }
 
-    /// Counts a request for a sign-in code, and returns how many the client has sent within ten minutes.
+    /// Counts a request for a sign-in code, and returns how many the client has sent within ten minutes. With a `share`, the count
+    /// is that of its codes in a busy queue.
     ///
     /// # Errors
-    /// They are more than the setting or `share`, and the limits are enforced.
+    /// They are more than `share`, or else than the setting, and the limits are enforced.
     pub fn request_code(
         &self,
         extensions: &Extensions,
         headers: &HeaderMap,
-        share: u32,
+        share: Option<u32>,
         now: Timestamp,
     ) -> Result<u32, Problem> {
         let Some(client) = self.apparent(extensions, headers) else {
             return Ok(0);
         };
-        let count = self.codes.count(client, now);
+        let (requests, max) = match share {
+            Some(share) => (&self.busy_codes, share),
+            None => (&self.codes, self.codes_max),
+        };
+        let count = requests.count(client, now);
         if self.trusted_proxies.is_some() {
-            self.codes.check(count, share, now)?;
+            CodeRequests::check(count, max, now)?;
         }
         Ok(count)
     }

@@ -88,7 +88,7 @@ pub fn finish_mails(
     async move { recorded.await.map(drop) }.boxed()
 }
 
-/// Whether a mail has missed its deadline. Giving it up is final and a node's clock can be wrong, so the log has to confirm the time.
+/// Whether a mail's deadline has passed. Sending and giving up are final and a node's clock can be wrong, so the log has to confirm it.
 ///
 /// # Errors
 /// [`NoMessage::NotNow`] if the log cannot be written.

@@ -89,6 +89,9 @@ impl ReminderMails {
         let (state, id) = (&self.context, reminder.order);
         let never = |why: &str| NoMessage::Never(why.to_owned());
         let not_now = |why: String| NoMessage::NotNow(why);
+        if !has_passed(&*state.backend, reminder.at).await? {
+            return Err(not_now("this node's clock is ahead".to_owned()));
+        }
         // Otherwise a customer who has just paid could be asked for the money.
         let deadline = state.config.limits.deadline;
         let caught_up = state.backend.catch_up(id.home(), deadline).await;

@@ -53,13 +53,11 @@ pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
     Err(problem.with("email_wait_s", wait_s))
 }
 
-/// The codes that one client may request within ten minutes, so that it cannot fill the second half of the queue.
-pub(super) fn client_share(context: &Context, wait_s: u32) -> u32 {
+/// The codes that one client may add to the second half of the queue within ten minutes. `None` in the first half.
+pub(super) fn client_share(context: &Context, wait_s: u32) -> Option<u32> {
     let half_s = WAIT_S_MAX / 2;
-    match wait_s > half_s {
-        true => (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32,
-        false => u32::MAX,
-    }
+    (wait_s > half_s)
+        .then(|| (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32)
 }
 
 /// The emails with codes of one priority, oldest first. They are written when they are sent.

@@ -33,8 +33,8 @@ pub struct Requester<'a> {
 
 /// Sends a sign-in code. The result does not depend on whether the email address is known.
 ///
-/// `count_request` applies the client's rate limit or its argument, whichever is lower, and returns the client's number of requests
-/// within ten minutes. It is not called for a repeated `key`.
+/// `count_request` applies the client's rate limit, and returns the client's number of requests within ten minutes. With an argument,
+/// it applies that share of a busy queue instead. It is not called for a repeated `key`.
 ///
 /// # Errors
 /// `OVERLOADED` if the email would wait for more than four minutes.
@@ -42,7 +42,7 @@ pub async fn send(
     context: &Context,
     challenges: &Challenges,
     requester: Requester<'_>,
-    count_request: impl FnOnce(u32) -> Result<u32, Problem>,
+    count_request: impl Fn(Option<u32>) -> Result<u32, Problem>,
     key: Option<String>,
     request: CodeRequest,
 ) -> Result<CodeAnswer, Problem> {
@@ -73,7 +73,7 @@ pub async fn send(
     let email_wait_s = code_queue::wait_s(context, priority);
     if known_sign_in(context, sign_in).is_none() {
         code_queue::check_wait(email_wait_s)?;
-        let by_client = count_request(code_queue::client_share(context, email_wait_s))?;
+        let by_client = count_request(None)?;
         code_demand::check(
             context,
             challenges,
@@ -82,6 +82,9 @@ pub async fn send(
             requester.response,
         )
         .await?;
+        if let Some(share) = code_queue::client_share(context, email_wait_s) {
+            count_request(Some(share))?;
+        }
     }
     let profile = Profile::new(address.to_string(), request.language);
     let return_to = request.return_to.as_deref();
