@@ -37,7 +37,7 @@ fn a_client_gets_a_limited_number_of_codes_within_ten_minutes() {
         let (extensions, headers) = request("10.0.0.1", peer);
         let at = Timestamp(at_s * 1_000);
         clients
-            .request_code(&extensions, &headers, u32::MAX, at)
+            .request_code(&extensions, &headers, None, at)
             .is_ok()
     };
     let (enforced, _) = clients(Some(&["10.0.0.0/8"]));
