@@ -34,6 +34,6 @@
 
 // One file for each tag of the OpenAPI document.
 areas! {
-    events, vouchers, orders, lists, review, webhooks, drafts, houses, halls, queue, standby, tickets, apple_wallet, gate, payments,
+    events, tours, vouchers, orders, lists, review, webhooks, drafts, houses, halls, queue, standby, tickets, apple_wallet, gate, payments,
     accounts, development, operations,
 }

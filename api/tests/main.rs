@@ -75,6 +75,7 @@ mod subscriptions;
 mod support;
 mod ticket_codes;
 mod ticket_history;
+mod tours;
 mod uploads;
 mod verification_at_turn;
 mod vouchers;

@@ -57,7 +57,10 @@ async fn forwarded(front: &FrontProcess) -> f64 {
 /// Joins the waiting room, and reserves a seat as soon as the buyer is admitted. Returns the order's id.
 async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> String {
     let event_id = buyer.event.clone();
-    let join = calls::queue_join().query(&JoinQuery { event_id });
+    let join = calls::queue_join().query(&JoinQuery {
+        event_id,
+        code: None,
+    });
     let joined = eventually(async || {
         let answer = buyer.call(&join).await;
         answer.of(&join).ok_or(answer.json().to_string())

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use ledger::events::EventPlan;
 use ledger::quotas::Claimant;
-use ledger::{BuyerId, EventId, OrderId, ShardId};
+use ledger::{EventId, OrderId, ShardId};
 use sha2::{Digest, Sha256};
 
 /// Ledger shards per cluster. An order id stores its home shard in 12 bits.
@@ -50,34 +50,42 @@ impl Router {
     }
 }
 
-/// The shard of the section that a buyer's id selects. `None` if the plan has no sections.
-fn hashed_shard(plan: &EventPlan, buyer: BuyerId) -> Option<ShardId> {
-    let parts = [plan.event.0.to_be_bytes(), buyer.0.to_be_bytes()];
-    let count = plan.sections.len() as u64;
-    let chosen = hash_number(b"home", &parts).checked_rem(count)?;
-    let section = plan.sections.get(usize::try_from(chosen).ok()?)?;
-    Some(section.shard)
-}
-
-/// The shards that have an event's sections or its waiting room.
+/// The shards that have an event's sections or its waiting room. A phase is in all shards of its tour.
 pub fn own_shards(plan: &EventPlan) -> BTreeSet<ShardId> {
     let sections = plan.sections.iter().map(|section| section.shard);
-    sections.chain([plan.rules.waiting_room_shard]).collect()
+    let of_tour = plan.rules.tour.iter().flat_map(|tour| tour.shards());
+    let shards = sections.chain(of_tour);
+    shards.chain([plan.rules.waiting_room_shard]).collect()
 }
 
-/// The shard that decides about the home of a buyer or a card. One shard decides about all cards, so that their claims share few
-/// commands (ADR 0106).
+/// The shard that decides about the home of a buyer or a card: that of the section which the buyer's id selects, at the first night of a
+/// tour. One shard decides about all cards, so that their claims share few commands (ADR 0106).
 pub fn registrar(plan: &EventPlan, claimant: Claimant) -> ShardId {
-    match claimant {
-        Claimant::Person(buyer) => hashed_shard(plan, buyer),
-        Claimant::Card(_) => None,
-    }
-    .unwrap_or_else(|| plan.first_shard())
+    let number = match claimant {
+        Claimant::Person(buyer) => hash_number(
+            b"home",
+            &[plan.tour_id().0.to_be_bytes(), buyer.0.to_be_bytes()],
+        ),
+        Claimant::Card(_) => 0,
+    };
+    let chosen = |count: usize| number.checked_rem(count as u64).unwrap_or(0) as usize;
+    let shard = match &plan.rules.tour {
+        Some(tour) => tour.registrars.get(chosen(tour.registrars.len())).copied(),
+        None => plan
+            .sections
+            .get(chosen(plan.sections.len()))
+            .map(|it| it.shard),
+    };
+    shard.unwrap_or_else(|| plan.first_shard())
 }
 
 /// The home of a buyer or a card, if it follows from the plan. `None` if it has to be claimed.
 pub fn fixed_home(plan: &EventPlan, claimant: Claimant) -> Option<ShardId> {
-    if !plan.is_spread() {
+    let is_spread = match &plan.rules.tour {
+        Some(tour) => tour.registrars.iter().any(|it| *it != plan.first_shard()),
+        None => plan.is_spread(),
+    };
+    if !is_spread {
         return Some(plan.first_shard());
     }
     let is_hashed = matches!(claimant, Claimant::Person(_)) && !plan.rules.claimed_homes;
@@ -97,8 +105,8 @@ fn hash_number(label: &[u8], parts: &[[u8; 16]]) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use ledger::events::Layout;
-    use ledger::examples;
+    use ledger::events::{Layout, Tour};
+    use ledger::{BuyerId, Instrument, examples};
 
     use super::*;
 
@@ -109,12 +117,11 @@ mod tests {
     }
 
     #[test]
-    fn buyers_are_spread_over_the_shards_of_the_sections_and_keep_their_home() {
+    fn buyers_are_spread_over_the_shards_of_the_sections() {
         let plan = plan(&[3, 5, 8, 5, 3, 8]);
         let mut counts = [0u32; 9];
         for buyer in 0..6_000 {
-            let found = hashed_shard(&plan, BuyerId(buyer)).expect("the plan has sections");
-            assert_eq!(Some(found), hashed_shard(&plan, BuyerId(buyer)));
+            let found = registrar(&plan, Claimant::Person(BuyerId(buyer)));
             counts[usize::from(found.0)] += 1;
         }
         assert_eq!(counts[3] + counts[5] + counts[8], 6_000, "{counts:?}");
@@ -124,8 +131,17 @@ mod tests {
     }
 
     #[test]
-    fn a_plan_without_sections_has_no_home_shard() {
-        assert_eq!(hashed_shard(&plan(&[]), BuyerId(1)), None);
+    fn every_member_of_a_tour_has_the_registrars_of_the_first_night() {
+        let first = plan(&[3, 5, 8]);
+        let people = (0..50).map(|buyer| Claimant::Person(BuyerId(buyer)));
+        for claimant in people.chain([Claimant::Card(Instrument(1))]) {
+            for shards in [&[8, 8, 5, 3][..], &[]] {
+                let mut member = plan(shards);
+                (member.event, member.rules.tour) =
+                    (EventId(9), Some(Tour::beginning_with(&first)));
+                assert_eq!(registrar(&member, claimant), registrar(&first, claimant));
+            }
+        }
     }
 
     #[test]

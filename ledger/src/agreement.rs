@@ -25,7 +25,7 @@ pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>>
             if !outbox
                 .from(next, usize::MAX)
                 .1
-                .all(|it| matches!(it, Message::Stock { .. }))
+                .all(|it| matches!(it, Message::Stock { .. } | Message::ReportStock { .. }))
             {
                 return None;
             }

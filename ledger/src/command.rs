@@ -56,6 +56,19 @@ pub enum Command {
         /// In order of arrival. Each has the id of its attempt, which is not 0 and is the same in a repetition.
         joins: Vec<(BuyerId, u32)>,
     },
+    /// As [`Command::JoinQueue`], and binds a single code to each new buyer. A buyer whose code is bound to another one does not join,
+    /// and gets [`CODE_USED`](crate::queue::CODE_USED). From cluster version 6 on, as the next one.
+    JoinWithCodes {
+        event: EventId,
+        /// In order of arrival. Each has the number of a code that the API server has verified, which is not 0.
+        joins: Vec<(BuyerId, u64)>,
+    },
+    /// Records the positions of a ballot whose emails with the result were sent, or cannot be delivered.
+    RecordBallotMails {
+        event: EventId,
+        won: Vec<u32>,
+        lost: Vec<u32>,
+    },
     /// Opens an order at its home shard: spends the pass, reduces the allowance and records the legs. If the
     /// home shard owns all legs, the same entry holds the seats.
     OpenOrder(Box<OpenOrder>),

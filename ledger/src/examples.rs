@@ -21,6 +21,7 @@ pub fn rules() -> EventRules {
         after_sale: AfterSale::default(),
         standby_sections: Vec::new(),
         claimed_homes: false,
+        tour: None,
     }
 }
 

@@ -21,7 +21,7 @@
 //! | P4 at most one charge per order; refunds, fees, debts and losses | `payments/` |
 //! | P5 holds end on time | `due.rs`, `orders/`, `seats/` |
 //! | P6 a fair draw | `queue/` |
-//! | P7 limits per buyer, card and promo code | `buyers/`, `quotas/` |
+//! | P7 limits per buyer, card and promo code, over all nights of a tour | `buyers/`, `quotas/` |
 //! | P8 every command can be repeated | ids chosen by the caller, `orders/` |
 //! | P11 a ticket admits once | `gate/` |
 //! | P13 money is posted once, and postings never change | `journal/` |

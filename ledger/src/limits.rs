@@ -72,6 +72,8 @@ pub const PROVIDER_REFERENCE_BYTES_MAX: usize = 128;
 pub const WAITING_ROOM_BUYERS_MAX: u64 = 10_000_000;
 /// Unverified addresses can join while the roster is shorter, so they cannot keep verified buyers out.
 pub const UNVERIFIED_JOINS_BELOW: u64 = 8_000_000;
+pub const NIGHTS_PER_TOUR_MAX: usize = 100;
+pub const PHASES_PER_TOUR_MAX: u8 = 8;
 pub const JOINS_PER_COMMAND_MAX: usize = 10_000;
 /// Deadlines handled by one `Tick`, so that no entry blocks a shard for long.
 pub const DEADLINES_PER_TICK_MAX: usize = 1_000;

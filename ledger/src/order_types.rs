@@ -3,6 +3,8 @@
 //!
 //! The module is private. [`crate::command`] and [`crate::outcome`] re-export the types.
 
+use std::hash::{Hash, Hasher};
+
 use crate::ids::*;
 use crate::seat_list::SeatList;
 use crate::vouchers::VoucherCode;
@@ -51,7 +53,7 @@ impl Want {
 }
 
 /// A request to hold the seats of one leg.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HoldLeg {
     /// Identifies the order and, through its id, the home shard.
     pub leg: LegKey,
@@ -60,6 +62,26 @@ pub struct HoldLeg {
     pub want: Want,
     /// Deadline of the hold, set by the home shard.
     pub until: Timestamp,
+    /// Number of the phase whose share limits the hold; 0 for none.
+    pub phase: u8,
+}
+
+/// Without a phase, the digest is that of earlier releases.
+impl Hash for HoldLeg {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            leg,
+            event,
+            buyer,
+            want,
+            until,
+            phase,
+        } = self;
+        (leg, event, buyer, want, until).hash(state);
+        if *phase > 0 {
+            phase.hash(state);
+        }
+    }
 }
 
 /// What one leg holds.
@@ -162,10 +184,34 @@ impl OfficeOrder {
 /// The right to reserve, which a buyer gets when the admission cursor reaches their queue position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Pass {
-    /// The buyer's index in the waiting room.
+    /// The buyer's index in the waiting room, with the number of its phase: see [`Pass::index_in`].
     pub index: u64,
     /// End of the pass. The API server computes it from the time of admission.
     pub until: Timestamp,
     /// Everyone in the waiting room has been admitted. Then a turn that has ended begins again.
     pub nobody_waits: bool,
 }
+
+impl Pass {
+    const INDEX_BITS: u32 = 24;
+
+    /// The [`Self::index`] for an index in the waiting room of a phase. Phase 0 is the event's own waiting room.
+    pub fn index_in(phase: u8, index: u64) -> u64 {
+        u64::from(phase) << Self::INDEX_BITS | index
+    }
+
+    /// The reverse of [`Self::index_in`].
+    pub fn phase_and_index(index: u64) -> (u8, u64) {
+        (
+            (index >> Self::INDEX_BITS) as u8,
+            index % (1 << Self::INDEX_BITS),
+        )
+    }
+
+    /// The number of the phase that has admitted the buyer; 0 for none.
+    pub fn phase_of(pass: Option<Self>) -> u8 {
+        pass.map_or(0, |pass| Self::phase_and_index(pass.index).0)
+    }
+}
+
+const _: () = assert!(crate::limits::WAITING_ROOM_BUYERS_MAX < 1 << Pass::INDEX_BITS);

@@ -155,6 +155,8 @@ pub struct RosterPart {
     pub buyers: Vec<BuyerId>,
     /// Of the first buyers; the others are verified.
     pub claims: Vec<Claim>,
+    /// The single codes of the first buyers; 0 for none.
+    pub codes: Vec<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -144,12 +144,6 @@ impl Ledger {
         self.buyers.get(BuyerKey { event, buyer })
     }
 
-    /// Until when a buyer cannot open orders for an event because of unpaid ones. Only the buyer's home shard knows it.
-    pub fn paused_until(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
-        let key = BuyerKey { event, buyer };
-        self.unpaid.paused_until(key, self.clock.now)
-    }
-
     /// A payment attempt of an order, by its number from 1.
     pub fn attempt(&self, order: OrderId, attempt: u8) -> Option<&Attempt> {
         self.payments.get(AttemptKey { order, attempt })

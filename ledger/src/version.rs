@@ -129,3 +129,5 @@ pub const GOODWILL_KEPT: u16 = 6;
 pub const REFUNDS_LIMITED: u16 = 6;
 /// People can join a waiting room with an unverified email address.
 pub const UNVERIFIED_JOINS: u16 = 6;
+/// Events can be nights and sale phases of tours.
+pub const TOURS: u16 = 6;

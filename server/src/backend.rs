@@ -305,9 +305,13 @@ impl Backend for NodeBackend {
     }
 
     fn events(&self) -> Vec<Arc<EventRecord>> {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.events().cloned().collect())
+        self.replicas.catalogue.read(|catalogue, _, _| {
+            catalogue
+                .events()
+                .filter(|it| !it.plan.is_phase())
+                .cloned()
+                .collect()
+        })
     }
 
     fn blobs(&self) -> &dyn BlobStore {

@@ -44,6 +44,8 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::DropEvent { .. }
         | Command::RestoreEvent(_)
         | Command::JoinQueue { .. }
+        | Command::JoinWithCodes { .. }
+        | Command::RecordBallotMails { .. }
         | Command::JoinUnverified { .. }
         | Command::ClaimHomes { .. }
         | Command::DrawQueue { .. }

@@ -15,6 +15,7 @@ fn is_repeatable(command: &Command) -> bool {
     matches!(
         command,
         Command::JoinQueue { .. }
+            | Command::JoinWithCodes { .. }
             | Command::JoinUnverified { .. }
             | Command::ClaimHomes { .. }
             | Command::OpenOrder(_)

@@ -26,6 +26,7 @@ pub mod standby;
 pub mod statement;
 pub mod subscriptions;
 pub mod tickets;
+pub mod tours;
 pub mod vouchers;
 pub mod wallet;
 pub mod webhook;

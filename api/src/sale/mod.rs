@@ -42,7 +42,7 @@ const USUAL_ANSWER_BYTES: usize = 1_024;
 #[derive(Clone, Copy, Debug)]
 pub struct QueuePoll;
 
-fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
+pub(crate) fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
     serde_json::to_vec(document)
         .map(Bytes::from)
         .map_err(not_rendered)

@@ -18,7 +18,7 @@ pub async fn queue_document(
     PathText(event_id): PathText,
 ) -> Result<Response, Problem> {
     let event = events::parse_event_id(&event_id)?;
-    let record = state.event(event)?;
+    let record = state.event_or_phase(event)?;
     let render = || json_bytes(&document::document(&state, &record)?);
     let documents = &state.sale.queue_documents;
     let body = documents.get(event, state.backend.now(), render)?;
@@ -37,7 +37,7 @@ pub async fn queue_join(
 ) -> Result<Response, Problem> {
     let (joins, challenges) = (&state.sale.joins, &state.challenges);
     let response = challenge_response(&headers);
-    let joined = join::join(&state, joins, challenges, caller, &query.event_id, response).await?;
+    let joined = join::join(&state, joins, challenges, caller, &query, response).await?;
     json_response(StatusCode::OK, &joined)
 }
 

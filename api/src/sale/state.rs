@@ -21,6 +21,8 @@ pub(crate) struct SaleState {
     pub(super) unverified_joins: Arc<Joins>,
     /// Rendered queue documents.
     pub(super) queue_documents: ShortCache<EventId, Bytes>,
+    /// Rendered tours, by the id in the request.
+    pub(crate) tours: ShortCache<EventId, Bytes>,
     /// Rendered pages of the list of events.
     pub(super) event_pages: SharedResults<Filter, Bytes>,
     pub(super) rendered_events: RenderedEvents<(Bytes, Arc<EventView>)>,
@@ -33,6 +35,7 @@ impl SaleState {
             joins: Arc::new(Joins::new(config.limits.joins_waiting_max)),
             unverified_joins: Arc::new(Joins::new(config.limits.joins_waiting_max)),
             queue_documents: ShortCache::new(1_000, 4_096),
+            tours: ShortCache::new(1_000, 1_024),
             event_pages: SharedResults::new(1_000, 256),
             rendered_events: RenderedEvents::default(),
             seat_maps: SeatMaps::default(),

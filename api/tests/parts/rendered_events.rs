@@ -10,6 +10,7 @@ use sale::events::browse::EventRevision;
 fn a_document_is_used_again_until_the_event_changes() {
     let rendered = RenderedEvents::default();
     let revision = |version, held| EventRevision {
+        sells_in_phases: false,
         version,
         sale: "open",
         has_hall: false,

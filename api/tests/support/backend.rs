@@ -566,7 +566,12 @@ impl Backend for LocalBackend {
     }
 
     fn events(&self) -> Vec<Arc<EventRecord>> {
-        self.lock().catalogue.events().cloned().collect()
+        self.lock()
+            .catalogue
+            .events()
+            .filter(|it| !it.plan.is_phase())
+            .cloned()
+            .collect()
     }
 
     fn blobs(&self) -> &dyn BlobStore {

@@ -346,7 +346,10 @@ impl TestServer {
     /// Joins the waiting room, waits until the position is admitted and returns the queue token.
     pub async fn admitted(&self, event: &str, token: &str) -> String {
         let event_id = event.to_owned();
-        let join = calls::queue_join().query(&JoinQuery { event_id });
+        let join = calls::queue_join().query(&JoinQuery {
+            event_id,
+            code: None,
+        });
         let queue_token = self.call(join.token(token), 200).await.queue_token;
         for _ in 0..400 {
             let status = calls::queue_status().token(&queue_token);

@@ -118,6 +118,8 @@ codes! {
     CHART_INVALID = UNPROCESSABLE_ENTITY, "The hall plan has faults";
     /// The uploaded list of another system's tickets cannot be imported.
     TICKET_LIST_INVALID = UNPROCESSABLE_ENTITY, "The list of tickets cannot be used";
+    /// The uploaded file cannot be added to the access list of a phase. The member `preview` has the faults and their lines.
+    ACCESS_LIST_INVALID = UNPROCESSABLE_ENTITY, "The access list cannot be used";
     PICTURE_INVALID = UNPROCESSABLE_ENTITY, "The picture cannot be used";
     /// The cluster, or the house's share of it, has too many hall plans and pictures.
     DOCUMENTS_MAX = CONFLICT, "The cluster has reached its limit of documents";
@@ -170,7 +172,7 @@ codes! {
     TOO_MANY_UNPAID = TOO_MANY_REQUESTS, "Too many reservations were not paid";
     /// Orders of all people who pay with the same card count together.
     CARD_LIMIT_EXCEEDED = FORBIDDEN, "This card has paid for as many seats as it may";
-    /// The event has a waiting room and the request has no queue token.
+    /// The event has a waiting room or sells in phases, and the request has no queue token.
     PASS_REQUIRED = FORBIDDEN, "Join the waiting room first";
     /// The queue token is forged, or for another event or buyer.
     QUEUE_TOKEN_INVALID = FORBIDDEN, "The queue token is not valid here";
@@ -236,6 +238,19 @@ codes! {
     QUEUE_NONE = CONFLICT, "This event has no waiting room";
     /// The event is sold out, or its sale has ended.
     QUEUE_CLOSED = CONFLICT, "The waiting room is closed";
+    /// The phase is not for everybody. Join again with `code`.
+    PHASE_CODE_REQUIRED = FORBIDDEN, "This phase needs a code";
+    PHASE_CODE_UNKNOWN = FORBIDDEN, "This code is not valid";
+    /// Another person has joined with this single code or member number.
+    PHASE_CODE_USED = CONFLICT, "This code has already been used";
+    /// The members `phase_id` and `phase` name the phase of the same tour that the code belongs to.
+    PHASE_CODE_OF_OTHER_PHASE = FORBIDDEN, "This code is for another phase";
+    /// The list of the phase lacks the email address with which the caller has signed in.
+    NOT_ON_LIST = FORBIDDEN, "Your email address is not on the list";
+    /// The phase has sold its share of this section. Other sections, other nights or a later phase may have seats.
+    PHASE_SHARE_SOLD = CONFLICT, "No more seats of this section are sold in this phase";
+    /// The caller has registered for the ballot, and their position is not among the winners.
+    NOT_SELECTED = FORBIDDEN, "You were not selected in the ballot";
     /// Many people are joining or requesting sign-in codes. Solve the member `challenge`, and send the solution in the header `altcha`.
     CHALLENGE_REQUIRED = PRECONDITION_REQUIRED, "Solve the challenge and repeat the request";
     /// The solution is wrong, expired, or for another person or event. The member `challenge` is a new challenge.
@@ -364,6 +379,14 @@ pub enum FieldCause {
     CategoryUnknown { known: Vec<String> },
     PriceMissing { category: String },
     AdmissionRateTooHigh { max: u64, served: u32 },
+    SharesAboveCapacity { left_percent: u8 },
+    PhaseAfterEvent,
+    RegistrationClosesAfterOpening,
+    TimeHasPassed,
+    CodeOfOtherPhase { phase: String },
+    NightOfOtherHouse,
+    NightInOtherCurrency { currency: String },
+    TooFewSections { min: usize },
 }
 
 impl fmt::Display for FieldCause {
@@ -373,6 +396,14 @@ impl fmt::Display for FieldCause {
             Self::Missing { name } => write!(f, "missing field `{name}`"),
             Self::TextInvalid { max } => write!(f, "1 to {max} printable characters"),
             Self::OutOfRange { min, max } => write!(f, "{min} to {max}"),
+            Self::SharesAboveCapacity { left_percent } => write!(f, "the shares of all phases would exceed the capacity; {left_percent} % is left"),
+            Self::PhaseAfterEvent => write!(f, "the phase must open before the sale of the last night ends"),
+            Self::RegistrationClosesAfterOpening => write!(f, "the registration must close before the phase opens"),
+            Self::TimeHasPassed => write!(f, "this time has passed and cannot be changed"),
+            Self::CodeOfOtherPhase { phase } => write!(f, "the phase {phase:?} has this code"),
+            Self::NightOfOtherHouse => write!(f, "no event of the same house that is not archived"),
+            Self::NightInOtherCurrency { currency } => write!(f, "all nights of the tour must be in {currency}"),
+            Self::TooFewSections { min } => write!(f, "each night of this tour needs at least {min} sections, one for each of its shards"),
             Self::TimeInPast => write!(f, "a time in the future"),
             Self::DateExists => write!(f, "the production has a date at this time in this hall already"),
             Self::EndsBeforeStart => write!(f, "the event must end after it begins"),

@@ -44,6 +44,10 @@ pub struct QueueDocument {
     pub beacon: Option<Cow<'static, str>>,
     /// Null until the roster is closed, if a beacon decides.
     pub draw: Option<DrawDocument>,
+    /// Of a ballot: the drawn positions from 1 to this number are admitted. Absent otherwise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 10000000)]
+    pub winners: Option<u32>,
 }
 
 fn all_percent() -> u8 {
@@ -53,7 +57,12 @@ fn all_percent() -> u8 {
 #[derive(Clone, Serialize, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 pub struct JoinQuery {
+    /// The id of an event, or of a sale phase.
     pub event_id: String,
+    /// The code or member number, if the phase needs one. A buyer who has joined before needs none.
+    #[param(max_length = 256)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -219,7 +228,8 @@ pub struct ProofAnswer {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct QueueStatusAnswer {
-    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`. After an unverified join also `lapsed`: the position was not verified in time.
+    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`. After an unverified join also `lapsed`: the position was not verified in time. In a
+    /// ballot also `not_selected`, which changes if the organizer admits further people.
     pub status: Cow<'static, str>,
     /// Counts from 1; null before the draw.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
@@ -277,6 +287,7 @@ pub enum QueueState {
     SoldOut,
     Expired,
     Lapsed,
+    NotSelected,
     Closed,
 }
 
@@ -289,6 +300,7 @@ impl QueueState {
             "sold_out" => Self::SoldOut,
             "expired" => Self::Expired,
             "lapsed" => Self::Lapsed,
+            "not_selected" => Self::NotSelected,
             _ => Self::Closed,
         }
     }

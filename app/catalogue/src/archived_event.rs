@@ -179,6 +179,11 @@ impl ArchivedEvent {
         crate::details::over_at(self.starts_at, self.ends_at)
     }
 
+    /// Whether it is a sale phase of a tour, which lists of events leave out.
+    pub fn is_phase(&self) -> bool {
+        self.sections == 0
+    }
+
     pub fn new(record: &EventRecord, seal: u64, contents: Contents) -> Self {
         let (plan, details) = (&record.plan, &record.details);
         Self {

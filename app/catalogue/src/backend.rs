@@ -191,7 +191,7 @@ pub trait SaleBackend: Shards {
         archived
     }
 
-    /// A live event of the local catalogue replica.
+    /// A live event or phase of the local catalogue replica.
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>>;
 
     /// What a house says about itself, in the local catalogue replica.
@@ -226,7 +226,7 @@ pub trait Backend: SaleBackend {
     /// Looks keys up in this node's index of the archive. An incomplete index has the time `wait` to become complete.
     fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found>;
 
-    /// All live events of the local catalogue replica.
+    /// All live events of the local catalogue replica, without the phases of tours.
     fn events(&self) -> Vec<Arc<EventRecord>>;
 
     /// The files to which the catalogue refers: archives, hall plans and pictures.

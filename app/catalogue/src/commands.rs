@@ -12,7 +12,8 @@ use super::subscriptions::{
     NewSubscription, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings, SubscriptionId,
 };
 use super::{
-    Closing, DocumentFile, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece,
+    Closing, DocumentFile, DocumentFormat, DocumentId, Draft, DraftId, EventDetails, House,
+    KeyBinding, Piece,
 };
 use crate::version;
 
@@ -273,6 +274,15 @@ impl CatalogueCommand {
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
+            Self::CreateEvent(record) if record.plan.rules.tour.is_some() => version::TOURS,
+            Self::ChangeRules { rules, .. } if rules.tour.is_some() => version::TOURS,
+            Self::CorrectEvent(correction) if correction.rules.tour.is_some() => version::TOURS,
+            Self::RegisterDocument { file, .. } if file.format == DocumentFormat::AccessList => {
+                version::TOURS
+            }
+            Self::CreateEvent(record) if record.details.access.is_some() => version::TOURS,
+            Self::ChangeDetails(change) if change.details.access.is_some() => version::TOURS,
+            Self::CorrectEvent(it) if it.change.details.access.is_some() => version::TOURS,
             Self::CreateEvent(record) if has_exclusive_doors(&record.details) => {
                 version::EXCLUSIVE_DOORS
             }

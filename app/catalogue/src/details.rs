@@ -4,7 +4,7 @@ use ledger::Timestamp;
 use ledger::events::AfterSale;
 use ledger::limits::EARLIER_TERMS_MAX;
 
-use super::{DocumentId, DoorPlan, DoorRules, InvoiceFacts, Question, Tax};
+use super::{DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax};
 
 /// See [`EventDetails::over_at`].
 pub(crate) fn over_at(start: Option<Timestamp>, end: Option<Timestamp>) -> Option<Timestamp> {
@@ -74,6 +74,8 @@ pub struct EventDetails {
     pub changed: Vec<String>,
     /// See [`crate::EventRecord::production`]. Since cluster version 5.
     pub production: Option<ProductionId>,
+    /// Of a phase that not everybody may join. Since cluster version 6.
+    pub access: Option<PhaseAccess>,
 }
 
 /// Shared by the events of one house that are dates of the same show (ADR 0110).
@@ -224,6 +226,8 @@ impl EventDetails {
     }
 
     pub fn documents(&self) -> impl Iterator<Item = DocumentId> {
-        self.chart.into_iter().chain(self.picture)
+        let lists = self.access.iter().flat_map(PhaseAccess::files);
+        let own = self.chart.into_iter().chain(self.picture);
+        own.chain(lists.map(|file| file.document))
     }
 }

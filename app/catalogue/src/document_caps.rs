@@ -5,7 +5,7 @@
 use people::shares::Usage;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::{Catalogue, DocumentFormat, DocumentId, version};
+use crate::{Catalogue, DocumentId, version};
 
 /// Bytes of the documents that every node keeps in memory: hall plans, and all documents that are not files yet.
 pub const DOCUMENTS_BYTES_MAX: usize = 256 << 20;
@@ -69,14 +69,14 @@ impl Catalogue {
     /// The documents that every node keeps in memory: the hall plans that count towards the caps, and the logos of houses.
     pub fn resident_documents(&self) -> BTreeSet<DocumentId> {
         let unarchived = self.documents.unarchived.iter().copied();
-        let is_plan = |id: &DocumentId| {
+        let is_resident = |id: &DocumentId| {
             let file = self.documents.file(*id);
-            file.is_some_and(|file| file.format == DocumentFormat::HallPlan)
+            file.is_some_and(|file| file.format.is_resident())
         };
         let of_events = self.events().filter_map(|event| event.details.chart);
         let logos = self.houses.values().filter_map(|house| house.logo);
         unarchived
-            .filter(is_plan)
+            .filter(is_resident)
             .chain(of_events)
             .chain(logos)
             .collect()
@@ -88,7 +88,7 @@ impl Catalogue {
         for document in self.counted_documents() {
             let size = self.documents.size(document).unwrap_or(0);
             let file = self.documents.file(document);
-            let is_in_memory = file.is_none_or(|file| file.format == DocumentFormat::HallPlan);
+            let is_in_memory = file.is_none_or(|file| file.format.is_resident());
             total.add(size, is_in_memory);
             for owner in self.documents.owners(document) {
                 by_house.entry(owner).or_default().add(size, is_in_memory);

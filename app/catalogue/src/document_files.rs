@@ -18,6 +18,15 @@ pub enum DocumentFormat {
     Webp,
     /// Stored by an earlier release, and not recognized by this one.
     Unknown,
+    /// See [`AccessFile`](crate::AccessFile).
+    AccessList,
+}
+
+impl DocumentFormat {
+    /// Whether core nodes keep such a document in memory while no archived event uses it.
+    pub(crate) fn is_resident(self) -> bool {
+        matches!(self, Self::HallPlan | Self::AccessList)
+    }
 }
 
 /// The description of a document's file.
@@ -52,7 +61,7 @@ impl Catalogue {
         owner: u128,
     ) -> Result<(), CatalogueRejection> {
         file.check()?;
-        let is_in_memory = file.format == DocumentFormat::HallPlan;
+        let is_in_memory = file.format.is_resident();
         let fits = self.documents.contains(document)
             || self.has_room_for(Some(owner), file.size as usize, is_in_memory);
         fits.then_some(()).ok_or(CatalogueRejection::DocumentsMax)

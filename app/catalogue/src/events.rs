@@ -39,6 +39,7 @@ impl Catalogue {
         if !is_valid(record, router) {
             return Err(CatalogueRejection::EventInvalid);
         }
+        self.check_tour(record)?;
         if !self.has_documents(&record.details) {
             return Err(CatalogueRejection::DocumentUnknown);
         }
@@ -185,6 +186,7 @@ impl Catalogue {
         expected: u64,
         rules: &EventRules,
     ) -> CatalogueOutcome {
+        let cluster_version = self.version();
         let record = self
             .events
             .get_mut(&event)
@@ -195,6 +197,9 @@ impl Catalogue {
         }
         if version != expected {
             return Err(CatalogueRejection::VersionConflict { version });
+        }
+        if !record.plan.may_have_tour(rules, false, cluster_version) {
+            return Err(CatalogueRejection::EventInvalid);
         }
         let version = next(version)?;
         let record = Arc::make_mut(record);
@@ -366,7 +371,8 @@ fn is_repetition(known: &EventRecord, record: &EventRecord) -> bool {
 pub(super) fn is_valid(record: &EventRecord, router: Router) -> bool {
     let sections = &record.plan.sections;
     let names: BTreeSet<&String> = record.section_names.iter().collect();
-    (1..=SECTIONS_PER_EVENT_MAX).contains(&sections.len())
+    sections.is_empty() == record.plan.is_phase()
+        && sections.len() <= SECTIONS_PER_EVENT_MAX
         && record.section_names.len() == sections.len()
         && names.len() == sections.len()
         && sections

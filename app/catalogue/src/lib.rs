@@ -48,6 +48,7 @@ pub mod seat_ids;
 pub mod subscriptions;
 mod tax;
 pub mod text;
+mod tours;
 pub mod version;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -89,6 +90,7 @@ pub use self::scanners::{
 };
 use self::subscriptions::Subscriptions;
 pub use self::tax::{Fee, InvoiceFacts, Seller, Tax, TaxRate};
+pub use self::tours::{AccessFile, ListKind, PhaseAccess};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Catalogue {
@@ -175,9 +177,17 @@ impl Catalogue {
     pub fn apply(&mut self, command: &CatalogueCommand) -> CatalogueOutcome {
         self.check_version(command)?;
         self.count_revision(command);
-        if let Some(event) = command.changed_event() {
-            self.check_live(event)?;
-        }
+        let Some(event) = command.changed_event() else {
+            return self.decide(command);
+        };
+        self.check_live(event)?;
+        let before = self.event(event).cloned();
+        let acceptance = self.decide(command)?;
+        self.follow_tour(event, before.as_ref().map(|it| &it.plan));
+        Ok(acceptance)
+    }
+
+    fn decide(&mut self, command: &CatalogueCommand) -> CatalogueOutcome {
         match command {
             CatalogueCommand::Archive(command) => self.change_archive(command),
             CatalogueCommand::FixShards { shards } => self.fix_shards(*shards),

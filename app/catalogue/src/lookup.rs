@@ -12,16 +12,19 @@ pub enum Lookup {
     TurnEnd { event: EventId, buyer: BuyerId },
     /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch.
     OpenOrder { order: OrderId, buyer: BuyerId },
-    /// The buyer's claimed home shard.
+    /// The buyer's claimed home shard, at any night of the event's tour.
     Home { event: EventId, buyer: BuyerId },
 }
 
 impl Lookup {
     pub fn answer(self, ledger: &Ledger) -> Option<u64> {
         match self {
-            Self::Home { event, buyer } => {
-                Some(ledger.home_of(event, Claimant::Person(buyer))?.0.into())
-            }
+            Self::Home { event, buyer } => Some(
+                ledger
+                    .home_in_tour(event, Claimant::Person(buyer))?
+                    .0
+                    .into(),
+            ),
             Self::RosterIndex { event, buyer } => {
                 Some(ledger.waiting_room(event)?.entry_of(buyer)?.to_number())
             }

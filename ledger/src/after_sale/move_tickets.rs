@@ -391,6 +391,7 @@ fn new_legs(order: &Order, moved: &MoveTickets) -> Vec<HoldLeg> {
         buyer: order.buyer,
         want: leg.want.clone(),
         until: Timestamp(0),
+        phase: 0,
     };
     (order.legs.len()..).zip(&moved.legs).map(hold).collect()
 }

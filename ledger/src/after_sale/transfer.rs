@@ -245,7 +245,8 @@ impl Ledger {
         // A ticket that returns to the buyer of its order is among the bought ones.
         let is_back = |ticket: &Ticket| self.tickets().bought_by(ticket.id) == Some(buyer);
         let has = bought.saturating_sub(is_back(ticket).into());
-        let others = others.iter().filter(|other| other.section.event == event);
+        let tour = |it: &Ticket| Some(self.events.get(&it.section.event)?.plan.tour_id());
+        let others = others.iter().filter(|other| tour(other) == tour(ticket));
         let left = max.saturating_sub(has).saturating_sub(received);
         match others.filter(|other| !is_back(other)).count() < usize::from(left) {
             true => Ok(()),

@@ -24,6 +24,8 @@ impl Subject {
             | Command::RemoveEvent { event }
             | Command::JoinQueue { event, .. }
             | Command::JoinUnverified { event, .. }
+            | Command::JoinWithCodes { event, .. }
+            | Command::RecordBallotMails { event, .. }
             | Command::ClaimHomes { event, .. }
             | Command::DrawQueue { event, .. }
             | Command::ImportTickets { event, .. } => vec![Self::Event(*event)],
@@ -101,7 +103,9 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
     pub(crate) fn of_message(message: &Message) -> Option<Self> {
         Some(match message {
             Message::Hold(hold) => Self::Event(hold.event),
-            Message::Stock { event, .. } | Message::Count { event, .. } => Self::Event(*event),
+            Message::Stock { event, .. }
+            | Message::ReportStock { event }
+            | Message::Count { event, .. } => Self::Event(*event),
             Message::EndListing { ticket } => Self::Ticket(*ticket),
             Message::Prepare { step, .. } => return Self::of_step(step),
             Message::LegHeld { order, held } => Self::Leg(LegKey {

@@ -26,6 +26,8 @@ impl Ledger {
 
             Command::JoinQueue { event, buyers } => self.join_queue(*event, buyers, now),
             Command::JoinUnverified { event, joins } => self.join_unverified(*event, joins, now),
+            Command::JoinWithCodes { event, joins } => self.join_with_codes(*event, joins, now),
+            Command::RecordBallotMails { event, won, lost } => self.record_ballot_mails(*event, won, lost),
             Command::DrawQueue { event, round, signature } => self.draw_queue(*event, *round, signature, now),
 
             Command::ClaimHomes { event, claims } => self.claim_homes(*event, claims),

@@ -60,6 +60,9 @@ impl Ledger {
             Message::LegPinned { leg } => self.leg_pinned(*leg, now),
             Message::PinRefused { leg } => self.pin_refused(*leg, now),
             Message::LegSold { leg, tickets } => self.leg_sold(*leg, tickets),
+            Message::ReportStock { event } => {
+                self.seats.report_stock_again(*event, now, &mut self.due)
+            }
             // For the shard of a waiting room.
             Message::Stock {
                 event,

@@ -18,7 +18,8 @@ impl EventPlan {
                 let adds_types = section.type_prices.len() > before.type_prices.len();
                 section.corrects(before) && (!adds_types || version >= version::TICKET_TYPES_ADDED)
             })
-            && valid_sections(&self.sections)
+            && valid_sections(self)
+            && before.may_have_tour(&self.rules, false, version)
             && valid_rules(&self.rules)
             && may_follow(&before.rules, &self.rules)
     }

@@ -24,12 +24,14 @@ impl Ledger {
             return Err(Rejection::EventUnknown);
         }
         if self.events.len() >= probes::limit(EVENTS_MAX, 3)
-            || !valid_sections(&plan.sections)
+            || !valid_sections(plan)
+            || !plan.may_have_tour(&plan.rules, true, self.version)
             || !valid_rules(&plan.rules)
         {
             return Err(Rejection::EventInvalid);
         }
         self.seats.install(plan, self.shard);
+        self.tours.add(plan);
         self.orders
             .set_cancelled(plan.event, plan.rules.sale == Sale::Cancelled);
         self.events.insert(
@@ -44,6 +46,8 @@ impl Ledger {
             version: plan.version,
         });
         self.open_waiting_room(plan.event, now);
+        self.request_phase_stock(plan);
+        self.schedule_phase_stock(plan.event, now);
         Ok(Acceptance::EventInstalled)
     }
 
@@ -66,7 +70,10 @@ impl Ledger {
                 Err(Rejection::EventExistsWithDifferentContent)
             };
         }
-        if !valid_rules(rules) || !may_follow(&plan.rules, rules) {
+        if !valid_rules(rules)
+            || !may_follow(&plan.rules, rules)
+            || !plan.may_have_tour(rules, false, self.version)
+        {
             return Err(Rejection::EventInvalid);
         }
         plan.version = version;
@@ -77,6 +84,7 @@ impl Ledger {
             .set_cancelled(event, rules.sale == Sale::Cancelled);
         self.record_change(Change::RulesChanged { event, version });
         self.schedule_waiting_room(event, now);
+        self.schedule_phase_stock(event, now);
         Ok(Acceptance::EventInstalled)
     }
 }

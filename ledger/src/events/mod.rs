@@ -1,9 +1,11 @@
-//! The events that a shard knows: their plans, and the schedule of the waiting rooms that it keeps.
+//! The events that a shard knows: their plans and tours, and the schedule of the waiting rooms that it keeps.
 
 mod correct;
 mod install;
+mod phase_stock;
 mod plan;
 mod remove;
+mod tour;
 mod validate;
 mod waiting_room;
 
@@ -11,6 +13,8 @@ pub use plan::{
     AfterSale, DrawRules, EventPlan, EventRules, Grid, Law, Layout, QueueRules, ReturnTerms, Sale,
     SectionPlan,
 };
+pub(crate) use tour::Tours;
+pub use tour::{ALL_PERCENT, Ballot, NEVER, Phase, Tour};
 pub(crate) use validate::valid_sections;
 
 use crate::ids::Timestamp;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 
+use super::Tour;
 pub use crate::after_sale::{AfterSale, Law, ReturnTerms};
 use crate::ids::{EventId, SeatNo, SectionNo, ShardId, Timestamp};
 use crate::outcome::Rejection;
@@ -17,7 +18,7 @@ pub struct EventPlan {
     /// Grows with every change.
     pub version: u64,
     pub rules: EventRules,
-    /// A section's number is its index in this list.
+    /// A section's number is its index in this list. Empty for a [phase](super::Phase).
     pub sections: Vec<SectionPlan>,
 }
 
@@ -55,6 +56,8 @@ pub struct EventRules {
     pub standby_sections: Vec<SectionNo>,
     /// A buyer's first order chooses their home shard. Otherwise it follows from their id. Never changes. From cluster version 5 on.
     pub claimed_homes: bool,
+    /// An event joins a tour when it is created, unless it is the first night. From cluster version 6 on.
+    pub tour: Option<Tour>,
 }
 
 impl EventRules {
@@ -115,6 +118,7 @@ impl Hash for EventRules {
             after_sale,
             standby_sections,
             claimed_homes,
+            tour,
         } = self;
         (sale, opens_at, hold_ms, order_seats_max).hash(state);
         (buyer_seats_max, currency, queue).hash(state);
@@ -140,6 +144,9 @@ impl Hash for EventRules {
         }
         if *claimed_homes {
             "claimed homes".hash(state);
+        }
+        if let Some(tour) = tour {
+            tour.hash(state);
         }
     }
 }
@@ -355,7 +362,7 @@ impl EventPlan {
         self.sections.iter().map(|section| section.shard).collect()
     }
 
-    /// The shard of the first section. It counts the vouchers, and is the registrar of cards.
+    /// The shard of the first section. It counts the vouchers.
     pub fn first_shard(&self) -> ShardId {
         let first = self.sections.first();
         first.map_or(self.rules.waiting_room_shard, |section| section.shard)

@@ -1,15 +1,49 @@
 //! Checks of an event's plan against the limits, and against its earlier version.
 
-use super::{DrawRules, EventRules, Grid, Layout, SectionPlan};
+use super::{
+    ALL_PERCENT, DrawRules, EventPlan, EventRules, Grid, Layout, Phase, SectionPlan, Tour,
+};
 use crate::ids::SeatNo;
 use crate::limits::*;
+use crate::version;
 use crate::vouchers::{Voucher, VoucherCodes};
 
 /// Whether all sections keep to the limits. Sections that do not must not be installed.
-pub(crate) fn valid_sections(sections: &[SectionPlan]) -> bool {
-    !sections.is_empty()
+pub(crate) fn valid_sections(plan: &EventPlan) -> bool {
+    let sections = &plan.sections;
+    sections.is_empty() == plan.is_phase()
         && sections.len() <= SECTIONS_PER_EVENT_MAX
         && sections.iter().all(valid_section)
+}
+
+impl EventPlan {
+    /// Whether the event can have the tour of these rules at this cluster version. `is_new` unless they replace its present rules.
+    pub fn may_have_tour(&self, rules: &EventRules, is_new: bool, version: u16) -> bool {
+        let Some(tour) = &rules.tour else {
+            return is_new || self.rules.tour.is_none();
+        };
+        let fixed = |it: &Tour| it.phase.map(|it| (it.number, it.ballot.is_some()));
+        let is_member = match self.rules.tour.as_ref().filter(|_| !is_new) {
+            Some(old) => {
+                (old.id, &old.registrars, fixed(old)) == (tour.id, &tour.registrars, fixed(tour))
+            }
+            None if tour.id == self.event => {
+                tour.phase.is_none() && tour.registrars == Tour::beginning_with(self).registrars
+            }
+            None => is_new && (tour.phase.is_some() || self.shards() == tour.shards()),
+        };
+        let is_valid = |phase: &Phase| {
+            (1..=PHASES_PER_TOUR_MAX).contains(&phase.number)
+                && phase.ceiling_percent <= ALL_PERCENT
+                && rules.public_draw().is_some()
+                && tour.registrars.contains(&rules.waiting_room_shard)
+                && !(phase.ballot.is_some() && rules.verifies_at_turn())
+        };
+        version >= version::TOURS
+            && is_member
+            && tour.registrars.len() <= SECTIONS_PER_EVENT_MAX
+            && tour.phase.as_ref().is_none_or(is_valid)
+    }
 }
 
 fn valid_section(section: &SectionPlan) -> bool {

@@ -34,7 +34,38 @@ impl Ledger {
         if self.version < version::UNVERIFIED_JOINS {
             return Err(Rejection::VersionOld);
         }
-        self.join_room(event, now, |room, rules| room.join_unverified(rules, joins))
+        self.join_room(event, now, |room, rules| {
+            room.join_unverified(rules, joins, now)
+        })
+    }
+
+    pub(crate) fn join_with_codes(
+        &mut self,
+        event: EventId,
+        joins: &[(BuyerId, u64)],
+        now: Timestamp,
+    ) -> Outcome {
+        if self.version < version::TOURS {
+            return Err(Rejection::VersionOld);
+        }
+        self.join_room(event, now, |room, rules| {
+            room.join_with_codes(rules, joins, now)
+        })
+    }
+
+    /// Handles [`Command::RecordBallotMails`](crate::Command::RecordBallotMails).
+    pub(crate) fn record_ballot_mails(
+        &mut self,
+        event: EventId,
+        won: &[u32],
+        lost: &[u32],
+    ) -> Outcome {
+        let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
+        let room = self.waiting_rooms.get_mut(&event);
+        let room = room.filter(|_| state.plan.rules.ballot().is_some());
+        room.ok_or(Rejection::QueueNone)?
+            .finish_ballot_mails(won, lost)?;
+        Ok(Acceptance::Acknowledged)
     }
 
     fn join_room(
@@ -139,10 +170,15 @@ impl Ledger {
 
     /// Handles `Due::Stock`: reports this shard's stock to the waiting room.
     pub(crate) fn stock_due(&mut self, event: EventId, now: Timestamp) {
-        let Some(stock) = self.seats.take_stock_report(event, now) else {
+        let of_phase = self.phase_stock(event);
+        if of_phase.is_none() {
+            self.schedule_phase_stock(event, now);
+        }
+        let Some(stock) = self.seats.take_stock_report(event, of_phase, now) else {
             return;
         };
-        let Some(state) = self.events.get(&event) else {
+        let state = self.events.get(&event);
+        let Some(state) = state.filter(|it| it.plan.rules.queue.is_some()) else {
             return;
         };
         let to = state.plan.rules.waiting_room_shard;

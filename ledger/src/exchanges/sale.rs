@@ -233,6 +233,7 @@ impl ExchangeTickets {
             buyer: self.value.buyer,
             want: wanted.want.clone(),
             until: Timestamp(0),
+            phase: 0,
         };
         (0..).zip(&self.legs).map(hold).collect()
     }

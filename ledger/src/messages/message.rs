@@ -83,4 +83,6 @@ pub enum Message {
     LegListed { leg: LegKey },
     /// Home to leg: the payment is disputed, so the ticket cannot be resold.
     EndListing { ticket: TicketId },
+    /// From the shard that has installed the waiting room of a phase: send [`Message::Stock`] again.
+    ReportStock { event: EventId },
 }

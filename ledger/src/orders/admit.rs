@@ -20,8 +20,10 @@ impl Ledger {
     ) -> Result<Admission, Rejection> {
         let state = self.events.get(&open.event);
         let plan = &state.ok_or(Rejection::EventUnknown)?.plan;
+        let phase = self.open_phase(open, now)?;
         let is_presale = match plan.selling(now) {
             Ok(()) => false,
+            Err(Rejection::SaleNotOpen) if phase.is_some() => false,
             Err(why) => privileges.check_outside_sale(plan, why)?,
         };
         let mut others = open.legs.iter().filter(|leg| leg.shard != self.shard);
@@ -42,17 +44,25 @@ impl Ledger {
             event: open.event,
             buyer: open.buyer,
         };
-        let session = if plan.rules.queue.is_some() && !is_presale {
+        if phase.is_none() && !is_presale && now < plan.rules.phases_until() {
+            return Err(Rejection::PassRequired);
+        }
+        let room = phase.or(plan.rules.queue.as_ref().map(|_| open.event));
+        let session = if let Some(event) = room.filter(|_| !is_presale) {
             let with_renewal = self.version >= version::SESSIONS_BEGIN_AGAIN;
             let pass = open.pass.map(|pass| Pass {
                 nobody_waits: pass.nobody_waits && with_renewal,
                 ..pass
             });
-            Some(self.buyers.check_pass(key, pass, now)?)
+            Some((
+                event,
+                self.buyers
+                    .check_pass(BuyerKey { event, ..key }, pass, now)?,
+            ))
         } else {
             None
         };
-        self.unpaid.check(key, now)?;
+        self.check_cooldown(key)?;
         let received = match self.version >= version::JOURNAL {
             true => self.other_tickets_of(open.event, open.buyer),
             false => 0,
@@ -65,5 +75,22 @@ impl Ledger {
             session,
             until: now.plus_ms(plan.rules.hold_ms),
         })
+    }
+
+    /// The phase whose pass the order has.
+    fn open_phase(&self, open: &OpenOrder, now: Timestamp) -> Result<Option<EventId>, Rejection> {
+        let number = Pass::phase_of(open.pass);
+        if number == 0 {
+            return Ok(None);
+        }
+        let phase = self
+            .phase(open.event, number)
+            .ok_or(Rejection::EventUnknown)?;
+        if phase.rules.has_phase_ended(now) && !probes::planted!(EndedPhaseAdmits)
+            || self.archive.is_sealed(phase.event)
+        {
+            return Err(Rejection::PassExpired);
+        }
+        phase.selling(now).map(|()| Some(phase.event))
     }
 }

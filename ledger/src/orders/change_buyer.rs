@@ -49,7 +49,7 @@ impl Ledger {
         let key = |buyer| BuyerKey { event, buyer };
         self.free_seats(&before, now);
         self.end_order(before.id, CloseReason::Cancelled, now);
-        self.buyers.end_session(key(change.from), now);
+        self.end_turns(key(change.from), now);
         self.buyers.take(key(change.to), before.seat_count(), None);
         Ok(self.open_part(&before, order, &all, before.voucher(), &remote, now))
     }
@@ -80,7 +80,7 @@ impl Ledger {
         let event = order.event;
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let (rules, key) = (&state.plan.rules, BuyerKey { event, buyer });
-        self.unpaid.check(key, self.clock.now)?;
+        self.check_cooldown(key)?;
         let seats = order.seat_count();
         // The box office can reserve more seats than a buyer can.
         let max = rules.buyer_seats_max.max(seats);

@@ -88,11 +88,14 @@ impl Ledger {
         if !could_pay || order.is_by_office() || self.version < version::UNPAID_ORDERS_LIMITED {
             return;
         }
+        let key = BuyerKey {
+            event: order.event,
+            buyer: order.buyer,
+        };
+        if let Some(unpaid) = self.unpaid_in_tour(key) {
+            self.unpaid.restore(key, unpaid);
+        }
         if let Some(event) = self.events.get(&order.event) {
-            let key = BuyerKey {
-                event: order.event,
-                buyer: order.buyer,
-            };
             if is_unconfirmed && self.unpaid.is_first_unconfirmed(key) {
                 probes::reached(probes::Mark::FirstUnconfirmedPayment);
                 return;
@@ -103,7 +106,7 @@ impl Ledger {
             let seats = order.seat_count();
             let version = self.version;
             if self.unpaid.add(key, seats, held_ms, rules, version, now) {
-                self.buyers.end_session(key, now);
+                self.end_turns(key, now);
             }
         }
     }

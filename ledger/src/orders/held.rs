@@ -78,6 +78,7 @@ impl Ledger {
                     buyer: order.buyer,
                     want,
                     until: order.until,
+                    phase: order.phase_number(),
                 };
                 self.outboxes
                     .send(part.shard, Message::Hold(Box::new(hold)));

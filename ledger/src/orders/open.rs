@@ -12,7 +12,7 @@ use super::validate::check_leg;
 use super::{LegList, Order, OrderLeg, OrderState};
 use crate::buyers::BuyerKey;
 use crate::change::{Change, OrderRef};
-use crate::command::{CloseReason, HoldLeg, OpenOrder};
+use crate::command::{CloseReason, HoldLeg, OpenOrder, Pass};
 use crate::due::Due;
 use crate::ids::*;
 use crate::limits::PASS_DURATION_MS;
@@ -84,16 +84,22 @@ impl Ledger {
         };
         let order = Order::new(open, legs, state, now, until, self.version);
         let session = session.filter(|_| !planted!(PassNotSpent));
-        if let Some(session) = session
+        let turn = |event| BuyerKey { event, ..key };
+        if let Some((room, session)) = session
             && self.version >= version::FIRST_ORDERS_COUNTED
-            && self.buyers.get(key).session.is_none()
+            && self.buyers.get(turn(room)).session.is_none()
         {
             let admitted_at = session.until.0.saturating_sub(PASS_DURATION_MS);
             let choosing_ms = now.since_ms(Timestamp(admitted_at));
             self.seats
-                .count_first_order(open.event, choosing_ms, now, &mut self.due);
+                .count_first_order(room, choosing_ms, now, &mut self.due);
         }
-        self.buyers.take(key, seats, session);
+        let own = session.filter(|(room, _)| *room == open.event);
+        self.buyers
+            .take(key, seats, own.map(|(_, session)| session));
+        if let Some((phase, session)) = session.filter(|_| own.is_none()) {
+            self.buyers.take(turn(phase), 0, Some(session));
+        }
         if let Some(at) = order.deadline() {
             self.due.set(at, Due::Order(order.id));
         }
@@ -144,6 +150,8 @@ impl Ledger {
             order: open.order,
             leg: leg as u8,
         };
+        let phase = Pass::phase_of(open.pass);
+        let ceiling = self.ceiling(open.event, phase)?;
         LegList::make(open.legs.len(), |leg| {
             if let Some(held) = remote.get(&key(leg)) {
                 return Ok(OrderLeg::held_at_once(&open.legs[leg], held));
@@ -154,10 +162,11 @@ impl Ledger {
                 buyer: open.buyer,
                 want: open.legs[leg].want.clone(),
                 until,
+                phase,
             };
-            let held = self
-                .seats
-                .hold(&hold, now, &mut self.due, false, self.version);
+            let held =
+                self.seats
+                    .hold_below(ceiling, &hold, now, &mut self.due, false, self.version);
             match held {
                 Ok(held) => Ok(OrderLeg::held_at_once(&open.legs[leg], &held)),
                 Err(why) => {
@@ -210,8 +219,17 @@ impl Ledger {
         }
         let mut hold = hold.clone();
         hold.until = self.leg_until(hold.leg, hold.until);
-        self.seats
-            .hold(&hold, now, &mut self.due, home != self.shard, self.version)
+        // A repeated request gets the earlier answer, also after its phase was deleted.
+        let is_limited = hold.phase > 0 && self.seats.leg(hold.leg).is_none();
+        let ceiling = self.ceiling(hold.event, if is_limited { hold.phase } else { 0 })?;
+        self.seats.hold_below(
+            ceiling,
+            &hold,
+            now,
+            &mut self.due,
+            home != self.shard,
+            self.version,
+        )
     }
 
     /// Checks that a leg of this home shard's own order may be held. The deadline of the order is the only

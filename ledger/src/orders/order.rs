@@ -146,6 +146,13 @@ impl Order {
         self.pass.get()
     }
 
+    /// The number of the phase whose pass has opened the order; 0 for none.
+    pub fn phase_number(&self) -> u8 {
+        self.pass
+            .get()
+            .map_or(0, |index| crate::command::Pass::phase_and_index(index).0)
+    }
+
     /// When the order was opened, plus the length of all extensions after outages.
     pub fn opened_at(&self) -> Timestamp {
         Timestamp(self.until.0.saturating_sub(u64::from(self.hold_ms)))

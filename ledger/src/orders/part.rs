@@ -142,6 +142,7 @@ impl Ledger {
                 buyer: order.buyer,
                 want: want.want.clone(),
                 until,
+                phase: 0,
             };
             let held = match remote.get(&hold.leg) {
                 Some(held) => *held,

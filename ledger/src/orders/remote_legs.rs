@@ -6,7 +6,7 @@ use super::Order;
 use super::part::Part;
 use super::validate::check_group_leg;
 use crate::change::OrderRef;
-use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
+use crate::command::{HoldLeg, LegWant, OpenOrder, Pass, Want};
 use crate::hooks::Privileges;
 use crate::ids::{Generation, LegKey, SeatNo, SectionKey, ShardId, Timestamp};
 use crate::outcome::{HeldLeg, Rejection};
@@ -40,7 +40,9 @@ impl Ledger {
         };
         let mut legs = RemoteLegs::new();
         let holds = holds(order, &open.legs, until).filter(|(shard, _)| *shard != self.shard);
+        let phase = Pass::phase_of(open.pass);
         let steps = holds.map(|(shard, hold)| {
+            let hold = HoldLeg { phase, ..hold };
             let unblocked = privileges.unblocked(&hold.want);
             let replaced = replaced.map_or(Vec::new(), |order| legs_in(order, shard).collect());
             (
@@ -124,6 +126,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Answer {
         self.check_new_leg(hold)?;
+        let ceiling = self.ceiling(hold.event, hold.phase)?;
         if let Want::Seats { section, .. } = hold.want {
             let event = hold.event;
             self.seats.unblock(SectionKey { event, section }, unblocked);
@@ -134,9 +137,9 @@ impl Ledger {
             .map(|(leg, _)| (*leg, SeatMask(u64::MAX)))
             .collect();
         let missing = self.seats.missing(&hold.want, &sources);
-        let held = self
-            .seats
-            .hold_missing(&hold, missing, now, &mut self.due, self.version)?;
+        let held =
+            self.seats
+                .hold_missing(&hold, missing, ceiling, now, &mut self.due, self.version)?;
         for (leg, _) in replaced {
             self.seats.extend(*leg, hold.until, &mut self.due);
         }
@@ -239,6 +242,7 @@ fn holds(
                 buyer,
                 want,
                 until,
+                phase: 0,
             },
         )
     })

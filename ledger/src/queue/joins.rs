@@ -1,15 +1,18 @@
-//! Joining a waiting room, as a verified buyer or with an unverified address.
+//! Joining a waiting room, as a verified buyer, with a single code, or with an unverified address.
 
 use probes::planted;
 
 use super::claims::{Claim, Entry, Standing, alias};
 use super::waiting_room::{WaitingRoom, WaitingRoomState};
-use crate::events::EventRules;
+use crate::events::{Ballot, EventRules};
 use crate::ids::*;
 use crate::limits::{
     JOINS_PER_COMMAND_MAX, LATE_VERIFICATION_MS, UNVERIFIED_JOINS_BELOW, WAITING_ROOM_BUYERS_MAX,
 };
 use crate::outcome::Rejection;
+
+/// In place of the number of an entry: the code is bound to another buyer.
+pub const CODE_USED: u64 = u64::MAX;
 
 impl WaitingRoom {
     /// Adds verified buyers, all or none, and returns the [numbers](Entry::to_number) of their entries. A buyer who has joined before
@@ -26,9 +29,36 @@ impl WaitingRoom {
         };
         let new = buyers.iter().filter(is_new).count();
         let max = probes::limit(WAITING_ROOM_BUYERS_MAX, 6);
-        self.check_joins(rules, buyers.len(), new, max)?;
+        self.check_joins(rules, buyers.len(), new, max, now)?;
         let join = |buyer: &BuyerId| self.join_one(*buyer, now).to_number();
         Ok(buyers.iter().map(join).collect())
+    }
+
+    /// As [`Self::join`], with a single code for each buyer. A buyer who has joined before spends no further code.
+    pub fn join_with_codes(
+        &mut self,
+        rules: &EventRules,
+        joins: &[(BuyerId, u64)],
+        now: Timestamp,
+    ) -> Result<Vec<u64>, Rejection> {
+        if joins.iter().any(|(_, code)| *code == 0) {
+            return Err(Rejection::Malformed);
+        }
+        let new = joins
+            .iter()
+            .filter(|(buyer, _)| self.entry_of(*buyer).is_none());
+        let max = probes::limit(WAITING_ROOM_BUYERS_MAX, 6);
+        self.check_joins(rules, joins.len(), new.count(), max, now)?;
+        let join = |&(buyer, code): &(BuyerId, u64)| match self.entry_of(buyer) {
+            Some(entry) => entry.to_number(),
+            None if self.codes.is_used(code) && !planted!(CodeJoinsTwice) => CODE_USED,
+            None => {
+                let entry = self.join_one(buyer, now);
+                self.codes.bind(entry.index, code);
+                entry.to_number()
+            }
+        };
+        Ok(joins.iter().map(join).collect())
     }
 
     /// Adds unverified addresses with the ids of their attempts, all or none, and returns their indexes. While the roster is open,
@@ -37,6 +67,7 @@ impl WaitingRoom {
         &mut self,
         rules: &EventRules,
         joins: &[(BuyerId, u32)],
+        now: Timestamp,
     ) -> Result<Vec<u64>, Rejection> {
         if joins.iter().any(|(_, attempt)| *attempt == 0) {
             return Err(Rejection::Malformed);
@@ -46,7 +77,7 @@ impl WaitingRoom {
             true => probes::limit(UNVERIFIED_JOINS_BELOW, 5),
             false => 0,
         };
-        self.check_joins(rules, joins.len(), new.count(), max)?;
+        self.check_joins(rules, joins.len(), new.count(), max, now)?;
         let join = |join: &_| {
             self.known(*join)
                 .unwrap_or_else(|| self.add_unverified(*join))
@@ -65,6 +96,7 @@ impl WaitingRoom {
         all: usize,
         new: usize,
         entries_max: u64,
+        now: Timestamp,
     ) -> Result<(), Rejection> {
         if all > JOINS_PER_COMMAND_MAX {
             return Err(Rejection::Malformed);
@@ -75,7 +107,12 @@ impl WaitingRoom {
         if new == 0 {
             return Ok(());
         }
-        if let WaitingRoomState::Closed | WaitingRoomState::SoldOut = self.state(rules) {
+        let is_closed = matches!(
+            self.state(rules),
+            WaitingRoomState::Closed | WaitingRoomState::SoldOut
+        );
+        let is_too_late = |ballot: Ballot| now >= ballot.closes_at || self.closed.is_some();
+        if is_closed || rules.has_phase_ended(now) || rules.ballot().is_some_and(is_too_late) {
             probes::reached(probes::Mark::WaitingRoomClosed);
             return Err(Rejection::QueueClosed);
         }

@@ -8,6 +8,7 @@
 //! |---|---|
 //! | `waiting_room.rs` | closing the roster, the draw, status |
 //! | `joins.rs`, `claims.rs` | joining, and the verification of addresses |
+//! | `codes.rs`, `ballot_mails.rs` | single codes of a phase, and the emails with the result of a ballot |
 //! | `roster.rs` | the buyers in order of arrival |
 //! | `merkle.rs` | commitment to the roster, and proofs |
 //! | `beacon.rs` | public randomness |
@@ -19,9 +20,11 @@
 //! The API server decides who may join. The order's home shard spends the passes.
 
 mod admission;
+mod ballot_mails;
 pub mod beacon;
 mod calls;
 mod claims;
+mod codes;
 pub mod draw;
 mod joins;
 pub mod merkle;
@@ -35,8 +38,10 @@ mod view;
 mod waiting_room;
 
 pub use admission::{BUYERS_PER_SEAT, CursorMark};
+pub use ballot_mails::BallotMails;
 pub use calls::Calls;
 pub use claims::{Claim, Entry, Standing};
+pub use joins::CODE_USED;
 pub use roster::pseudonym;
 pub use saved::{SavedDraw, SavedWaitingRoom};
 pub use view::{RoomCopy, RoomImage, RoomView};

@@ -4,6 +4,7 @@
 //! [`WaitingRoom::restore_people`]). Its index and Merkle tree are rebuilt.
 
 use super::admission::{Admission, CursorMark};
+use super::ballot_mails::BallotMails;
 use super::calls::Calls;
 use super::claims::Claim;
 use super::draw::Permutation;
@@ -33,6 +34,7 @@ pub struct SavedWaitingRoom {
     pub calls: Calls,
     /// The last stock report of each shard.
     pub stock: Vec<(ShardId, Stock)>,
+    pub ballot_mails: BallotMails,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,9 +51,13 @@ pub struct SavedDraw {
 
 impl WaitingRoom {
     pub fn save(&self) -> SavedWaitingRoom {
-        self.save_from_mark(0)
+        SavedWaitingRoom {
+            ballot_mails: self.ballot_mails.clone(),
+            ..self.save_from_mark(0)
+        }
     }
 
+    /// Without the emails, which no copy needs.
     pub(super) fn save_from_mark(&self, first: usize) -> SavedWaitingRoom {
         SavedWaitingRoom {
             event: self.event,
@@ -69,6 +75,7 @@ impl WaitingRoom {
             marks: self.admission.marks.range(first..).copied().collect(),
             calls: self.admission.calls.clone(),
             stock: self.stock.clone(),
+            ballot_mails: BallotMails::default(),
         }
     }
 
@@ -92,16 +99,19 @@ impl WaitingRoom {
             calls: saved.calls,
         };
         room.stock = saved.stock;
+        room.ballot_mails = saved.ballot_mails;
         room
     }
 
-    /// Adds the next buyers of the roster, with the claims of the first of them.
-    pub fn restore_people(&mut self, people: &[BuyerId], claims: &[Claim]) {
+    /// Adds the next buyers of the roster, with the claims and codes of the first of them.
+    pub fn restore_people(&mut self, people: &[BuyerId], claims: &[Claim], codes: &[u64]) {
         for (number, buyer) in people.iter().enumerate() {
             let index = self.roster.join(*buyer);
             if let Some(claim) = claims.get(number) {
                 self.claims.set(index, *claim);
             }
+            self.codes
+                .bind(index, codes.get(number).copied().unwrap_or(0));
         }
     }
 
@@ -112,6 +122,8 @@ impl WaitingRoom {
             event,
             roster,
             claims,
+            codes,
+            ballot_mails,
             closed,
             draw,
             admission,
@@ -121,6 +133,10 @@ impl WaitingRoom {
         digest.put_u64(roster.len());
         digest.put_bytes(&roster.root());
         claims.digest(digest);
+        codes.digest(digest);
+        if *ballot_mails != BallotMails::default() {
+            digest.put_hash(ballot_mails);
+        }
         digest.put_bool(draw.is_some());
         if let Some(draw) = draw {
             let Draw {

@@ -444,7 +444,7 @@ fn a_waiting_room_survives_a_snapshot_at_any_point() {
         let mut restored = WaitingRoom::restore(&plan, room.save());
         room.roster()
             .chunks(64)
-            .for_each(|chunk| restored.restore_people(chunk, &[]));
+            .for_each(|chunk| restored.restore_people(chunk, &[], &[]));
         assert_eq!(digest(&restored), digest(&room));
         assert_eq!(restored.save(), room.save());
         assert_eq!(restored.position(3), room.position(3));

@@ -27,7 +27,8 @@ impl Sale {
         let mut room = WaitingRoom::new(&plan);
         for buyers in buyers.chunks(10_000) {
             let joins: Vec<_> = buyers.iter().map(|buyer| (*buyer, 1)).collect();
-            room.join_unverified(&plan.rules, &joins).expect("open");
+            room.join_unverified(&plan.rules, &joins, Timestamp(0))
+                .expect("open");
         }
         draw(&mut room, &plan.rules, OPENS);
         let now = room.draw().expect("drawn").at;
@@ -64,7 +65,7 @@ impl Sale {
     fn join_unverified(&mut self, buyer: BuyerId, attempt: u32) -> u64 {
         let joined = self
             .room
-            .join_unverified(&self.plan.rules, &[(buyer, attempt)]);
+            .join_unverified(&self.plan.rules, &[(buyer, attempt)], Timestamp(0));
         joined.expect("open")[0]
     }
 
@@ -194,7 +195,7 @@ fn a_strangers_join_reveals_no_position_and_takes_none() {
     assert_eq!(sale.room.claims().iter().filter(is_verified).count(), 3);
 
     let mut restored = WaitingRoom::restore(&sale.plan, sale.room.save());
-    restored.restore_people(sale.room.roster(), sale.room.claims());
+    restored.restore_people(sale.room.roster(), sale.room.claims(), &[]);
     assert_eq!(digest(&restored), digest(&sale.room));
     restored
         .join(&sale.plan.rules, &[sale.at(3)], Timestamp(0))
@@ -207,6 +208,8 @@ fn a_strangers_join_reveals_no_position_and_takes_none() {
         .as_mut()
         .expect("a room")
         .verify_at_turn = false;
-    let refused = sale.room.join_unverified(&sale.plan.rules, &[(ann, 9)]);
+    let refused = sale
+        .room
+        .join_unverified(&sale.plan.rules, &[(ann, 9)], Timestamp(0));
     assert_eq!(refused, Err(Rejection::QueueFull));
 }

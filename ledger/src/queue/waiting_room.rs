@@ -6,12 +6,14 @@
 use probes::planted;
 
 use super::admission::{Admission, Terms};
+use super::ballot_mails::BallotMails;
 use super::beacon::Beacon;
 use super::claims::{Claim, Claims};
+use super::codes::Codes;
 use super::draw::{self, Permutation};
 use super::merkle::Hash;
 use super::roster::Roster;
-use crate::events::{DrawRules, EventPlan, EventRules, Layout, Sale};
+use crate::events::{Ballot, DrawRules, EventPlan, EventRules, Layout, NEVER, Sale};
 use crate::ids::*;
 use crate::outcome::Rejection;
 use crate::seats::{FirstOrders, Stock};
@@ -23,6 +25,8 @@ pub struct WaitingRoom {
     pub(super) event: EventId,
     pub(super) roster: Roster,
     pub(super) claims: Claims,
+    pub(super) codes: Codes,
+    pub(super) ballot_mails: BallotMails,
     /// `None` before the sale opens, and for draws with an operator's secret.
     pub(super) closed: Option<ClosedRoster>,
     pub(super) draw: Option<Draw>,
@@ -120,9 +124,10 @@ pub struct Proof {
 }
 
 impl WaitingRoom {
-    /// An empty waiting room, which assumes that all seats of the plan are available.
+    /// An empty waiting room, which assumes that all seats of the plan are available. That of a phase waits for reports.
     pub fn new(plan: &EventPlan) -> Self {
-        let mut stock: Vec<(ShardId, Stock)> = Vec::new();
+        let shards = plan.rules.tour.iter().flat_map(|tour| tour.shards());
+        let mut stock: Vec<_> = shards.map(|shard| (shard, Stock::default())).collect();
         for section in &plan.sections {
             let blocked = match &section.layout {
                 Layout::Seated(grid) => grid.blocked.len() as u32,
@@ -144,6 +149,8 @@ impl WaitingRoom {
             event: plan.event,
             roster: Roster::new(plan),
             claims: Claims::default(),
+            codes: Codes::default(),
+            ballot_mails: BallotMails::default(),
             closed: None,
             draw: None,
             admission: Admission::default(),
@@ -156,13 +163,15 @@ impl WaitingRoom {
     ///
     /// `version`: the cluster version by which the shard decides.
     pub fn step(&mut self, rules: &EventRules, version: u16, now: Timestamp) -> u64 {
-        if !opened(rules, now) {
+        let Some(times) = Times::of(rules, now).filter(|it| now >= it.closes_at) else {
             return 0;
-        }
+        };
         if self.draw.is_none() && self.closed.is_none() {
             self.close_roster(rules, now);
         }
-        let Some(draw) = &self.draw else { return 0 };
+        let Some(draw) = self.draw.as_ref().filter(|_| now >= times.opens_at) else {
+            return 0;
+        };
         let terms = self.terms(rules, version);
         let is_verified = |position| {
             let index = draw.index(position).unwrap_or(position);
@@ -217,18 +226,14 @@ impl WaitingRoom {
 
     /// When [`WaitingRoom::step`] is due next. Changes with every join, stock report and change of the rules.
     pub fn next_due(&self, rules: &EventRules, version: u16, now: Timestamp) -> Option<Timestamp> {
-        match rules.sale {
-            _ if rules.queue.is_none() => None,
-            Sale::Paused | Sale::Closed | Sale::Cancelled => None,
-            Sale::Scheduled if now < rules.opens_at => Some(rules.opens_at),
+        let times = Times::of(rules, now).filter(|_| rules.queue.is_some())?;
+        match (&self.draw, self.closed) {
+            _ if now < times.closes_at => Some(times.closes_at),
             // After the closing, the next step is `draw_with`.
-            Sale::Scheduled | Sale::Open if self.draw.is_none() => match self.closed {
-                Some(_) => None,
-                None => Some(now),
-            },
-            Sale::Scheduled | Sale::Open => {
-                self.admission.next_step(self.terms(rules, version), now)
-            }
+            (None, Some(_)) => None,
+            (None, None) => Some(now),
+            _ if now < times.opens_at => Some(times.opens_at),
+            _ => self.admission.next_step(self.terms(rules, version), now),
         }
     }
 
@@ -261,6 +266,8 @@ impl WaitingRoom {
             .stock
             .iter()
             .any(|(_, stock)| stock.available > 0 || stock.held > 0);
+        // Earlier phases and further nights can leave seats until a phase opens.
+        let left = left || rules.phase().is_some() && self.draw.is_none();
         match rules.sale {
             Sale::Closed | Sale::Cancelled => WaitingRoomState::Closed,
             _ if !left => WaitingRoomState::SoldOut,
@@ -282,7 +289,7 @@ impl WaitingRoom {
             joined,
             cursor,
             admitted: cursor.saturating_sub(calls.passed) + calls.late_admitted,
-            waiting: joined.saturating_sub(cursor) + calls.late_waiting(),
+            waiting: self.admissible(joined, rules).saturating_sub(cursor) + calls.late_waiting(),
             late: calls.late_waiting(),
             called: calls.called,
             verified_percent: calls.verified_percent(cursor) as u8,
@@ -317,6 +324,11 @@ impl WaitingRoom {
     /// The claims by index. Entries after the last one are verified.
     pub fn claims(&self) -> &[Claim] {
         self.claims.all()
+    }
+
+    /// The single codes by index; 0 for an entry without one. Entries after the last one have none.
+    pub fn codes(&self) -> &[u64] {
+        self.codes.all()
     }
 
     /// Whether the entry with this index is verified and admitted.
@@ -388,6 +400,7 @@ impl WaitingRoom {
     pub fn heap_bytes(&self) -> usize {
         self.roster.heap_bytes()
             + self.claims.heap_bytes()
+            + self.codes.heap_bytes()
             + self.admission.marks.capacity() * size_of::<super::CursorMark>()
             + self.stock.capacity() * size_of::<(ShardId, Stock)>()
     }
@@ -454,6 +467,14 @@ impl WaitingRoom {
         self.admission.open(now, self.available());
     }
 
+    /// How many of `joined` positions can be admitted: of a ballot only the winners.
+    fn admissible(&self, joined: u64, rules: &EventRules) -> u64 {
+        let winners = |ballot: Ballot| self.cursor().max(ballot.winners.into());
+        rules
+            .ballot()
+            .map_or(joined, |ballot| joined.min(winners(ballot)))
+    }
+
     fn available(&self) -> u64 {
         self.stock
             .iter()
@@ -471,7 +492,7 @@ impl WaitingRoom {
                 .queue
                 .as_ref()
                 .map_or(0, |queue| u64::from(queue.admit_per_minute)),
-            joined: self.joined(),
+            joined: self.admissible(self.joined(), rules),
             available: self.available(),
             hold_ms: rules.hold_ms,
             first_orders: (version >= version::FIRST_ORDERS_COUNTED).then_some(first_orders),
@@ -479,11 +500,26 @@ impl WaitingRoom {
     }
 }
 
-/// Whether buyers are admitted.
-fn opened(rules: &EventRules, now: Timestamp) -> bool {
-    match rules.sale {
-        Sale::Scheduled => now >= rules.opens_at,
-        Sale::Open => true,
-        Sale::Paused | Sale::Closed | Sale::Cancelled => false,
+/// When the roster closes, and when admission begins. They differ only for a ballot.
+struct Times {
+    closes_at: Timestamp,
+    opens_at: Timestamp,
+}
+
+impl Times {
+    /// `None` if neither happens without a change of the rules.
+    fn of(rules: &EventRules, now: Timestamp) -> Option<Self> {
+        let opens_at = match rules.sale {
+            Sale::Scheduled => rules.opens_at,
+            Sale::Open => Timestamp(0),
+            Sale::Paused | Sale::Closed | Sale::Cancelled => return None,
+        };
+        let opens_at = opens_at.max(rules.phases_until());
+        let closes_at = rules.ballot().map_or(opens_at, |ballot| ballot.closes_at);
+        let is_possible = rules.phases_until() < NEVER && !rules.has_phase_ended(now);
+        is_possible.then_some(Self {
+            closes_at,
+            opens_at,
+        })
     }
 }

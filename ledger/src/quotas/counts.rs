@@ -11,8 +11,23 @@ use crate::state::Ledger;
 use crate::step::{Answer, Grant, Step, TicketChange};
 
 impl Ledger {
-    /// The sum over all shards if this shard is the counter's keeper, and otherwise [`Self::own_count`].
+    /// The sum over all shards if this shard is the counter's keeper, and otherwise [`Self::own_count`]. The tickets of a person or
+    /// a card include those for the other nights of a tour, which have the same keeper.
     pub fn count(&self, event: EventId, counter: Counter) -> u32 {
+        let others = match counter {
+            Counter::Of(claimant) => self.count_at_other_nights(event, claimant),
+            Counter::Voucher(_) | Counter::Code { .. } => 0,
+        };
+        self.count_at(event, counter).saturating_add(others)
+    }
+
+    fn count_at_other_nights(&self, event: EventId, claimant: Claimant) -> u32 {
+        self.other_nights(event)
+            .map(|night| self.count_at(night.event, Counter::Of(claimant)))
+            .fold(0, u32::saturating_add)
+    }
+
+    fn count_at(&self, event: EventId, counter: Counter) -> u32 {
         let elsewhere = self.quotas.elsewhere(event, counter);
         self.own_count(event, counter).saturating_add(elsewhere)
     }
@@ -30,9 +45,11 @@ impl Ledger {
         }
     }
 
-    /// Tickets that count towards a person's limit, apart from their orders in this shard.
+    /// Tickets that count towards a person's limit, apart from their orders for this event in this shard.
     pub(crate) fn other_tickets_of(&self, event: EventId, person: BuyerId) -> u16 {
         let elsewhere = self.quotas.elsewhere(event, Counter::person(person));
+        let other_nights = self.count_at_other_nights(event, Claimant::Person(person));
+        let elsewhere = elsewhere.saturating_add(other_nights);
         let elsewhere = u16::try_from(elsewhere).unwrap_or(u16::MAX);
         self.received_tickets(event, person)
             .saturating_add(elsewhere)

@@ -1,4 +1,4 @@
-//! Home shards of buyers and cards. The first claim that their registrar applies holds for ever. Other shards learn a home through
+//! Home shards of buyers and cards. The first claim that their registrar applies holds for ever, at all nights of a tour. Other shards learn a home through
 //! the same command, before they count anything for it.
 
 use std::collections::BTreeSet;
@@ -18,12 +18,24 @@ impl Ledger {
         self.quotas.home(event, claimant)
     }
 
+    /// As [`Self::home_of`], at a night or a phase or at any other night of its tour.
+    ///
+    /// A night that returns from the archive can have a home that later claims did not see, so such nights are left out.
+    pub fn home_in_tour(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
+        self.home_of(event, claimant).or_else(|| {
+            self.other_nights(event)
+                .filter(|night| self.archive.mark(night.event).is_none())
+                .find_map(|night| self.home_of(night.event, claimant))
+        })
+    }
+
     /// The buyers and cards for which this shard has an order, a payment or a home. Walks all of these.
     pub fn claimants(&self) -> BTreeSet<(EventId, Claimant)> {
         let buyers = self
             .buyers
             .sorted()
             .into_iter()
+            .filter(|(key, _)| !self.event(key.event).is_some_and(|it| it.plan.is_phase()))
             .map(|(key, _)| (key.event, key.buyer));
         let closed = self.closed_orders().map(|order| (order.event, order.buyer));
         let people = buyers
@@ -64,7 +76,13 @@ impl Ledger {
             return Err(Rejection::WrongShard);
         }
         let claims = claims.iter();
-        let homes = claims.map(|(claimant, wanted)| self.claim_home(event, *claimant, *wanted));
+        let homes = claims.map(|(claimant, wanted)| {
+            let known = self
+                .home_in_tour(event, *claimant)
+                .filter(|_| !planted!(SecondAllowance));
+            let known = known.filter(|_| !planted!(SecondClaimWins));
+            self.claim_home(event, *claimant, known.unwrap_or(*wanted))
+        });
         Ok(Acceptance::HomesClaimed {
             homes: homes.collect(),
         })

@@ -211,7 +211,10 @@ impl Order {
 pub(super) fn survives_fence(message: &Message) -> bool {
     matches!(
         message,
-        Message::Credit { .. } | Message::Finish { .. } | Message::EndListing { .. }
+        Message::Credit { .. }
+            | Message::Finish { .. }
+            | Message::EndListing { .. }
+            | Message::ReportStock { .. }
     )
 }
 

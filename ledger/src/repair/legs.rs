@@ -216,6 +216,7 @@ impl Claim<'_> {
                 LegSeats::Standing(count) => Want::Standing { section, count },
             },
             until: self.ledger.leg_until(self.key(), until),
+            phase: 0,
         }
     }
 

@@ -96,7 +96,11 @@ fn report_seats(shards: &Shards<'_>, home: &Ledger, payment: &ProviderPayment, r
     };
     for plan in home.events().map(|it| &it.plan).filter(|_| !are_all) {
         let was_on_sale = plan.rules.sale == Sale::Open
-            || plan.rules.sale == Sale::Scheduled && plan.rules.opens_at <= home.now();
+            || plan.rules.sale == Sale::Scheduled && plan.rules.opens_at <= home.now()
+            || !plan.rules.sale.is_over()
+                && home
+                    .phases(plan.event)
+                    .any(|it| it.rules.opens_at <= home.now());
         if was_on_sale && event.is_none_or(|it| it == plan.event) && has_unsold_seats(plan.event) {
             let event = plan.event;
             round.findings.push(Finding::UnknownSeats { event });

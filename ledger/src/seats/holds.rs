@@ -15,6 +15,7 @@ use super::{EventSeats, SeatMask, SeatTable};
 use crate::change::{Change, SeatChange};
 use crate::command::{HoldLeg, Want};
 use crate::due::{Due, DueIndex};
+use crate::events::ALL_PERCENT;
 use crate::ids::*;
 use crate::limits::*;
 use crate::outcome::{HeldLeg, LegSeats, Rejection};
@@ -37,6 +38,19 @@ impl SeatTable {
         home_is_elsewhere: bool,
         version: u16,
     ) -> Result<HeldLeg, Rejection> {
+        self.hold_below(ALL_PERCENT, hold, now, due, home_is_elsewhere, version)
+    }
+
+    /// As [`Self::hold`], unless more than `ceiling_percent` of the section would be taken.
+    pub(crate) fn hold_below(
+        &mut self,
+        ceiling_percent: u8,
+        hold: &HoldLeg,
+        now: Timestamp,
+        due: &mut DueIndex,
+        home_is_elsewhere: bool,
+        version: u16,
+    ) -> Result<HeldLeg, Rejection> {
         let request = fingerprint(hold);
         if let Some(no) = self.legs.find(hold.leg) {
             return self.hold_again(no, request, now);
@@ -53,7 +67,11 @@ impl SeatTable {
             probes::reached(probes::Mark::LateHoldRefused);
             return Err(Rejection::LegEnded);
         }
-        let (section, seats) = self.choose(&self.events[event_at as usize], &hold.want, version)?;
+        let event = &self.events[event_at as usize];
+        let (section, seats) = match ceiling_percent {
+            ALL_PERCENT => self.choose(event, &hold.want, version)?,
+            percent => self.choose_below(percent, event, &hold.want, version)?,
+        };
 
         self.generation.0 += 1;
         let record = LegRecord {
@@ -327,6 +345,43 @@ impl SeatTable {
                 found.map(|found| (found.at, found.seats))
             }
         }
+    }
+
+    /// As [`Self::choose`], in the sections that stay within the ceiling.
+    fn choose_below(
+        &self,
+        percent: u8,
+        event: &EventSeats,
+        want: &Want,
+        version: u16,
+    ) -> Result<(u32, LegSeats), Rejection> {
+        let left_at = |at: u32| self.sections[at as usize].counts().available_below(percent);
+        let wanted = u32::from(want.count());
+        let Want::Best {
+            sections,
+            count,
+            accessible,
+        } = want
+        else {
+            let (at, seats) = self.choose(event, want, version)?;
+            return match left_at(at) {
+                left if left < wanted => Err(Rejection::NotEnoughSeats { left }),
+                _ => Ok((at, seats)),
+            };
+        };
+        let left_in = |section: &SectionNo| event.section(*section).map_or(0, left_at);
+        let open = sections.iter().filter(|section| left_in(section) >= wanted);
+        let open: Vec<SectionNo> = open.copied().collect();
+        if open.is_empty() {
+            let left = sections.iter().map(left_in).max().unwrap_or(0);
+            return Err(Rejection::NotEnoughSeats { left });
+        }
+        let within = Want::Best {
+            sections: open,
+            count: *count,
+            accessible: *accessible,
+        };
+        self.choose(event, &within, version)
     }
 
     /// Tier and price of the seats that a search would find now, and their distance from the best seats of the hall, in half seats.

@@ -217,7 +217,7 @@ impl SeatTable {
                 sections[number] = put(&mut self.sections, self.free_sections.pop(), section);
             }
         }
-        let stock = StockReporter::new(plan.rules.queue.is_some(), &counts);
+        let stock = StockReporter::new(&plan.rules, &counts);
         self.event_index.insert(plan.event, event_at);
         let event = EventSeats {
             event: plan.event,
@@ -252,7 +252,7 @@ impl SeatTable {
         self.hold_ms_longest = self.hold_ms_longest.max(rules.hold_ms);
         if let Some(event_at) = self.event_index.get(&event) {
             let event = &mut self.events[*event_at as usize];
-            event.stock.enabled = rules.queue.is_some();
+            event.stock.enabled = StockReporter::is_needed(rules);
             event.release_window_ms = rules.release_window_ms;
         }
     }

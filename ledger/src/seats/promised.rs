@@ -61,6 +61,7 @@ impl SeatTable {
         &mut self,
         hold: &HoldLeg,
         missing: Option<Want>,
+        ceiling_percent: u8,
         now: Timestamp,
         due: &mut DueIndex,
         version: u16,
@@ -70,7 +71,7 @@ impl SeatTable {
                 want,
                 ..hold.clone()
             };
-            let held = self.hold(&part, now, due, true, version)?;
+            let held = self.hold_below(ceiling_percent, &part, now, due, true, version)?;
             if part == *hold {
                 return Ok(held);
             }

@@ -31,6 +31,13 @@ impl Counts {
         self.available + self.held + self.pinned + self.sold + self.blocked
     }
 
+    /// The available seats of a section that can be held until `percent` of those for sale are taken.
+    pub fn available_below(&self, percent: u8) -> u32 {
+        let taken = self.held + self.pinned + self.sold;
+        let ceiling = u64::from(self.available + taken) * u64::from(percent) / 100;
+        (ceiling as u32).saturating_sub(taken)
+    }
+
     pub fn of(&self, status: SeatStatus) -> u32 {
         match status {
             SeatStatus::Available => self.available,

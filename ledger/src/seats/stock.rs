@@ -9,6 +9,7 @@ use std::hash::{Hash, Hasher};
 use super::SeatTable;
 use super::section::Counts;
 use crate::due::{Due, DueIndex};
+use crate::events::EventRules;
 use crate::ids::*;
 use crate::limits::STOCK_REPORT_INTERVAL_MS;
 
@@ -59,7 +60,7 @@ impl From<&Counts> for Stock {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct StockReporter {
-    /// Whether the event has a waiting room.
+    /// Whether the event has a waiting room, or is in a tour.
     pub(super) enabled: bool,
     /// The last report.
     pub(super) reported: Stock,
@@ -71,9 +72,13 @@ pub(super) struct StockReporter {
 }
 
 impl StockReporter {
-    pub(super) fn new(enabled: bool, planned: &Counts) -> Self {
+    pub(super) fn is_needed(rules: &EventRules) -> bool {
+        rules.queue.is_some() || rules.tour.is_some()
+    }
+
+    pub(super) fn new(rules: &EventRules, planned: &Counts) -> Self {
         Self {
-            enabled,
+            enabled: Self::is_needed(rules),
             reported: planned.into(),
             reported_at: Timestamp(0),
             due_at: None,
@@ -93,13 +98,20 @@ impl StockReporter {
 
 impl SeatTable {
     /// Handles `Due::Stock`: returns the report to send, or `None` if nothing has changed since the last one.
-    pub fn take_stock_report(&mut self, event: EventId, now: Timestamp) -> Option<Stock> {
+    ///
+    /// `of_phase`: the stock of a phase, which has no seats of its own.
+    pub fn take_stock_report(
+        &mut self,
+        event: EventId,
+        of_phase: Option<Stock>,
+        now: Timestamp,
+    ) -> Option<Stock> {
         let event_at = self.event_index.get(&event).copied()?;
         let event = &mut self.events[event_at as usize];
         event.stock.due_at = None;
         let stock = Stock {
             first_orders: event.stock.first_orders,
-            ..Stock::from(&event.counts)
+            ..of_phase.unwrap_or(Stock::from(&event.counts))
         };
         if !event.stock.enabled || stock == event.stock.reported {
             return None;
@@ -122,6 +134,19 @@ impl SeatTable {
             let count = 1;
             stock.first_orders.add(FirstOrders { count, choosing_ms });
             stock.schedule(event, now, due);
+        }
+    }
+
+    pub(crate) fn schedule_stock_report(
+        &mut self,
+        event: EventId,
+        now: Timestamp,
+        due: &mut DueIndex,
+    ) {
+        if let Some(event_at) = self.event_index.get(&event) {
+            self.events[*event_at as usize]
+                .stock
+                .schedule(event, now, due);
         }
     }
 

@@ -85,6 +85,7 @@ fn exact(order: u128, seats: &[u16], until: u64) -> HoldLeg {
         buyer: BuyerId(order),
         want,
         until: Timestamp(until),
+        phase: 0,
     }
 }
 
@@ -331,7 +332,9 @@ fn stock_is_reported_at_most_once_a_second_and_only_if_it_has_changed() {
         .hold(&exact(1, &[0, 1], 90_000), 5_000)
         .expect("the seats are free");
     assert_eq!(fixture.seats.stock_due(EVENT), Some(Timestamp(5_000)));
-    let report = fixture.seats.take_stock_report(EVENT, Timestamp(5_000));
+    let report = fixture
+        .seats
+        .take_stock_report(EVENT, None, Timestamp(5_000));
     assert_eq!(
         report,
         Some(Stock {
@@ -352,7 +355,9 @@ fn stock_is_reported_at_most_once_a_second_and_only_if_it_has_changed() {
         &mut fixture.due,
     );
     assert_eq!(
-        fixture.seats.take_stock_report(EVENT, Timestamp(6_000)),
+        fixture
+            .seats
+            .take_stock_report(EVENT, None, Timestamp(6_000)),
         None,
         "the stock is the same as in the last report"
     );
@@ -453,7 +458,7 @@ fn seats_are_conserved_under_random_operations_and_survive_a_snapshot() {
                                     &mut fixture.due
                                 ));
                             }
-                            _ => _ = fixture.seats.take_stock_report(EVENT, Timestamp(now)),
+                            _ => _ = fixture.seats.take_stock_report(EVENT, None, Timestamp(now)),
                         }
                     }
                 }

@@ -57,10 +57,11 @@ pub(super) fn restore_event(ledger: &mut Ledger, part: Box<EventPart>) -> Restor
         seats: _,
     } = *part;
     let event = plan.event;
-    if !valid_sections(&plan.sections) {
+    if !valid_sections(&plan) {
         return Err(RestoreError::Event { event });
     }
     ledger.seats.install(&plan, ledger.shard);
+    ledger.tours.add(&plan);
     let is_cancelled = plan.rules.sale == Sale::Cancelled;
     ledger.orders.set_cancelled(event, is_cancelled);
     if let Some(at) = waiting_room_due {
@@ -120,11 +121,13 @@ fn roster_parts(room: &WaitingRoom) -> impl Iterator<Item = Part> + '_ {
         .map(move |(number, buyers)| {
             let first = (number * PART_ENTRIES_MAX) as u64;
             let claims = room.claims().chunks(PART_ENTRIES_MAX).nth(number);
+            let codes = room.codes().chunks(PART_ENTRIES_MAX).nth(number);
             Part::Roster(RosterPart {
                 event,
                 first,
                 buyers: buyers.to_vec(),
                 claims: claims.unwrap_or_default().to_vec(),
+                codes: codes.unwrap_or_default().to_vec(),
             })
         })
 }
@@ -154,6 +157,6 @@ pub(super) fn restore_roster(ledger: &mut Ledger, part: RosterPart) -> Restored 
     let room = ledger.waiting_rooms.get_mut(&event);
     let room = room.filter(|room| room.joined() == part.first);
     room.ok_or(RestoreError::WaitingRoom { event })?
-        .restore_people(&part.buyers, &part.claims);
+        .restore_people(&part.buyers, &part.claims, &part.codes);
     Ok(())
 }

@@ -41,6 +41,10 @@ pub(super) const VOUCHER_USES: Table = of_orders(
     |ledger, slice| ledger.vouchers.forget_event(slice.event),
 );
 
+/// Each event is added when it is installed or restored.
+pub(super) const TOURS: Table =
+    of_orders(|_, _| {}, |ledger, slice| ledger.tours.remove(slice.event));
+
 /// An index of orders, which is not hashed either. See [`Scope::Index`].
 const fn of_orders(add: fn(&mut Ledger, OrderId), drop: fn(&mut Ledger, &Slice)) -> Table {
     Table {

@@ -35,7 +35,7 @@ use crate::buyers::{Buyers, UnpaidOrders};
 use crate::clock::Clock;
 use crate::credit::Balances;
 use crate::due::DueIndex;
-use crate::events::EventState;
+use crate::events::{EventState, Tours};
 use crate::feed::Feed;
 use crate::gate::{DoorTable, ImportedTickets};
 use crate::ids::*;
@@ -120,6 +120,7 @@ declare_tables! {
     /// The last numbers of invoices.
     invoice_counts: InvoiceCounts => indexes::INVOICE_COUNTS {};
     vouchers: VoucherUses => indexes::VOUCHER_USES {};
+    tours: Tours => indexes::TOURS {};
 }
 
 fn tables() -> impl DoubleEndedIterator<Item = &'static Table> {

@@ -210,6 +210,14 @@ bugs! {
         UnverifiedTokenAdmits,
         /// Verifying an address that has joined twice verifies two of its positions.
         TwoPositionsVerified,
+        /// The pass of a phase that has ended opens an order in the next one.
+        EndedPhaseAdmits,
+        /// A phase sells more than its share.
+        ShareExceeded,
+        /// A buyer gets another home shard at another night of a tour, and with it a second purchase limit.
+        SecondAllowance,
+        /// A single code admits a second buyer to the waiting room.
+        CodeJoinsTwice,
     }
     "people" {
         /// Wrong codes do not count, so that a code can be found by trying.

@@ -7,7 +7,7 @@ use ledger::payments::DisputeStatus;
 use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::scan::ScanAction;
 
-use crate::{messages, numbers, oneof};
+use crate::{messages, numbers, oneof, patterns};
 
 oneof! { Want = want::Kind in Want {
     Seats { section, seats },
@@ -20,7 +20,7 @@ messages! {
     Pass = Pass { index, until: until_ms, nobody_waits }
     OpenOrder = OpenOrder { order, event, buyer, pass, legs, instead_of, voucher, office }
     OfficeOrder = OfficeOrder { until: until_ms, types, complimentary }
-    HoldLeg = HoldLeg { leg, event, buyer, want, until: until_ms }
+    HoldLeg = HoldLeg { leg, event, buyer, want, until: until_ms, phase }
     MailResult = MailResult { order, reason, number, is_sent }
     RecordScans = RecordScans { event, door, re_entry, scans }
     Scan = Scan { id, ticket, revision, action, at: at_ms, is_offline }
@@ -40,6 +40,10 @@ messages! {
     CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }
     CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets, cancelled }
     CarryLoss = CarryLoss { order, earlier, loss, reason, carried }
+}
+
+patterns! {
+    (ledger::BuyerId, u64): (buyer, code) = CodeJoin { buyer, code }
 }
 
 numbers! {
@@ -81,6 +85,8 @@ oneof! { Command = command::Kind in Command {
     RemoveEvent(event),
     JoinQueue { event, buyers },
     JoinUnverified { event, joins },
+    JoinWithCodes { event, joins },
+    RecordBallotMails { event, won, lost },
     OpenOrder(0),
     HoldLeg(0),
     RecordHeld { order, legs },

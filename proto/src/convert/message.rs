@@ -24,4 +24,5 @@ oneof! { Message = message::Kind in Message {
     Count { event, counter, tickets },
     LegListed(leg),
     EndListing(ticket),
+    ReportStock(event),
 }}

@@ -1,5 +1,5 @@
 //! Sends emails while this node leads the system group: sign-in codes, the outbox of the people's store, announcements, reminders,
-//! and the emails about the orders of every shard. One sender can keep to the limits of the provider's account (ADR 0134).
+//! and the emails about the orders and ballots of every shard. One sender can keep to the limits of the provider's account (ADR 0134).
 //!
 //! Below cluster version 6, a core node sends the emails of the shards that it leads, as earlier releases expect.
 
@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use back_office::letters::LetterMails;
 use back_office::office::ReminderMails;
+use back_office::phases::BallotMails;
 use base::Context;
 use catalogue::backend::{read_catalogue, read_people};
 use catalogue::version::MAIL_QUEUES;
@@ -144,8 +145,11 @@ impl MailTask {
                 tracing::debug!(%shard, %error, "its emails are sent later");
                 tokio::time::sleep(RETRY_PAUSE).await;
             }
-            task.serve(OrderMails::new(task.context.clone(), shard))
-                .await;
+            let context = task.context.clone();
+            tokio::join!(
+                task.serve(OrderMails::new(context.clone(), shard)),
+                task.serve(BallotMails { context, shard })
+            );
         })
     }
 }

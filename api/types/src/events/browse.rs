@@ -42,6 +42,9 @@ pub struct EventSummary {
     pub price_max: u64,
     /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
     pub sale: Cow<'static, str>,
+    /// Whether the event sells only in the phases of its tour, which `opens_at` and `sale` do not describe. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sells_in_phases: bool,
     pub counts: CountsView,
 }
 
@@ -141,9 +144,12 @@ pub struct EventView {
     /// Maximum number of seats per order.
     #[schema(minimum = 1, maximum = 64)]
     pub max_per_order: u16,
-    /// Maximum number of seats per buyer.
+    /// Maximum number of seats per buyer, over all nights of a tour.
     #[schema(minimum = 1, maximum = 65535)]
     pub max_per_buyer: u16,
+    /// Absent unless the event is a night of a tour or has sale phases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tour: Option<crate::tours::TourMembership>,
     /// `scheduled`, `open`, `paused`, `closed` or `sold_out`.
     pub sale: Cow<'static, str>,
     /// Null when the event has no waiting room.
@@ -203,6 +209,16 @@ impl EventSummary {
 impl EventView {
     pub fn sale(&self) -> SaleState {
         SaleState::of(&self.sale)
+    }
+
+    /// See [`crate::tours::TourMembership::sells_in_phases`].
+    pub fn sells_in_phases(&self) -> bool {
+        self.tour.as_ref().is_some_and(|tour| tour.sells_in_phases)
+    }
+
+    /// Whether buyers have to be admitted by a waiting room: the event's own, or that of a phase.
+    pub fn needs_admission(&self) -> bool {
+        self.queue.is_some() || self.sells_in_phases()
     }
 
     /// Whether a section has numbered seats.

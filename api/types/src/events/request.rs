@@ -70,6 +70,10 @@ pub struct CreateRequest {
     /// Id of an event of the same house. The new event joins its production and inherits its shared promo codes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,
+    /// An event of the same house and currency. The new event becomes a night of its tour, which cannot be changed later. It shares the
+    /// tour's phases and shards, and gets its `max_per_buyer`, which counts over all nights.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub night_of: Option<String>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

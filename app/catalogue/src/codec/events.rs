@@ -1,23 +1,30 @@
 use proto::wire::unless_default;
-use proto::{messages, newtypes, numbers};
+use proto::{messages, newtypes, numbers, oneof};
 
 use crate::{
-    ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentFile, DocumentFormat, DocumentId,
-    DoorRules, Draft, DraftId, EarlierLogo, EventDetails, EventRecord, Fee, House, InvoiceFacts,
-    KeyBinding, Piece, ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules,
-    ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
+    AccessFile, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentFile, DocumentFormat,
+    DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails, EventRecord, Fee, House,
+    InvoiceFacts, KeyBinding, ListKind, PhaseAccess, Piece, ProductionId, Question, QuestionKind,
+    ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
 
 newtypes!(DocumentId(u128), DraftId(u128), ProductionId(u128));
 
 numbers! {
-    DocumentFormat { HallPlan = 1, Jpeg = 2, Png = 3, Webp = 4, Unknown = 5 }
+    DocumentFormat { HallPlan = 1, Jpeg = 2, Png = 3, Webp = 4, Unknown = 5, AccessList = 6 }
+    ListKind { Codes = 1, MemberNumbers = 2, Emails = 3 }
     QuestionKind { Name = 1, Text = 2, Choice = 3, Consent = 4 }
     ReviewSign {
         SharedCard = 1, AddressPattern = 2, PassedOn = 3, AtOnce = 4, ManyEvents = 5, RefusedPayments = 6, Fast = 7, ManyTickets = 8,
         CameBefore = 9, Regular = 10,
     }
 }
+
+oneof! { PhaseAccess = phase_access::Kind in PhaseAccess {
+    SharedCode(0),
+    GeneratedCodes { key, count },
+    List { kind, key, files },
+}}
 
 messages! {
     EventRecord = EventRecord {
@@ -31,8 +38,9 @@ messages! {
         ticket_types, changed, re_entry, doors, no_single_seats,
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
-        returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production,
+        returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
     }
+    AccessFile = AccessFile { document, entries, uploaded_at: uploaded_at_ms }
     ReturnDeadline = ReturnDeadline { until: until_ms, allows_returns, end: end_ms }
     TicketType = TicketType { name, is_companion, is_retired, is_named_later }
     Question = Question { id, kind, text, options, is_optional, is_per_order }

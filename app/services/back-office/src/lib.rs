@@ -13,6 +13,7 @@ mod list_import;
 pub mod lists;
 pub mod live;
 pub mod office;
+pub mod phases;
 pub mod productions;
 pub mod record;
 pub mod reseating;

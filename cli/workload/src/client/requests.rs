@@ -33,6 +33,7 @@ pub fn event(
         held_back: Vec::new(),
         ticket_types: Vec::new(),
         date_of: None,
+        night_of: None,
         about: None,
     }
 }

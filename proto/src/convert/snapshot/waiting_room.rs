@@ -1,5 +1,5 @@
 use ledger::queue::{
-    Calls, Claim, ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom, Standing,
+    BallotMails, Calls, Claim, ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom, Standing,
 };
 use ledger::seats::Stock;
 use ledger::snapshot::RosterPart;
@@ -11,8 +11,9 @@ use crate::{DecodeError, messages, patterns};
 messages! {
     SavedWaitingRoom = SavedRoom {
         event, draw, closed, cursor as counter, credit as counter, stepped_at: stepped_at_ms, marks,
-        calls as unless_default, stock,
+        calls as unless_default, stock, ballot_mails as unless_default,
     }
+    BallotMails = SavedBallotMails { won, lost }
     Calls = SavedCalls {
         called as counter, overdue as counter, pending, passed as counter, late as counter,
         late_admitted as counter,
@@ -23,7 +24,7 @@ messages! {
         at: at_ms, cursor as counter, available as counter, first_orders as counter,
         passed as counter, late_admitted as counter,
     }
-    RosterPart = SavedRoster { event, first as counter, buyers, claims }
+    RosterPart = SavedRoster { event, first as counter, buyers, claims, codes }
 }
 
 patterns! {

@@ -50,6 +50,7 @@ fn is_of_buyers(command: &Command) -> bool {
         | Command::CloseOrder { .. }
         | Command::ClaimHomes { .. }
         | Command::JoinQueue { .. }
+        | Command::JoinWithCodes { .. }
         | Command::JoinUnverified { .. } => true,
         _ => false,
     }

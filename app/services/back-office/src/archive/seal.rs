@@ -34,7 +34,7 @@ pub(super) async fn begin(context: &Context, event: EventId) -> Result<(), Probl
     let (policy, now) = (context.config.archive, context.backend.now());
     let is_due = read_catalogue(&*context.backend, |catalogue| {
         let record = catalogue.event(event);
-        record.is_some_and(|record| policy.is_due(catalogue.archive(), record, now))
+        record.is_some_and(|record| policy.is_due(catalogue, record, now))
     });
     if !is_due {
         return Ok(());
@@ -73,7 +73,7 @@ async fn store_and_record(context: &Context, event: EventId, seal: u64) -> Resul
         .map(|it| context.backend.catch_up(it, DEADLINE))
         .collect();
     try_join_all(caught_up).await?;
-    let (record, owned) = (context.event(event)?, context.clone());
+    let (record, owned) = (context.event_or_phase(event)?, context.clone());
     let (file, contents) = calculate(move || encode(&owned, &record, seal)).await?;
     let blobs = context.backend.blobs();
     blobs.store(BlobKind::Archive, file, Copies::Three).await?;

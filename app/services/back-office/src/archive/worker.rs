@@ -192,7 +192,7 @@ impl Worker<'_> {
         self.due = read_catalogue(backend, |catalogue| {
             let archive = catalogue.archive();
             let records = catalogue.events();
-            let due = records.filter(|record| policy.is_due(archive, record, now));
+            let due = records.filter(|record| policy.is_due(catalogue, record, now));
             let due = due.map(|record| record.plan.event);
             due.filter(|event| archive.status(*event) == ArchiveStatus::Live)
                 .collect()

@@ -152,6 +152,7 @@ pub async fn list(
         events.retain(|it| {
             let house = HouseId(it.organizer);
             rights.may_at(Task::Figures, it.event, house)
+                && !it.is_phase()
                 && chosen.0.is_none_or(|chosen| chosen == house)
                 && after.is_none_or(|after| key(it) > after)
                 && filter.has_words(&[it.name.to_lowercase(), it.venue.to_lowercase()])

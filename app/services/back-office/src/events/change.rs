@@ -89,10 +89,21 @@ pub(crate) async fn save(
     context: &Context,
     event: EventId,
     audit_entry: &AuditEntry,
+    change: impl FnMut(&EventRecord) -> Result<Option<CatalogueCommand>, Problem>,
+) -> Result<u64, Problem> {
+    context.event_to_change(event).await?;
+    save_known(context, event, audit_entry, change).await
+}
+
+/// As [`save`], for an event or a phase that the local replica has.
+pub(crate) async fn save_known(
+    context: &Context,
+    event: EventId,
+    audit_entry: &AuditEntry,
     mut change: impl FnMut(&EventRecord) -> Result<Option<CatalogueCommand>, Problem>,
 ) -> Result<u64, Problem> {
     for _ in 0..ATTEMPTS_MAX {
-        let record = context.event_to_change(event).await?;
+        let record = context.event_or_phase(event)?;
         let Some(command) = change(&record)? else {
             return Ok(record.plan.version);
         };

@@ -78,6 +78,7 @@ pub(crate) fn request_like(
         ticket_types: details.ticket_types.iter().map(ticket_type).collect(),
         about: Some(about),
         date_of: None,
+        night_of: None,
     })
 }
 

@@ -26,8 +26,8 @@ use sha2::{Digest, Sha256};
 
 use super::about::apply_about;
 use super::holder_rules::check_rules;
-use super::payment_rate;
 use super::request::{ValidSection, validate_event};
+use super::{night, payment_rate};
 use crate::tax::{check_rates, house_tax};
 
 /// The result of [`create`].
@@ -76,7 +76,7 @@ pub async fn create(
     {
         details.tax = house_tax(context, house).await?;
     }
-    let (waiting_room_shard, shards) = choose_shards(context, event)?;
+    let (mut waiting_room_shard, mut shards) = choose_shards(context, event)?;
     let draw = match request.queue {
         Some(_) => {
             let secret = secret.try_into().expect("32 bytes");
@@ -86,7 +86,13 @@ pub async fn create(
     };
     let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
     check_end(&details, &valid.rules)?;
-    let (section_names, sections) = in_shards(context, &shards, request.spread, valid.sections);
+    let night = night::joinable(context, caller, house, &request, valid.sections.len()).await?;
+    let mut spread = request.spread;
+    if let Some(night) = &night {
+        shards = Vec::from_iter(night.plan.shards());
+        (waiting_room_shard, spread) = (shards[event.0 as usize % shards.len()], Some(u16::MAX));
+    }
+    let (section_names, sections) = in_shards(context, &shards, spread, valid.sections);
     let mut rules = EventRules {
         waiting_room_shard,
         after_sale: details.after_sale,
@@ -94,6 +100,11 @@ pub async fn create(
             && sections.iter().any(|it| it.shard != sections[0].shard),
         ..valid.rules
     };
+    if let Some(night) = &night {
+        rules.tour = Some(night::tour_of(context, night)?);
+        rules.claimed_homes = night.plan.rules.claimed_homes;
+        rules.buyer_seats_max = night.plan.rules.buyer_seats_max;
+    }
     if rules.release_window_ms > 0 {
         context.require_version(waiting_room_shard, version::DRAW_BY_BEACON)?;
     }
@@ -118,6 +129,9 @@ pub async fn create(
         super::production::inherit(context, caller, original, &mut record).await?;
     }
     check_rules(context, &record.plan, &record.details)?;
+    if let Some(night) = night.filter(|_| !is_dry_run) {
+        night::begin_tour(context, audit, &night).await?;
+    }
     Ok(match is_dry_run {
         true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view())),
         false => Creation::Created(store(context, audit, record).await?),
@@ -286,13 +300,18 @@ async fn draw_rules(
         });
     }
     context.require_version(shard, version::DRAW_BY_BEACON)?;
-    Ok(DrawRules::Public {
-        beacon: match context.config.dev {
-            true => Beacon::Test,
-            false => Beacon::Quicknet,
-        },
-        pseudonym_key: secret,
-    })
+    Ok(public_draw(context, secret))
+}
+
+pub(crate) fn public_draw(context: &Context, pseudonym_key: [u8; 32]) -> DrawRules {
+    let beacon = match context.config.dev {
+        true => Beacon::Test,
+        false => Beacon::Quicknet,
+    };
+    DrawRules::Public {
+        beacon,
+        pseudonym_key,
+    }
 }
 
 /// Tells a repeated request from a different one with the same `Idempotency-Key`. The event's rules cannot be

@@ -2,6 +2,7 @@
 
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
+use catalogue::backend::read_catalogue;
 use ledger::EventId;
 use ledger::events::EventRules;
 
@@ -30,8 +31,13 @@ pub(crate) fn fit(
     let Some((served, accepted)) = limits else {
         return Ok(());
     };
-    let events = context.backend.events();
+    let events: Vec<_> = read_catalogue(&*context.backend, |it| it.events().cloned().collect());
     let others = events.iter().map(|record| &record.plan);
+    // The waiting rooms of a tour's nights stay closed during its phases.
+    let tour = rules.phase().and(rules.tour.as_ref()).map(|it| it.id);
+    let others = others.filter(|it| {
+        it.is_phase() || Some(it.tour_id()) != tour && it.rules.phases_until() <= it.rules.opens_at
+    });
     let others = others.filter(|plan| {
         let apart_ms = plan.rules.opens_at.0.abs_diff(rules.opens_at.0);
         plan.event != event && !plan.rules.sale.is_over() && apart_ms < RUSH_MS

@@ -144,6 +144,7 @@ pub(crate) fn validate_event(
         after_sale: AfterSale::default(),
         standby_sections: Vec::new(),
         claimed_homes: false,
+        tour: None,
     };
     Ok(ValidEvent { rules, sections })
 }
@@ -364,7 +365,7 @@ pub(super) fn check_names(name: &str, venue: &str) -> Result<(), Problem> {
     require_printable("venue", venue, NAME_CHARS_MAX)
 }
 
-pub(super) fn require_printable(field: &str, text: &str, max: usize) -> Result<(), Problem> {
+pub(crate) fn require_printable(field: &str, text: &str, max: usize) -> Result<(), Problem> {
     let count = text.chars().count();
     if (1..=max).contains(&count) && !text.chars().any(char::is_control) && charts::is_visible(text)
     {

@@ -94,7 +94,7 @@ pub async fn change_sale(
 }
 
 /// Refuses verification at the turn, which `field` chooses, where it cannot work.
-pub(super) fn check_verification_at_turn(
+pub(crate) fn check_verification_at_turn(
     context: &Context,
     rules: &EventRules,
     field: &'static str,
@@ -179,10 +179,12 @@ fn next_state(
     let illegal =
         |detail: &'static str| Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("action"));
     let opened = match rules.sale {
-        Sale::Scheduled => now >= rules.opens_at,
+        Sale::Scheduled => now >= rules.opens_at || now < rules.phases_until(),
         Sale::Open => true,
         Sale::Paused | Sale::Closed | Sale::Cancelled => false,
     };
+    // A night can be paused during a phase, before its own sale opens.
+    let was_scheduled = was_scheduled || rules.phases_until() > Timestamp(0);
     match (action, rules.sale) {
         ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
         ("close", _) => Ok(Sale::Closed),

@@ -18,4 +18,6 @@ mod source;
 mod view;
 mod written;
 
+pub(crate) use content::Content;
 pub use source::LetterMails;
+pub(crate) use written::Written;

@@ -52,6 +52,11 @@ impl Written {
         }
     }
 
+    /// With another reason for receiving it.
+    pub fn because(self, why: String) -> Self {
+        Self { why, ..self }
+    }
+
     /// The letter for programs that show no HTML.
     pub fn plain(&self) -> String {
         let mut text = format!("{}\n\n--\n{}\n", self.text, self.why);

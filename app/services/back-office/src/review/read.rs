@@ -35,7 +35,8 @@ impl KnownEvent {
             name: record.name.clone(),
             starts_at: record.details.starts_at,
             seats_max: rules.buyer_seats_max,
-            opens_at: rules.queue.is_none().then_some(rules.opens_at),
+            opens_at: (rules.queue.is_none() && rules.phases_until() <= rules.opens_at)
+                .then_some(rules.opens_at),
         }
     }
 }

@@ -33,6 +33,13 @@ impl AnyEvent {
         }
     }
 
+    pub fn is_phase(&self) -> bool {
+        match self {
+            Self::Live(record) => record.plan.is_phase(),
+            Self::Archived(archived) => archived.is_phase(),
+        }
+    }
+
     pub fn name(&self) -> &str {
         match self {
             Self::Live(record) => &record.name,
@@ -80,8 +87,12 @@ impl AnyEvent {
 }
 
 impl Context {
-    /// An event of the local catalogue replica.
+    /// An event of the local catalogue replica. The phase of a tour counts as unknown.
     pub fn any_event(&self, event: EventId) -> Option<AnyEvent> {
+        self.any_event_or_phase(event).filter(|it| !it.is_phase())
+    }
+
+    pub fn any_event_or_phase(&self, event: EventId) -> Option<AnyEvent> {
         let context = self.live();
         let live = || context.backend.event(event).map(AnyEvent::Live);
         let archived = || {
@@ -111,9 +122,11 @@ impl Context {
     pub fn any_events(&self, is_wanted: impl Fn(EventId, u128) -> bool) -> Vec<AnyEvent> {
         read_catalogue(&*self.backend, |catalogue| {
             let live = catalogue.events();
-            let live = live.filter(|it| is_wanted(it.plan.event, it.organizer));
+            let live =
+                live.filter(|it| !it.plan.is_phase() && is_wanted(it.plan.event, it.organizer));
             let archived = catalogue.archive().events();
-            let archived = archived.filter(|it| is_wanted(it.event, it.organizer));
+            let archived =
+                archived.filter(|it| !it.is_phase() && is_wanted(it.event, it.organizer));
             let archived = archived.cloned().map(AnyEvent::Archived);
             live.cloned().map(AnyEvent::Live).chain(archived).collect()
         })

@@ -2,8 +2,7 @@
 
 use api_types::events::ArchiveObstacle;
 use api_types::problem::{Code, Problem};
-use catalogue::EventRecord;
-use catalogue::archive::Archive;
+use catalogue::{Catalogue, EventRecord};
 use ledger::archive::Obstacle;
 use ledger::events::Sale;
 use ledger::{EventId, Timestamp};
@@ -16,8 +15,14 @@ const DEFAULT_AFTER_DAYS: u64 = 90;
 const DAY_MS: u64 = 24 * 3_600_000;
 
 impl ArchivePolicy {
-    /// Whether an event is archived now without a request. Events without a date never are.
-    pub fn is_due(&self, archive: &Archive, record: &EventRecord, now: Timestamp) -> bool {
+    /// Whether an event is archived now without a request. Events without a date never are. A phase follows the last night of its tour.
+    pub fn is_due(&self, catalogue: &Catalogue, record: &EventRecord, now: Timestamp) -> bool {
+        if record.plan.is_phase() {
+            return catalogue
+                .tour(record.plan.tour_id())
+                .all(|it| it.plan.is_phase());
+        }
+        let archive = catalogue.archive();
         let default = archive.is_default().then_some(DEFAULT_AFTER_DAYS);
         let days = self.after_days.or(default).filter(|days| *days > 0);
         let Some((days, end)) = days.zip(record.details.over_at()) else {

@@ -247,7 +247,7 @@ impl RequestRates {
     ) -> Result<Option<T>, Problem> {
         let budget = self.take_from(sender, Group::WrongCode, now_us);
         let budget = budget.map_err(|wait_s| {
-            let detail = "too many wrong promo codes were tried; wait before the next one";
+            let detail = "too many wrong codes were tried; wait before the next one";
             Problem::new(Code::VOUCHER_TRIES_MAX, detail).retry_after_s(wait_s)
         })?;
         let found = find();

@@ -35,11 +35,15 @@ impl SaleContext {
         self.imports.run(client.0, read).await
     }
 
-    /// An event from the local replica of the catalogue.
+    /// An event from the local replica of the catalogue. The phase of a tour counts as unknown.
     pub fn event(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
-        self.backend
-            .event(event)
-            .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event"))
+        let record = self.backend.event(event).filter(|it| !it.plan.is_phase());
+        record.ok_or_else(crate::events::unknown)
+    }
+
+    /// As [`Self::event`], for the owner of a waiting room.
+    pub fn event_or_phase(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
+        self.backend.event(event).ok_or_else(crate::events::unknown)
     }
 
     /// An event whose tickets are requested.

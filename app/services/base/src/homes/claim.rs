@@ -8,7 +8,7 @@ use catalogue::backend::{BackendError, read};
 use cluster::route::{fixed_home, registrar};
 use ledger::events::EventPlan;
 use ledger::quotas::{Claimant, Counter};
-use ledger::{Acceptance, BuyerId, Command, EventId, Rejection, ShardId, version};
+use ledger::{Acceptance, BuyerId, Command, EventId, Ledger, Rejection, ShardId, version};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout};
 
@@ -128,9 +128,15 @@ impl SaleContext {
     /// The tickets that count towards a person's limit, according to the local replicas.
     pub fn tickets_of(&self, plan: &EventPlan, person: BuyerId) -> Result<u32, Problem> {
         let counter = Counter::Of(Claimant::Person(person));
-        let shards = plan.shards().into_iter();
-        shards
-            .map(|shard| self.read(shard, |ledger, _| ledger.own_count(plan.event, counter)))
+        let count = |ledger: &Ledger, _| {
+            let nights = ledger.other_nights(plan.event).chain([plan]);
+            nights
+                .map(|it| ledger.own_count(it.event, counter))
+                .sum::<u32>()
+        };
+        plan.shards()
+            .into_iter()
+            .map(|shard| self.read(shard, count))
             .sum()
     }
 

@@ -8,6 +8,7 @@ use api_types::events::{
 };
 use api_types::orders::currency;
 use api_types::problem::Problem;
+use api_types::tours::TourMembership;
 use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;
@@ -81,6 +82,7 @@ pub fn summaries(
             opens_at: text::time(record.plan.rules.opens_at),
             currency: currency(record),
             sale: sale_state(record, now, &counts).into(),
+            sells_in_phases: now < record.plan.rules.phases_until(),
             counts,
         }
     };
@@ -119,6 +121,7 @@ impl<'a> EventSnapshot<'a> {
         let revision = EventRevision {
             version: record.plan.version,
             sale: sale_state(record, context.backend.now(), &total),
+            sells_in_phases: context.backend.now() < record.plan.rules.phases_until(),
             has_hall: places.hall().is_some(),
             house: house.as_ref().map_or(0, |house| house.revision),
             by_section,
@@ -171,6 +174,10 @@ fn event_view(
         hold_seconds: rules.hold_ms / 1_000,
         max_per_order: rules.order_seats_max,
         max_per_buyer: rules.buyer_seats_max,
+        tour: rules.tour.as_ref().map(|tour| TourMembership {
+            tour_id: text::id(tour.id.0),
+            sells_in_phases: revision.sells_in_phases,
+        }),
         sale: revision.sale.into(),
         queue: rules.queue.as_ref().map(|queue| QueueView {
             admit_per_minute: queue.admit_per_minute,
@@ -310,6 +317,7 @@ pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> 
 pub struct EventRevision {
     pub version: u64,
     pub sale: &'static str,
+    pub sells_in_phases: bool,
     /// A node can have an event before its hall plan.
     pub has_hall: bool,
     /// Revision of what the event's house says about itself.

@@ -10,3 +10,4 @@ pub mod pictures;
 pub mod questions;
 pub mod sale_state;
 pub mod seat_map;
+pub mod tour;

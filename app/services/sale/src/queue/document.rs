@@ -5,16 +5,30 @@ use api_types::problem::{Code, Problem};
 use api_types::queue::QueueDocument;
 use base::SaleContext;
 use catalogue::{EventRecord, text};
+use ledger::Timestamp;
 use ledger::queue::WaitingRoomState;
 
 use super::published::draw_document;
 
 /// The state shown to buyers in the waiting room. If all seats that become available go to the waiting list, the event is sold out
-/// for them, also while seats are offered to others.
-pub(super) fn shown_state(record: &EventRecord, state: WaitingRoomState) -> WaitingRoomState {
-    let kept = record.plan.rules.standby_sections.len();
+/// for them, also while seats are offered to others. A ballot stays in its lobby from the draw to its opening.
+pub(super) fn shown_state(
+    record: &EventRecord,
+    state: WaitingRoomState,
+    now: Timestamp,
+) -> WaitingRoomState {
+    let rules = &record.plan.rules;
+    let kept = rules.standby_sections.len();
     match state {
-        WaitingRoomState::Open if kept == record.plan.sections.len() => WaitingRoomState::SoldOut,
+        _ if rules.has_phase_ended(now) => WaitingRoomState::Closed,
+        WaitingRoomState::Open | WaitingRoomState::SoldOut
+            if rules.ballot().is_some() && now < rules.opens_at =>
+        {
+            WaitingRoomState::Lobby
+        }
+        WaitingRoomState::Open if kept > 0 && kept == record.plan.sections.len() => {
+            WaitingRoomState::SoldOut
+        }
         other => other,
     }
 }
@@ -41,7 +55,7 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
         found.ok_or_else(|| Problem::new(Code::NOT_READY, "the event is being installed"))?;
     Ok(QueueDocument {
         event_id: text::id(record.plan.event.0),
-        state: state_name(shown_state(record, status.state)).into(),
+        state: state_name(shown_state(record, status.state, context.backend.now())).into(),
         joined: status.joined,
         admitted: status.cursor,
         admit_per_minute: status.admit_per_minute,
@@ -54,5 +68,6 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
             .map(|(beacon, _)| beacon.name())
             .map(Into::into),
         draw,
+        winners: rules.ballot().map(|ballot| ballot.winners),
     })
 }

@@ -35,7 +35,7 @@ impl DrawFile {
     /// `NOT_DRAWN_YET` until the roster is closed.
     pub fn open(context: &Context, event_id: &str) -> Result<Self, Problem> {
         let event = events::parse_event_id(event_id)?;
-        let record = context.event(event)?;
+        let record = context.event_or_phase(event)?;
         let rules = &record.plan.rules;
         if rules.queue.is_none() {
             let detail = "this event has no waiting room";

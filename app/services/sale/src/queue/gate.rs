@@ -1,26 +1,38 @@
 //! The check that a buyer may hold seats: the queue token must be theirs and verified, and its position admitted according to
 //! the local replica.
 
+use std::sync::Arc;
+
 use api_types::problem::{Code, Problem};
 use base::SaleContext;
 use base::keys::queue_token::QueueTicket;
 use catalogue::{EventRecord, text};
-use ledger::BuyerId;
 use ledger::command::Pass;
+use ledger::events::ALL_PERCENT;
 use ledger::limits::PASS_DURATION_MS;
 use ledger::queue::RoomView;
+use ledger::{BuyerId, EventId};
 use probes::planted;
 
 use super::position::{Position, Turn};
 
-/// The pass that the hold will spend; `None` when the event has no waiting room.
+/// The right of an admitted buyer.
+#[derive(Clone, Copy)]
+pub(crate) struct Admitted {
+    pub(crate) pass: Pass,
+    /// Whether it is that of a phase which sells only a part of the seats.
+    pub(crate) has_share: bool,
+}
+
+/// The pass that the hold will spend; `None` when the event has no waiting room, and does not sell in phases.
 pub(crate) fn check_pass(
     context: &SaleContext,
     record: &EventRecord,
     buyer: BuyerId,
     token: Option<&str>,
-) -> Result<Option<Pass>, Problem> {
-    if record.plan.rules.queue.is_none() {
+) -> Result<Option<Admitted>, Problem> {
+    let now = context.backend.now();
+    if record.plan.rules.queue.is_none() && now >= record.plan.rules.phases_until() {
         return Ok(None);
     }
     let token = token.ok_or_else(|| {
@@ -32,9 +44,15 @@ pub(crate) fn check_pass(
         .queue_tokens
         .verify(token)
         .ok_or_else(|| invalid("this is not a valid queue token"))?;
-    if ticket.event != record.plan.event {
-        return Err(invalid("this token is for another event"));
-    }
+    let phase = match ticket.event == record.plan.event {
+        true => None,
+        false => Some(
+            phase_of(context, record, ticket.event)?
+                .ok_or_else(|| invalid("this token is for another event"))?,
+        ),
+    };
+    let room = phase.as_deref().unwrap_or(record);
+    let rules = &room.plan.rules;
     if ticket.buyer != buyer {
         return Err(invalid("this token belongs to another buyer"));
     }
@@ -45,12 +63,23 @@ pub(crate) fn check_pass(
         },
         false => return Err(invalid("this token is of an unverified join; join again")),
     };
-    let position = |room: RoomView<'_>| Position::of(room, &record.plan.rules, &ticket);
-    let (position, _) = context.read_room(record, position)?;
-    let now = context.backend.now();
+    if rules.has_phase_ended(now) && !planted!(EndedPhaseAdmits) {
+        return Err(Problem::new(
+            Code::PASS_EXPIRED,
+            "the phase of this token has ended",
+        ));
+    }
+    let position = |room: RoomView<'_>| Position::of(room, rules, &ticket);
+    let (position, _) = context.read_room(room, position)?;
     let until = match position.map_or(Turn::Ahead, |position| position.turn(now)) {
         Turn::Until(until) => until,
         Turn::Again => now.plus_ms(PASS_DURATION_MS),
+        Turn::Ahead if position.is_some_and(|it| it.has_lost) => {
+            return Err(Problem::new(
+                Code::NOT_SELECTED,
+                "your position is behind the winners",
+            ));
+        }
         Turn::Ahead => {
             let detail = "your position has not been admitted yet";
             return Err(Problem::new(Code::NOT_ADMITTED_YET, detail).retry_after_s(2));
@@ -62,10 +91,31 @@ pub(crate) fn check_pass(
             );
         }
     };
-    Ok(Some(Pass {
-        index: ticket.entry.index,
+    let pass = Pass {
+        index: Pass::index_in(rules.phase().map_or(0, |it| it.number), ticket.entry.index),
         until,
         nobody_waits: position.is_some_and(|position| position.nobody_waits)
             || planted!(TurnsNeverEnd),
-    }))
+    };
+    let has_share = rules
+        .phase()
+        .is_some_and(|it| it.ceiling_percent < ALL_PERCENT);
+    Ok(Some(Admitted { pass, has_share }))
+}
+
+/// The phase with this id, if it is one of the night's tour.
+fn phase_of(
+    context: &SaleContext,
+    night: &EventRecord,
+    id: EventId,
+) -> Result<Option<Arc<EventRecord>>, Problem> {
+    if night.plan.rules.tour.is_none() {
+        return Ok(None);
+    }
+    let found = context.backend.event(id);
+    if found.is_none() {
+        // A front may lack the view.
+        context.core()?;
+    }
+    Ok(found.filter(|it| it.plan.is_phase() && it.plan.tour_id() == night.plan.tour_id()))
 }

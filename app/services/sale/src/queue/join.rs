@@ -7,35 +7,37 @@
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use api_types::queue::{JoinAnswer, UnverifiedJoin};
+use api_types::queue::{JoinAnswer, JoinQuery, UnverifiedJoin};
 use base::SaleContext;
 use base::identity::Caller;
 use base::keys::queue_token::QueueTicket;
 use base::rejections::{self, unexpected_acceptance};
 use catalogue::{EventRecord, Lookup, text};
 use ledger::command::Command;
+use ledger::events::NEVER;
 use ledger::outcome::Acceptance;
-use ledger::queue::Entry;
+use ledger::queue::{CODE_USED, Entry};
 use ledger::{BuyerId, EventId, Rejection};
 use people::address::Address;
 
 use super::challenge::{ChallengeResponse, Challenges, Subject};
-use super::human_check;
-use super::joins::{JoinResult, Joins};
+use super::document::shown_state;
+use super::joins::{JoinKind, JoinResult, Joins, PendingJoin};
 use super::position::Position;
+use super::{access, human_check};
 use crate::events::sale_state::check_end;
 
-/// Adds the caller to an event's waiting room, or verifies their position in it. Joining again gives the same position.
+/// Adds the caller to the waiting room of an event or a phase, or verifies their position in it. Joining again gives the same position.
 pub async fn join(
     context: &SaleContext,
     joins: &Arc<Joins>,
     challenges: &Challenges,
     caller: Caller,
-    event_id: &str,
+    query: &JoinQuery,
     response: ChallengeResponse<'_>,
 ) -> Result<JoinAnswer, Problem> {
     let buyer = caller.require_buyer()?;
-    let record = event_with_room(context, event_id)?;
+    let record = event_with_room(context, &query.event_id)?;
     let (event, room_shard) = (record.plan.event, record.plan.rules.waiting_room_shard);
     // The entry of a buyer never changes, so only the first join needs a log entry.
     let lookup = Lookup::RosterIndex { event, buyer };
@@ -43,10 +45,28 @@ pub async fn join(
     let entry = match known {
         Some(entry) => entry,
         None => {
+            let code = match &record.details.access {
+                Some(access) => {
+                    Box::pin(access::check(
+                        context,
+                        &record,
+                        access,
+                        &caller,
+                        query.code.as_deref(),
+                    ))
+                    .await?
+                }
+                None => None,
+            };
             check_challenge(context, challenges, (event, buyer), false, response).await?;
-            join_in_batch(context, joins, &record, buyer, None).await?
+            let kind = code.map_or(JoinKind::Verified, JoinKind::WithCode);
+            join_in_batch(context, joins, &record, buyer, kind).await?
         }
     };
+    if entry == CODE_USED {
+        let detail = "another person has joined with this code";
+        return Err(Problem::new(Code::PHASE_CODE_USED, detail).at("code"));
+    }
     answer(context, &record, buyer, entry, true)
 }
 
@@ -71,14 +91,29 @@ pub async fn join_unverified(
     let (event, buyer) = (record.plan.event, context.config.people.person_id(&address));
     let attempt = check_challenge(context, challenges, (event, buyer), true, response).await?;
     count_join()?;
-    let entry = join_in_batch(context, joins, &record, buyer, Some(attempt.max(1))).await?;
+    let entry = join_in_batch(
+        context,
+        joins,
+        &record,
+        buyer,
+        JoinKind::Unverified(attempt.max(1)),
+    )
+    .await?;
     answer(context, &record, buyer, entry, false)
 }
 
 fn event_with_room(context: &SaleContext, event_id: &str) -> Result<Arc<EventRecord>, Problem> {
     let event = text::parse_event(event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
-    let record = context.event_on_sale(event)?;
+    let record = context
+        .event_or_phase(event)
+        .or_else(|_| context.event_on_sale(event))?;
+    if record.plan.rules.phases_until() == NEVER {
+        return Err(Problem::new(
+            Code::QUEUE_NONE,
+            "this event sells in phases; join one of them",
+        ));
+    }
     check_end(&record, context.backend.now())?;
     match record.plan.rules.queue {
         Some(_) => Ok(record),
@@ -105,6 +140,10 @@ fn answer(
     };
     let rules = &record.plan.rules;
     let (position, _) = context.read_room(record, |room| Position::of(room, rules, &ticket))?;
+    let position = position.map(|it| Position {
+        state: shown_state(record, it.state, ticket.joined_at),
+        ..it
+    });
     Ok(JoinAnswer {
         queue_token: context.queue_tokens.sign(&ticket),
         queue_position: position
@@ -148,9 +187,9 @@ async fn join_in_batch(
     joins: &Arc<Joins>,
     record: &Arc<EventRecord>,
     buyer: BuyerId,
-    attempt: Option<u32>,
+    kind: JoinKind,
 ) -> JoinResult {
-    let (result, is_first) = joins.enqueue(record.plan.event, buyer, attempt)?;
+    let (result, is_first) = joins.enqueue(record.plan.event, buyer, kind)?;
     if is_first {
         let batches = propose_batches(context.clone(), joins.clone(), record.clone());
         // Never within this request: its client may disconnect, and then the joins of the event would wait for
@@ -176,14 +215,7 @@ async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<Ev
             return;
         }
         previous = batch.len();
-        let unverified = batch.iter().map(|join| Some((join.buyer, join.attempt?)));
-        let command = match unverified.collect() {
-            Some(joins) => Command::JoinUnverified { event, joins },
-            None => {
-                let buyers = batch.iter().map(|join| join.buyer).collect();
-                Command::JoinQueue { event, buyers }
-            }
-        };
+        let command = command_of(event, &batch);
         let deadline = context.config.limits.deadline;
         let committed = context
             .backend
@@ -211,5 +243,27 @@ async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<Ev
             // Fails when the request has timed out. The buyer has joined all the same.
             let _ = join.result.send(index);
         }
+    }
+}
+
+fn command_of(event: EventId, batch: &[PendingJoin]) -> Command {
+    let (mut buyers, mut with_codes, mut unverified) = (Vec::new(), Vec::new(), Vec::new());
+    for join in batch {
+        match join.kind {
+            JoinKind::Verified => buyers.push(join.buyer),
+            JoinKind::WithCode(code) => with_codes.push((join.buyer, code)),
+            JoinKind::Unverified(attempt) => unverified.push((join.buyer, attempt)),
+        }
+    }
+    match batch.first().map(|join| join.kind) {
+        Some(JoinKind::WithCode(_)) => Command::JoinWithCodes {
+            event,
+            joins: with_codes,
+        },
+        Some(JoinKind::Unverified(_)) => Command::JoinUnverified {
+            event,
+            joins: unverified,
+        },
+        Some(JoinKind::Verified) | None => Command::JoinQueue { event, buyers },
     }
 }

@@ -37,10 +37,19 @@ struct NextBatch {
     complete: Option<(usize, oneshot::Sender<()>)>,
 }
 
+/// All joins of a batch are of one kind.
+#[derive(Clone, Copy)]
+pub(super) enum JoinKind {
+    Verified,
+    /// With the number of a single code.
+    WithCode(u64),
+    /// With the id of the attempt.
+    Unverified(u32),
+}
+
 pub(super) struct PendingJoin {
     pub(super) buyer: BuyerId,
-    /// Of an unverified join.
-    pub(super) attempt: Option<u32>,
+    pub(super) kind: JoinKind,
     pub(super) result: oneshot::Sender<JoinResult>,
 }
 
@@ -58,7 +67,7 @@ impl Joins {
         &self,
         event: EventId,
         buyer: BuyerId,
-        attempt: Option<u32>,
+        kind: JoinKind,
     ) -> Result<(oneshot::Receiver<JoinResult>, bool), Problem> {
         let (result, receiver) = oneshot::channel();
         let mut by_event = self.by_event();
@@ -72,7 +81,7 @@ impl Joins {
         }
         next.joins.push(PendingJoin {
             buyer,
-            attempt,
+            kind,
             result,
         });
         let count = next.joins.len();
@@ -113,9 +122,9 @@ impl Joins {
         let mut by_event = self.by_event();
         let next = by_event.get_mut(&event)?;
         let count = next.joins.len();
-        let (wanted, wait_max) = match next.joins.first().and_then(|join| join.attempt) {
-            Some(_) => (UNVERIFIED_BATCH, UNVERIFIED_WAIT_MAX),
-            None => ((previous + count) * 3 / 4, WAIT_MAX),
+        let (wanted, wait_max) = match next.joins.first().map(|join| join.kind) {
+            Some(JoinKind::Unverified(_)) => (UNVERIFIED_BATCH, UNVERIFIED_WAIT_MAX),
+            _ => ((previous + count) * 3 / 4, WAIT_MAX),
         };
         if wanted < WAITING_BATCH_MIN || count >= wanted {
             return None;
@@ -141,7 +150,7 @@ mod tests {
     /// Adds joins, which wait until they are taken.
     fn enqueue(joins: &Joins, count: usize) {
         for _ in 0..count {
-            assert!(joins.enqueue(EVENT, BuyerId(1), None).is_ok());
+            assert!(joins.enqueue(EVENT, BuyerId(1), JoinKind::Verified).is_ok());
         }
     }
 

@@ -4,6 +4,7 @@
 //! A poll is answered from the memory of the local replica, without consensus. The admission cursor only
 //! grows, so a replica that lags refuses a buyer for a moment longer and never admits one too early.
 
+pub mod access;
 mod challenge;
 pub mod document;
 pub mod draw_file;
@@ -19,5 +20,5 @@ pub mod submit_value;
 
 pub use challenge::{ChallengeResponse, Challenges, HEADER as CHALLENGE_HEADER, Subject};
 pub use document::state_name;
-pub(crate) use gate::check_pass;
+pub(crate) use gate::{Admitted, check_pass};
 pub use joins::Joins;

@@ -32,6 +32,8 @@ pub enum Verification {
 pub struct Position {
     /// Counts from 0; `None` before the draw.
     pub number: Option<u64>,
+    /// The position is behind the winners of a ballot.
+    pub has_lost: bool,
     /// While the draw is awaited: the closed roster.
     pub awaited_draw: Option<ClosedRoster>,
     /// `None` before the draw.
@@ -81,6 +83,9 @@ impl Position {
             && waiting.saturating_mul(2) <= status.available;
         Self {
             number,
+            has_lost: rules
+                .ballot()
+                .is_some_and(|ballot| number >= Some(status.cursor.max(ballot.winners.into()))),
             awaited_draw: room
                 .closed_roster()
                 .filter(|_| room.draw().is_none())
@@ -118,8 +123,10 @@ impl Position {
     pub fn wait_minutes(&self) -> Option<f64> {
         let ahead = self.admitted_ahead()?;
         let is_servable = ahead < self.available.saturating_mul(BUYERS_PER_SEAT);
-        let admits =
-            self.state == WaitingRoomState::Open && self.admit_per_minute > 0 && is_servable;
+        let admits = self.state == WaitingRoomState::Open
+            && self.admit_per_minute > 0
+            && is_servable
+            && !self.has_lost;
         admits.then(|| (ahead * 10).div_ceil(u64::from(self.admit_per_minute)) as f64 / 10.0)
     }
 

@@ -12,7 +12,7 @@ use ledger::queue::pseudonym;
 /// `NOT_DRAWN_YET` before the draw, and for a buyer who joined after the roster was closed.
 pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
     let ticket = context.queue_tokens.authenticate(token)?;
-    let record = context.event(ticket.event)?;
+    let record = context.event_or_phase(ticket.event)?;
     let rules = &record.plan.rules;
     let found = context.read(rules.waiting_room_shard, |ledger, _| {
         let room = ledger.waiting_room(ticket.event)?;

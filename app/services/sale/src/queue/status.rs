@@ -19,18 +19,18 @@ const POLL_MS_MAX: u64 = 30_000;
 /// The position that a queue token stands for.
 pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAnswer, Problem> {
     let ticket = context.queue_tokens.authenticate(token)?;
-    let record = context.event(ticket.event)?;
+    let record = context.event_or_phase(ticket.event)?;
     let rules = &record.plan.rules;
     let position = |room: RoomView<'_>| Position::of(room, rules, &ticket);
     let position = context.read_current_room(&record, position)?;
     let Some(position) = position else {
         return Ok(before_draw());
     };
+    let now = context.backend.now();
     let position = Position {
-        state: shown_state(&record, position.state),
+        state: shown_state(&record, position.state, now),
         ..within_session(context, &record, &ticket, position).await?
     };
-    let now = context.backend.now();
     let beacon = rules
         .public_draw()
         .map_or(Beacon::Test, |(beacon, _)| beacon);
@@ -91,6 +91,7 @@ fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> Qu
     let has_lapsed = verify_until.is_some_and(|until| now >= until);
     let status = match (position.state, turn) {
         (WaitingRoomState::Closed, _) => "closed",
+        _ if position.has_lost => "not_selected",
         (_, Turn::Ended(_)) => "expired",
         (_, Turn::Until(_) | Turn::Again) => "admitted",
         (WaitingRoomState::SoldOut, Turn::Ahead) => "sold_out",
@@ -119,6 +120,8 @@ fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> Qu
             (true, Some(at)) => after_draw_ms(at, index, now),
             // Everyone's next poll comes while the closed roster is published and its draw is awaited.
             (true, None) if position.number.is_none() => beacon.delay_ms() / 2,
+            // The winner of a ballot that has not opened.
+            _ if position.state == WaitingRoomState::Lobby => POLL_MS_MAX,
             _ => poll_after_ms(position, status),
         },
     }
@@ -151,6 +154,7 @@ mod tests {
 
     const WAITING: Position = Position {
         number: Some(99),
+        has_lost: false,
         awaited_draw: None,
         people_ahead: Some(59),
         late_ahead: 0,

@@ -19,7 +19,7 @@ pub async fn submit(
     value: BeaconValue,
 ) -> Result<DrawView, Problem> {
     let event = base::events::parse_event_id(event_id)?;
-    let record = context.event(event)?;
+    let record = context.event_or_phase(event)?;
     let rules = &record.plan.rules;
     let (beacon, _) = rules
         .public_draw()

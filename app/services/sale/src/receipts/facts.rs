@@ -110,6 +110,7 @@ fn is_unsold(context: &Context, record: &EventRecord) -> bool {
     };
     let router = context.backend.router();
     rules.sale == Sale::Scheduled
+        && rules.tour.is_none()
         && context.backend.now().plus_ms(MARGIN_MS) < rules.opens_at
         && router.is_some_and(|router| router.shards().all(is_unused))
 }

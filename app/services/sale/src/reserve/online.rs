@@ -10,7 +10,7 @@ use base::identity::Caller;
 use base::{SaleContext, idempotency};
 use catalogue::{EventRecord, text};
 use cluster::route::registrar;
-use ledger::command::{Pass, VoucherCode};
+use ledger::command::VoucherCode;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::quotas::Claimant;
@@ -21,11 +21,11 @@ use tokio::time::Instant;
 use super::attempts::{Attempts, Opened};
 use super::open_order::{HeldOrder, outcome_unknown};
 use super::plan::{self, Plan, named_seat};
-use super::{Seed, orphan_seats, replace, with_voucher};
+use super::{Seed, orphan_seats, refusal, replace, with_voucher};
 use crate::events::sale_state::check_end;
 use crate::orders::seat_view::{held_seat_views, order_seat_views};
 use crate::orders::{FoundOrder, wait_until_held};
-use crate::queue;
+use crate::queue::{self, Admitted};
 
 /// Holds all requested seats for the caller, or none. A repeated request with the same `key` returns the same order.
 ///
@@ -169,7 +169,7 @@ impl HoldRequest<'_> {
     }
 
     /// `None` without a waiting room, and for a presale code.
-    fn pass(&self) -> Result<Option<Pass>, Problem> {
+    fn pass(&self) -> Result<Option<Admitted>, Problem> {
         if with_voucher::opens_early(self.record, self.voucher, self.context.backend.now()) {
             return Ok(None);
         }
@@ -178,22 +178,26 @@ impl HoldRequest<'_> {
     }
 
     /// Opens the order and holds its seats.
-    async fn hold(&self, plan: &Plan, pass: Option<Pass>) -> Result<Opened, Problem> {
+    async fn hold(&self, plan: &Plan, admitted: Option<Admitted>) -> Result<Opened, Problem> {
         let attempts = Attempts {
             context: self.context,
             record: self.record,
             seed: &self.seed,
             buyer: self.buyer,
-            pass,
+            pass: admitted.map(|it| it.pass),
             plan,
             instead_of: None,
             voucher: self.voucher,
             office: None,
             deadline: Instant::now() + self.context.config.limits.deadline,
         };
-        match self.replaced {
+        let opened = match self.replaced {
             Some(replaced) => Box::pin(replace::open_instead(&attempts, replaced)).await,
             None => attempts.run().await.map_err(|refused| refused.problem),
+        };
+        match admitted.is_some_and(|it| it.has_share) {
+            true => opened.map_err(refusal::within_share),
+            false => opened,
         }
     }
 }

@@ -107,6 +107,7 @@ async fn hold_legs(
             buyer: order.buyer,
             want: leg.want.clone(),
             until,
+            phase: Pass::phase_of(order.pass),
         };
         let left = deadline.saturating_duration_since(Instant::now());
         context

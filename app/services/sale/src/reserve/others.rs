@@ -125,6 +125,7 @@ impl Search<'_> {
             buyer: BuyerId(1),
             want: want.clone(),
             until: Timestamp(1),
+            phase: 0,
         };
         let mut due = DueIndex::default();
         let found = (0..max).map_while(|number| {

@@ -35,6 +35,17 @@ pub(crate) fn refusal(
     with_alternatives(taken, context, record, order.legs, why)
 }
 
+/// A refusal in a phase with a share, which leaves seats available that the buyer cannot have.
+pub(crate) fn within_share(problem: Problem) -> Problem {
+    match problem.code() == Code::NOT_ENOUGH_SEATS {
+        true => Problem::new(
+            Code::PHASE_SHARE_SOLD,
+            "the share of this phase has no such seats left",
+        ),
+        false => problem,
+    }
+}
+
 /// The refusal of a seat that is already taken.
 pub(crate) fn taken(
     context: &SaleContext,

@@ -19,7 +19,7 @@ const CHECK_BITS: u32 = 40;
 pub fn code_of(voucher: &Voucher, single: u32) -> String {
     match &voucher.codes {
         VoucherCodes::Common(code) => code.clone(),
-        VoucherCodes::Single { key, .. } => write(key, single),
+        VoucherCodes::Single { key, .. } => generated_code(key, single),
     }
 }
 
@@ -39,13 +39,19 @@ pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
     })
 }
 
+/// The number of a code of [`generated_code`], in any spelling.
+pub fn generated_number(key: &[u8; 16], typed: &str) -> Option<u32> {
+    number(key, read(&letters(typed))?)
+}
+
 /// Letters and digits in capitals: people add spaces and hyphens, or leave them out.
 pub fn letters(text: &str) -> String {
     let letters = text.chars().filter(|letter| letter.is_alphanumeric());
     letters.flat_map(char::to_uppercase).collect()
 }
 
-fn write(key: &[u8; 16], single: u32) -> String {
+/// The single code with this number, which is at most 1,048,575.
+pub fn generated_code(key: &[u8; 16], single: u32) -> String {
     let check = check(key, single);
     let masked = u64::from(single) ^ mask(key, check);
     let value = masked << CHECK_BITS | check;

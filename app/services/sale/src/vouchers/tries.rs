@@ -37,7 +37,15 @@ impl CodeTries {
         rules: &EventRules,
         typed: &str,
     ) -> Result<Option<VoucherCode>, Problem> {
-        let find = || find_code(rules, typed);
+        self.attempt(context, || find_code(rules, typed))
+    }
+
+    /// As [`Self::find`], for any code that `find` looks up.
+    pub fn attempt<T>(
+        self,
+        context: &SaleContext,
+        find: impl FnOnce() -> Option<T>,
+    ) -> Result<Option<T>, Problem> {
         let now_us = context.started.elapsed().as_micros() as u64;
         let rates = &context.rates;
         let by_connection = || match self.connection {

@@ -79,7 +79,10 @@ impl Attacker {
         let event_id = sale.event.clone();
         // Only the status of the answers is read.
         let join = calls::queue_join()
-            .query(&JoinQuery { event_id })
+            .query(&JoinQuery {
+                event_id,
+                code: None,
+            })
             .unparsed();
         let status = calls::queue_status().unparsed();
         let as_person = self.person.bearer.clone();

@@ -96,7 +96,10 @@ impl Person {
 
     async fn join(&mut self) -> Option<String> {
         let event_id = self.sale.event.clone();
-        let join = calls::queue_join().query(&JoinQuery { event_id });
+        let join = calls::queue_join().query(&JoinQuery {
+            event_id,
+            code: None,
+        });
         let mut solution = String::new();
         while !self.sale.is_over() {
             let headers = format!("{}{}{solution}", self.bearer, self.address);

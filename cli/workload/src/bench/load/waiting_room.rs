@@ -92,7 +92,10 @@ impl WaitingRoomLoad {
 
     fn join_call(&self) -> Call<JoinAnswer> {
         let event_id = self.event_id.clone();
-        calls::queue_join().query(&JoinQuery { event_id })
+        calls::queue_join().query(&JoinQuery {
+            event_id,
+            code: None,
+        })
     }
 
     /// Joins with all buyers, and waits until the waiting room is open and positions are drawn. Returns their queue tokens.

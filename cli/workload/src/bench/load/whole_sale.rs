@@ -84,7 +84,10 @@ impl WholeSale {
 
     pub async fn join(&mut self) -> Result<Row, Error> {
         let event_id = self.event_id.clone();
-        let call = calls::queue_join().query(&JoinQuery { event_id });
+        let call = calls::queue_join().query(&JoinQuery {
+            event_id,
+            code: None,
+        });
         let request = |person: &Person| FixedRequest::of(&call, &*person.session);
         let requests = self.people.iter().map(request).enumerate().collect();
         let (row, answers) = self.measure::<JoinAnswer>("join", requests).await?;

@@ -1,0 +1,140 @@
+//! Tours and their sale phases, as buyers see them. See [`crate::phases`] for organizers.
+
+use serde::{Deserialize, Serialize};
+
+use crate::events::SaleState;
+use crate::schema::ToSchema;
+
+/// The tour of an event.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct TourMembership {
+    /// Shared by the nights of the tour. `GET /api/v1/events/{id}/tour` lists them and the phases.
+    pub tour_id: String,
+    /// Whether the event sells only to people whom a phase has admitted. Its own sale and waiting room open afterwards.
+    pub sells_in_phases: bool,
+}
+
+/// The nights that share a purchase limit, and their sale phases. An event without a tour has itself as the only night.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct TourView {
+    pub tour_id: String,
+    /// Maximum number of seats per buyer over all nights.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub max_per_buyer: u16,
+    /// Those that are not archived, the earliest first.
+    pub nights: Vec<NightView>,
+    /// In the order in which they open.
+    pub phases: Vec<PhaseView>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct NightView {
+    pub event_id: String,
+    pub name: String,
+    pub venue: String,
+    pub town: Option<String>,
+    pub starts_at: Option<String>,
+    pub time_zone: Option<String>,
+    /// As in the event. A phase can sell a night that is `scheduled`.
+    pub sale: String,
+    /// When its own sale opens, which is after all phases. Null if a phase has no end.
+    pub own_sale_at: Option<String>,
+}
+
+/// A period in which one waiting room admits buyers to all nights.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PhaseView {
+    /// Takes the place of an event's id in the routes of the waiting room.
+    pub phase_id: String,
+    /// Unique within the tour.
+    #[schema(minimum = 1, maximum = 8)]
+    pub number: u8,
+    pub name: String,
+    pub opens_at: String,
+    /// Null if it lasts as long as the nights sell.
+    pub ends_at: Option<String>,
+    pub state: PhaseState,
+    pub access: Access,
+    /// Null unless the phase is a ballot.
+    pub ballot: Option<BallotTerms>,
+    /// Whether people can join with an unverified email address.
+    pub verify_at_turn: bool,
+    /// The seats of each night that the phase can sell now, in the order of `nights`.
+    pub available: Vec<NightCount>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct NightCount {
+    pub event_id: String,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub seats: u64,
+}
+
+/// People can join while a phase is `scheduled`, and later ones queue behind them. A ballot is `registration_closed` between the
+/// closing of its roster and its opening.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PhaseState {
+    Scheduled,
+    RegistrationClosed,
+    Open,
+    Paused,
+    Ended,
+}
+
+/// The people who may join a phase. Each generated or listed code and each member number admits one person.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Access {
+    #[default]
+    Everybody,
+    SharedCode,
+    GeneratedCodes,
+    ListedCodes,
+    MemberNumbers,
+    EmailAddresses,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BallotTerms {
+    /// When the registration closes, RFC 3339. The draw follows at once.
+    #[schema(format = "date-time")]
+    pub closes_at: String,
+    /// The drawn positions from 1 to this number are admitted.
+    #[schema(minimum = 1, maximum = 10000000)]
+    pub winners: u32,
+}
+
+impl NightView {
+    pub fn sale(&self) -> SaleState {
+        SaleState::of(&self.sale)
+    }
+}
+
+impl Access {
+    /// As in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Everybody => "everybody",
+            Self::SharedCode => "shared_code",
+            Self::GeneratedCodes => "generated_codes",
+            Self::ListedCodes => "listed_codes",
+            Self::MemberNumbers => "member_numbers",
+            Self::EmailAddresses => "email_addresses",
+        }
+    }
+
+    /// Whether a buyer types something in order to join.
+    pub fn needs_code(self) -> bool {
+        !matches!(self, Self::Everybody | Self::EmailAddresses)
+    }
+
+    /// Whether the organizer uploads files.
+    pub fn has_list(self) -> bool {
+        matches!(
+            self,
+            Self::ListedCodes | Self::MemberNumbers | Self::EmailAddresses
+        )
+    }
+}

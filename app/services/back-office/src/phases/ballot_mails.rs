@@ -1,0 +1,211 @@
+//! The emails with the results of the ballots in one shard. The waiting room records which are finished, so a new leader continues.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use api_types::problem::Problem;
+use base::Context;
+use catalogue::backend::{BackendError, read, read_people, take_turns};
+use catalogue::{EventRecord, text};
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use ledger::events::NEVER;
+use ledger::{Command, EventId, Ledger, ShardId, Timestamp};
+use locale::Language;
+use locale::format::{LocalTime, fill};
+use mail::{DueMails, Lane, MailSource, Message, NoMessage};
+
+use crate::letters::{Content, Written};
+use crate::texts::BallotMailTexts;
+
+const RECORD_DEADLINE: Duration = Duration::from_secs(5);
+
+pub struct BallotMails {
+    pub context: Context,
+    pub shard: ShardId,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct BallotResult {
+    phase: EventId,
+    /// From 0.
+    position: u32,
+    has_won: bool,
+}
+
+impl BallotMails {
+    fn write(&self, result: BallotResult) -> Result<Message, NoMessage> {
+        let context = &self.context;
+        let not_now = |problem: Problem| NoMessage::NotNow(problem.code().error.to_owned());
+        let found = context.read(self.shard, |ledger, _| {
+            let room = ledger.waiting_room(result.phase)?;
+            let index = room.draw()?.index(result.position.into())?;
+            let night = ledger.other_nights(result.phase).next()?.event;
+            Some((*room.roster().get(index as usize)?, night))
+        });
+        let never = |why: &str| NoMessage::Never(why.to_owned());
+        let (person, night) = found
+            .map_err(not_now)?
+            .ok_or_else(|| never("the tour is gone"))?;
+        let phase = context.event_or_phase(result.phase).map_err(not_now)?;
+        let night = context.event(night).map_err(not_now)?;
+        let sealed = read_people(&*context.backend, |people, _| {
+            Some(people.person(person)?.profile.clone())
+        });
+        let sealed = sealed.ok_or_else(|| never("the person is gone"))?;
+        let profile = context.open_profile(&sealed).map_err(not_now)?;
+        let language = profile.language;
+        let why = fill(
+            BallotMailTexts::of(language).why,
+            &[&context.seller(&night), &night.name],
+        );
+        let content = self.content(&phase, &night, result, language);
+        Ok(Written::new(context, Some(&night), content, language)
+            .because(why)
+            .message(profile.email))
+    }
+
+    fn content(
+        &self,
+        phase: &EventRecord,
+        night: &EventRecord,
+        result: BallotResult,
+        language: Language,
+    ) -> Content {
+        let (t, rules, zone) = (
+            BallotMailTexts::of(language),
+            &phase.plan.rules,
+            &night.details.time_zone,
+        );
+        let time = |at: Timestamp| {
+            let zone_name = if zone.is_empty() { "UTC" } else { zone };
+            format!(
+                "{} ({zone_name})",
+                LocalTime::new(at, zone).date_and_clock(language)
+            )
+        };
+        let position = (result.position + 1).to_string();
+        let (subject, mut paragraphs) = match result.has_won {
+            true => (
+                t.won_subject,
+                vec![fill(t.won, &[&phase.name, &night.name, &position])],
+            ),
+            false => (
+                t.lost_subject,
+                vec![
+                    fill(t.lost, &[&phase.name, &night.name, &position]),
+                    t.lost_more.to_owned(),
+                ],
+            ),
+        };
+        if result.has_won {
+            paragraphs.push(match self.context.backend.now() < rules.opens_at {
+                true => fill(t.opens, &[&time(rules.opens_at)]),
+                false => t.is_open.to_owned(),
+            });
+            let end = rules.phase().map(|it| it.ends_at).filter(|it| *it < NEVER);
+            paragraphs.extend(end.map(|end| fill(t.ends, &[&time(end)])));
+        }
+        if let Some(url) = &self.context.config.shop.public_url {
+            let page = format!("{url}/e/{}/queue", text::id(result.phase.0));
+            paragraphs.push(fill(t.page, &[&page]));
+        }
+        Content {
+            subject: fill(subject, &[&night.name]),
+            text: paragraphs.join("\n\n"),
+            ..Content::default()
+        }
+    }
+}
+
+/// The due results of a ballot, those of the winners first.
+fn due_of(ledger: &Ledger, phase: EventId) -> impl Iterator<Item = (bool, std::ops::Range<u32>)> {
+    let found = ledger.event(phase).zip(ledger.waiting_room(phase));
+    found.into_iter().flat_map(move |(event, room)| {
+        [true, false].into_iter().flat_map(move |has_won| {
+            let due = room.ballot_mails_due(&event.plan.rules, has_won, ledger.now());
+            due.map(move |positions| (has_won, positions))
+        })
+    })
+}
+
+impl MailSource for BallotMails {
+    type Id = BallotResult;
+
+    const LANE: Lane = Lane::Bulk;
+
+    fn group(&self) -> u16 {
+        self.shard.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id> {
+        let backend = &*self.context.backend;
+        let due = read(backend, self.shard, |ledger, freshness| {
+            let ballots = ledger.all_phases().filter(|it| it.rules.ballot().is_some());
+            let queues = ballots.map(|it| it.event).map(|phase| {
+                let results = due_of(ledger, phase).flat_map(move |(has_won, positions)| {
+                    positions.map(move |position| BallotResult {
+                        phase,
+                        position,
+                        has_won,
+                    })
+                });
+                results.filter(is_wanted)
+            });
+            (
+                take_turns(backend, queues).take(max).collect(),
+                freshness.index,
+            )
+        });
+        // A replica that is being rebuilt has nothing to send yet.
+        let (ids, applied) = due.unwrap_or_default();
+        DueMails {
+            ids,
+            waiting: 0,
+            applied,
+        }
+    }
+
+    fn is_due(&self, id: &Self::Id) -> bool {
+        let is_due = read(&*self.context.backend, self.shard, |ledger, _| {
+            due_of(ledger, id.phase)
+                .any(|(has_won, it)| has_won == id.has_won && it.contains(&id.position))
+        });
+        is_due == Ok(true)
+    }
+
+    fn message(&self, id: Self::Id) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        async move { self.write(id) }.boxed()
+    }
+
+    fn name(&self, id: &Self::Id) -> String {
+        let kind = if id.has_won { "won" } else { "lost" };
+        format!("ballot.{}.{kind}.{}", text::id(id.phase.0), id.position)
+    }
+
+    fn record(&self, finished: Vec<(Self::Id, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        let mut by_phase = BTreeMap::<EventId, [Vec<u32>; 2]>::new();
+        for (id, _) in finished {
+            by_phase.entry(id.phase).or_default()[usize::from(id.has_won)].push(id.position);
+        }
+        async move {
+            for (event, [lost, won]) in by_phase {
+                let command = Command::RecordBallotMails { event, won, lost };
+                let committed = self
+                    .context
+                    .backend
+                    .propose(self.shard, command, RECORD_DEADLINE)
+                    .await?;
+                if let Err(why) = committed.outcome {
+                    tracing::warn!(%why, "cannot record the emails of a ballot");
+                }
+            }
+            Ok(())
+        }
+        .boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(self.shard, applied)
+    }
+}

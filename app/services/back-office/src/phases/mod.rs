@@ -1,0 +1,11 @@
+//! Sale phases of a tour: planning, access lists, figures, and the emails of a ballot (ADR 0135).
+
+mod ballot_mails;
+pub mod codes;
+pub mod lists;
+pub mod manage;
+mod settings;
+pub mod timeline;
+mod tour;
+
+pub use ballot_mails::BallotMails;

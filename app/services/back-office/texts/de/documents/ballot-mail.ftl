@@ -1,0 +1,10 @@
+won-subject = Sie wurden bei der Verlosung für { $event } gezogen
+lost-subject = Sie wurden bei der Verlosung für { $event } nicht gezogen
+won = Sie wurden bei der Verlosung „{ $phase }“ für { $event } gezogen. Ihre geloste Position ist { $position }.
+lost = Leider wurden Sie bei der Verlosung „{ $phase }“ für { $event } nicht gezogen. Ihre geloste Position ist { $position }.
+lost-more = Wenn der Veranstalter weitere Personen zulässt und Ihre Position erreicht, erhalten Sie eine weitere E-Mail.
+opens = Der Verkauf beginnt am { $time }. Die Gezogenen werden in der gelosten Reihenfolge eingelassen und können kaufen, solange es Tickets gibt.
+is-open = Der Verkauf läuft. Die Gezogenen werden in der gelosten Reihenfolge eingelassen und können kaufen, solange es Tickets gibt.
+ends = Der Verkauf für die Gezogenen endet am { $time }.
+page = Melden Sie sich mit dieser E-Mail-Adresse an, um Ihre Position und den Nachweis der Ziehung zu sehen: { $url }
+why = { $organizer } sendet diese E-Mail, weil Sie sich für eine Verlosung für { $event } registriert haben.

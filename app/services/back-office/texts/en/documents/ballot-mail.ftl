@@ -1,0 +1,20 @@
+### The email with the result of a ballot.
+
+# Variables: $event
+won-subject = You were selected in the ballot for { $event }
+# Variables: $event
+lost-subject = You were not selected in the ballot for { $event }
+# Variables: $phase, $event, $position
+won = You were selected in the ballot "{ $phase }" for { $event }. Your drawn position is { $position }.
+# Variables: $phase, $event, $position
+lost = Unfortunately, you were not selected in the ballot "{ $phase }" for { $event }. Your drawn position is { $position }.
+lost-more = If the organizer admits more people and reaches your position, you will get another email.
+# Variables: $time
+opens = The sale opens on { $time }. Winners are admitted in the drawn order, and can buy while tickets last.
+is-open = The sale is open. Winners are admitted in the drawn order, and can buy while tickets last.
+# Variables: $time
+ends = The sale for winners ends on { $time }.
+# Variables: $url
+page = Sign in with this email address to see your position and the proof of the draw: { $url }
+# Variables: $organizer, $event
+why = { $organizer } sent this email because you registered for a ballot for { $event }.

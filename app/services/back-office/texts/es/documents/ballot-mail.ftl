@@ -1,0 +1,10 @@
+won-subject = Tu inscripción ha sido seleccionada en el sorteo de { $event }
+lost-subject = Tu inscripción no ha sido seleccionada en el sorteo de { $event }
+won = Tu inscripción ha sido seleccionada en el sorteo «{ $phase }» de { $event }. Tu posición es la { $position }.
+lost = Lamentablemente, tu inscripción no ha sido seleccionada en el sorteo «{ $phase }» de { $event }. Tu posición es la { $position }.
+lost-more = Si el organizador admite a más personas y llega a tu posición, recibirás otro correo.
+opens = La venta abre el { $time }. Las personas seleccionadas acceden en el orden del sorteo y pueden comprar mientras queden entradas.
+is-open = La venta está abierta. Las personas seleccionadas acceden en el orden del sorteo y pueden comprar mientras queden entradas.
+ends = La venta para las personas seleccionadas termina el { $time }.
+page = Inicia sesión con esta dirección de correo para ver tu posición y la prueba del sorteo: { $url }
+why = { $organizer } te envía este correo porque te inscribiste en un sorteo de { $event }.

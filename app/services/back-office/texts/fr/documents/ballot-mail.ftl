@@ -1,0 +1,10 @@
+won-subject = Votre inscription a été tirée au sort pour { $event }
+lost-subject = Votre inscription n’a pas été tirée au sort pour { $event }
+won = Votre inscription a été retenue au tirage au sort « { $phase } » pour { $event }. Votre position est la { $position }.
+lost = Malheureusement, votre inscription n’a pas été retenue au tirage au sort « { $phase } » pour { $event }. Votre position est la { $position }.
+lost-more = Si l’organisateur admet d’autres personnes et atteint votre position, vous recevrez un autre e-mail.
+opens = La vente ouvre le { $time }. Les personnes retenues sont admises dans l’ordre du tirage et peuvent acheter dans la limite des billets disponibles.
+is-open = La vente est ouverte. Les personnes retenues sont admises dans l’ordre du tirage et peuvent acheter dans la limite des billets disponibles.
+ends = La vente pour les personnes retenues se termine le { $time }.
+page = Connectez-vous avec cette adresse e-mail pour voir votre position et la preuve du tirage : { $url }
+why = { $organizer } vous envoie cet e-mail à la suite de votre inscription à un tirage au sort pour { $event }.

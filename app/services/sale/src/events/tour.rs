@@ -1,0 +1,165 @@
+//! The nights and phases of a tour, and their public view.
+
+use std::sync::Arc;
+
+use api_types::events::CountsView;
+use api_types::problem::Problem;
+use api_types::tours::{
+    Access, BallotTerms, NightCount, NightView, PhaseState, PhaseView, TourView,
+};
+use base::Context;
+use catalogue::backend::read_catalogue;
+use catalogue::{EventRecord, ListKind, PhaseAccess, text};
+use ledger::events::{EventRules, NEVER, Phase, Sale};
+use ledger::seats::Counts;
+use ledger::{EventId, Timestamp};
+use locale::format::known;
+
+use super::browse::{counts_by_section, sale_state};
+use super::sale_state::is_over;
+
+/// The members of a tour that are not archived, in the local catalogue replica.
+pub struct Members {
+    pub tour: EventId,
+    /// The earliest first.
+    pub nights: Vec<Arc<EventRecord>>,
+    /// In the order in which they open.
+    pub phases: Vec<Arc<EventRecord>>,
+}
+
+impl Members {
+    /// `record` is a night or a phase.
+    pub fn of(context: &Context, record: &EventRecord) -> Self {
+        let tour = record.plan.tour_id();
+        let (mut phases, mut nights): (Vec<_>, Vec<_>) =
+            read_catalogue(&*context.live().backend, |it| {
+                it.tour(tour).cloned().partition(|it| it.plan.is_phase())
+            });
+        nights.sort_by_key(|it| (it.details.starts_at, it.created_at));
+        phases.sort_by_key(|it| (it.plan.rules.opens_at, it.created_at));
+        Self {
+            tour,
+            nights,
+            phases,
+        }
+    }
+
+    /// The phases with their terms.
+    pub fn terms(&self) -> impl Iterator<Item = (&Arc<EventRecord>, &Phase)> {
+        let phases = self.phases.iter();
+        phases.filter_map(|record| Some((record, record.plan.rules.phase()?)))
+    }
+
+    /// # Errors
+    /// This node has no replica of a shard.
+    pub fn view(&self, context: &Context, record: &EventRecord) -> Result<TourView, Problem> {
+        let (context, now) = (context.live(), context.backend.now());
+        let (mut nights, mut on_sale) = (Vec::new(), Vec::new());
+        for night in &self.nights {
+            let sections = counts_by_section(&context, night)?;
+            nights.push(night_view(night, &CountsView::total(&sections), now));
+            let is_selling = matches!(night.plan.rules.sale, Sale::Scheduled | Sale::Open)
+                && !is_over(night, now);
+            on_sale.push((
+                night.plan.event,
+                if is_selling { sections } else { Vec::new() },
+            ));
+        }
+        let phases = self.terms().map(|(record, phase)| {
+            let has_ended = record.plan.rules.has_phase_ended(now);
+            let ceiling = if has_ended { 0 } else { phase.ceiling_percent };
+            let available = on_sale.iter().map(|(night, sections)| NightCount {
+                event_id: text::id(night.0),
+                seats: sections.iter().map(|it| available_below(it, ceiling)).sum(),
+            });
+            phase_view(record, phase, available.collect(), now)
+        });
+        let any_night = self.nights.first().map_or(record, Arc::as_ref);
+        Ok(TourView {
+            tour_id: text::id(self.tour.0),
+            max_per_buyer: any_night.plan.rules.buyer_seats_max,
+            nights,
+            phases: phases.collect(),
+        })
+    }
+}
+
+/// The tour of a night or a phase.
+pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
+    let record = context.event_or_phase(event)?;
+    Members::of(context, &record).view(context, &record)
+}
+
+fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
+    let counts = Counts {
+        available: section.available as u32,
+        sold: (section.held + section.sold) as u32,
+        ..Counts::default()
+    };
+    counts.available_below(ceiling_percent).into()
+}
+
+pub fn time_unless_never(at: Timestamp) -> Option<String> {
+    (at < NEVER).then(|| text::time(at))
+}
+
+fn night_view(night: &EventRecord, counts: &CountsView, now: Timestamp) -> NightView {
+    let (rules, details) = (&night.plan.rules, &night.details);
+    NightView {
+        event_id: text::id(night.plan.event.0),
+        name: night.name.clone(),
+        venue: night.venue.clone(),
+        town: known(&details.town),
+        starts_at: details.starts_at.map(text::time),
+        time_zone: known(&details.time_zone),
+        sale: sale_state(night, now, counts).into(),
+        own_sale_at: time_unless_never(rules.opens_at.max(rules.phases_until())),
+    }
+}
+
+pub fn access_of(record: &EventRecord) -> Access {
+    match &record.details.access {
+        None => Access::Everybody,
+        Some(PhaseAccess::SharedCode(_)) => Access::SharedCode,
+        Some(PhaseAccess::GeneratedCodes { .. }) => Access::GeneratedCodes,
+        Some(PhaseAccess::List { kind, .. }) => match kind {
+            ListKind::Codes => Access::ListedCodes,
+            ListKind::MemberNumbers => Access::MemberNumbers,
+            ListKind::Emails => Access::EmailAddresses,
+        },
+    }
+}
+
+fn phase_view(
+    record: &EventRecord,
+    phase: &Phase,
+    available: Vec<NightCount>,
+    now: Timestamp,
+) -> PhaseView {
+    let rules = &record.plan.rules;
+    PhaseView {
+        phase_id: text::id(record.plan.event.0),
+        number: phase.number,
+        name: record.name.clone(),
+        opens_at: text::time(rules.opens_at),
+        ends_at: time_unless_never(phase.ends_at),
+        state: phase_state(rules, now),
+        access: access_of(record),
+        ballot: phase.ballot.map(|ballot| BallotTerms {
+            closes_at: text::time(ballot.closes_at),
+            winners: ballot.winners,
+        }),
+        verify_at_turn: rules.verifies_at_turn(),
+        available,
+    }
+}
+
+fn phase_state(rules: &EventRules, now: Timestamp) -> PhaseState {
+    match rules.ballot() {
+        _ if rules.has_phase_ended(now) => PhaseState::Ended,
+        _ if rules.sale == Sale::Paused => PhaseState::Paused,
+        _ if now >= rules.opens_at => PhaseState::Open,
+        Some(ballot) if now >= ballot.closes_at => PhaseState::RegistrationClosed,
+        _ => PhaseState::Scheduled,
+    }
+}

@@ -1,0 +1,158 @@
+//! The check of who may join a phase: by a shared code, a generated code, or an entry of an uploaded list.
+//!
+//! Lists are stored as keyed hashes, so they contain no readable code or address.
+
+use api_types::problem::{Code, Problem};
+use base::SaleContext;
+use base::identity::Caller;
+use bytes::Bytes;
+use catalogue::{EventRecord, ListKind, PhaseAccess, text};
+use ledger::BuyerId;
+use sha2::{Digest, Sha256};
+
+use crate::events::tour::Members;
+use crate::vouchers::text::{generated_number, letters};
+use crate::vouchers::tries::CodeTries;
+
+const TYPED_BYTES_MAX: usize = 256;
+
+/// The hash of a code or a member number, in any spelling. Spreadsheets drop the leading zeros of numbers, so these do not count.
+pub fn hash_of_entry(key: &[u8; 16], kind: ListKind, entry: &str) -> u64 {
+    let letters = letters(entry);
+    match kind {
+        ListKind::MemberNumbers => hash(key, letters.trim_start_matches('0').as_bytes()),
+        ListKind::Codes | ListKind::Emails => hash(key, letters.as_bytes()),
+    }
+}
+
+/// The hash of an email address, by the id of its person.
+pub fn hash_of_person(key: &[u8; 16], person: BuyerId) -> u64 {
+    hash(key, &person.0.to_be_bytes())
+}
+
+/// Never 0, which the ledger does not take as a code.
+fn hash(key: &[u8; 16], bytes: &[u8]) -> u64 {
+    let hash = Sha256::new()
+        .chain_update(b"usher access 1")
+        .chain_update(key);
+    (text::id_of(hash.chain_update(bytes).finalize().into()) as u64).max(1)
+}
+
+/// The access rule of a phase with the contents of its files.
+pub struct LoadedAccess {
+    access: PhaseAccess,
+    files: Vec<Bytes>,
+}
+
+impl LoadedAccess {
+    /// # Errors
+    /// On a front, if there is a file. `NOT_READY` if no node has a file.
+    pub async fn load(context: &SaleContext, access: &PhaseAccess) -> Result<Self, Problem> {
+        let mut files = Vec::new();
+        for file in access.files() {
+            let pin = context.core()?.load_document(file.document).await?;
+            let missing = || Problem::new(Code::NOT_READY, "the list is being installed");
+            files.push(pin.ok_or_else(missing)?.bytes());
+        }
+        let access = access.clone();
+        Ok(Self { access, files })
+    }
+
+    /// Whether a file has this hash.
+    pub fn lists(&self, hash: u64) -> bool {
+        let wanted = hash.to_be_bytes();
+        let has = |file: &Bytes| file.as_chunks().0.binary_search(&wanted).is_ok();
+        self.files.iter().any(has)
+    }
+
+    /// `None` for a wrong code. Otherwise the number of a single code, which the ledger binds to one buyer.
+    fn find(&self, typed: &str) -> Option<Option<u64>> {
+        match &self.access {
+            PhaseAccess::SharedCode(code) => (letters(code) == letters(typed)).then_some(None),
+            PhaseAccess::GeneratedCodes { key, count } => {
+                let number = generated_number(key, typed).filter(|it| it <= count);
+                number.map(|number| Some(number.into()))
+            }
+            PhaseAccess::List {
+                kind: ListKind::Emails,
+                ..
+            } => None,
+            PhaseAccess::List { kind, key, .. } => {
+                let hash = hash_of_entry(key, *kind, typed);
+                self.lists(hash).then_some(Some(hash))
+            }
+        }
+    }
+}
+
+/// Checks that the caller may join, and returns the number of their single code, if they need one.
+///
+/// # Errors
+/// `VOUCHER_TRIES_MAX` after too many wrong codes.
+pub(super) async fn check(
+    context: &SaleContext,
+    record: &EventRecord,
+    access: &PhaseAccess,
+    caller: &Caller,
+    typed: Option<&str>,
+) -> Result<Option<u64>, Problem> {
+    if let PhaseAccess::List {
+        kind: ListKind::Emails,
+        key,
+        ..
+    } = access
+    {
+        let hash = hash_of_person(key, caller.require_buyer()?);
+        let detail = "sign in with the email address that the organizer has of you";
+        return match LoadedAccess::load(context, access).await?.lists(hash) {
+            true => Ok(None),
+            false => Err(Problem::new(Code::NOT_ON_LIST, detail)),
+        };
+    }
+    let required = || {
+        Problem::new(
+            Code::PHASE_CODE_REQUIRED,
+            "join with your code or member number",
+        )
+        .at("code")
+    };
+    let typed = typed
+        .filter(|it| !it.trim().is_empty())
+        .ok_or_else(required)?;
+    if typed.len() > TYPED_BYTES_MAX {
+        return Err(Problem::field(
+            "code",
+            format!("at most {TYPED_BYTES_MAX} bytes"),
+        ));
+    }
+    let loaded = LoadedAccess::load(context, access).await?;
+    match CodeTries::of(caller).attempt(context, || loaded.find(typed))? {
+        Some(single) => Ok(single),
+        None => Err(refusal(context, record, typed).await?.at("code")),
+    }
+}
+
+/// Names the phase that a wrong code belongs to, if there is one.
+async fn refusal(
+    context: &SaleContext,
+    record: &EventRecord,
+    typed: &str,
+) -> Result<Problem, Problem> {
+    for phase in Members::of(&context.core()?, record).phases {
+        if let Some(access) = &phase.details.access
+            && LoadedAccess::load(context, access)
+                .await?
+                .find(typed)
+                .is_some()
+        {
+            let detail = format!("this code is for the phase {:?}", phase.name);
+            return Ok(Problem::new(Code::PHASE_CODE_OF_OTHER_PHASE, detail)
+                .with("phase_id", text::id(phase.plan.event.0))
+                .with("phase", phase.name.clone()));
+        }
+    }
+    Ok(Problem::new(
+        Code::PHASE_CODE_UNKNOWN,
+        "this phase has no such code",
+    ))
+}

@@ -1,0 +1,169 @@
+//! Tours and their sale phases (ADR 0135).
+//!
+//! A tour is a set of events with the same [`Tour::id`]. Its *nights* have seats, and share the homes and limits of buyers. A *phase* is an
+//! event without sections: its waiting room admits buyers to all nights. Every member is installed in every shard of the tour.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{EventPlan, EventRules};
+use crate::ids::{EventId, ShardId, Timestamp};
+use crate::outcome::Rejection;
+use crate::state::Ledger;
+
+/// The end of a phase that has none.
+pub const NEVER: Timestamp = Timestamp(u64::MAX);
+
+/// The ceiling that allows every seat.
+pub const ALL_PERCENT: u8 = 100;
+
+/// An event's membership in a tour. A single event with phases is a tour of one night.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Tour {
+    /// The id of its first night, which may be archived or deleted. Never changes, as the next one.
+    pub id: EventId,
+    /// The shard of each section of the first night. The registrars of all members follow from them.
+    pub registrars: Vec<ShardId>,
+    /// Of a night: the end of the last phase, before which its own sale and waiting room do not open. The catalogue derives it.
+    pub phases_until: Timestamp,
+    /// `None` for a night.
+    pub phase: Option<Phase>,
+}
+
+/// A phase opens, pauses and admits by the other rules of its event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Phase {
+    /// From 1, unique within the tour. Passes and orders name the phase by it. Never changes.
+    pub number: u8,
+    /// Can be [`NEVER`].
+    pub ends_at: Timestamp,
+    /// The part of each section that the phase adds to those of the phases before it. `None`: all seats that are left.
+    pub share_percent: Option<u8>,
+    /// The phase sells a section until this part of it is taken. The catalogue derives it from the shares.
+    pub ceiling_percent: u8,
+    /// A phase never becomes a ballot, and never stops being one.
+    pub ballot: Option<Ballot>,
+}
+
+/// A roster that closes before the phase opens, takes no later joins, and admits only its first positions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Ballot {
+    pub closes_at: Timestamp,
+    /// Positions below it are admitted.
+    pub winners: u32,
+}
+
+impl Tour {
+    /// The membership of the first night of a new tour.
+    pub fn beginning_with(night: &EventPlan) -> Self {
+        Self {
+            id: night.event,
+            registrars: night.sections.iter().map(|it| it.shard).collect(),
+            phases_until: Timestamp(0),
+            phase: None,
+        }
+    }
+
+    pub fn shards(&self) -> BTreeSet<ShardId> {
+        self.registrars.iter().copied().collect()
+    }
+}
+
+impl EventRules {
+    /// `None` unless the event is a phase.
+    pub fn phase(&self) -> Option<&Phase> {
+        self.tour.as_ref()?.phase.as_ref()
+    }
+
+    pub fn ballot(&self) -> Option<Ballot> {
+        self.phase()?.ballot
+    }
+
+    /// See [`Tour::phases_until`]; 0 without phases.
+    pub fn phases_until(&self) -> Timestamp {
+        self.tour
+            .as_ref()
+            .map_or(Timestamp(0), |tour| tour.phases_until)
+    }
+
+    /// Whether the event is a phase that is closed or has reached its end.
+    pub fn has_phase_ended(&self, now: Timestamp) -> bool {
+        self.phase()
+            .is_some_and(|phase| self.sale.is_over() || now >= phase.ends_at)
+    }
+}
+
+impl EventPlan {
+    /// The event's own id if it is in no tour, because it can become the first night of one.
+    pub fn tour_id(&self) -> EventId {
+        self.rules.tour.as_ref().map_or(self.event, |tour| tour.id)
+    }
+
+    pub fn is_phase(&self) -> bool {
+        self.rules.phase().is_some()
+    }
+}
+
+/// The installed members of each tour, without its first night. It follows from their plans.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Tours(BTreeMap<EventId, BTreeSet<EventId>>);
+
+impl Tours {
+    pub(crate) fn add(&mut self, plan: &EventPlan) {
+        if plan.tour_id() != plan.event {
+            self.0.entry(plan.tour_id()).or_default().insert(plan.event);
+        }
+    }
+
+    pub(crate) fn remove(&mut self, event: EventId) {
+        self.0.retain(|_, members| {
+            members.remove(&event);
+            !members.is_empty()
+        });
+    }
+}
+
+impl Ledger {
+    /// The installed nights and phases of an event's tour. Empty if no other event has joined it.
+    fn members(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
+        let tours = Some(&self.tours.0).filter(|tours| !tours.is_empty());
+        let tour = tours.and_then(|it| it.get_key_value(&self.events.get(&event)?.plan.tour_id()));
+        tour.into_iter()
+            .flat_map(|(first, others)| std::iter::once(first).chain(others))
+            .filter_map(|member| Some(&self.events.get(member)?.plan))
+    }
+
+    /// The nights of the tour of a night or a phase, without `event` itself.
+    pub fn other_nights(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
+        self.members(event)
+            .filter(move |it| it.event != event && !it.is_phase())
+    }
+
+    /// The phases of the tour of a night or a phase.
+    pub fn phases(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
+        self.members(event).filter(|it| it.is_phase())
+    }
+
+    /// The phases of all tours.
+    pub fn all_phases(&self) -> impl Iterator<Item = &EventPlan> {
+        self.tours.0.values().flatten().filter_map(|member| {
+            let plan = &self.events.get(member)?.plan;
+            plan.is_phase().then_some(plan)
+        })
+    }
+
+    /// A deleted phase is closed, and can stay in a shard for a moment after another one has got its number.
+    pub fn phase(&self, night: EventId, number: u8) -> Option<&EventPlan> {
+        self.phases(night)
+            .filter(|it| it.rules.phase().is_some_and(|it| it.number == number))
+            .min_by_key(|it| it.rules.sale.is_over())
+    }
+
+    /// [`Phase::ceiling_percent`] of the phase with this number, or no ceiling for 0.
+    pub(crate) fn ceiling(&self, night: EventId, number: u8) -> Result<u8, Rejection> {
+        if number == 0 || probes::planted!(ShareExceeded) {
+            return Ok(ALL_PERCENT);
+        }
+        let phase = self.phase(night, number).and_then(|it| it.rules.phase());
+        Ok(phase.ok_or(Rejection::EventUnknown)?.ceiling_percent)
+    }
+}

@@ -1,0 +1,51 @@
+//! The single codes with which buyers have joined. Each is bound to one roster entry for ever.
+//!
+//! A code is a number other than 0, which the API server derives from the text that it has verified.
+
+use crate::digest::Digest;
+use crate::slot_index::SlotIndex;
+use crate::table::{fingerprint_of, hash_of};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Codes {
+    /// By roster index, up to the last entry with a code; 0 for an entry without one.
+    all: Vec<u64>,
+    index: SlotIndex,
+    /// Stands for `all` in the digest.
+    checksum: u64,
+}
+
+impl Codes {
+    pub(super) fn all(&self) -> &[u64] {
+        &self.all
+    }
+
+    pub(super) fn is_used(&self, code: u64) -> bool {
+        let is_match = |at: u32| self.all[at as usize] == code;
+        self.index.find(hash_of(&code), is_match).is_some()
+    }
+
+    /// The entry must have no code yet.
+    pub(super) fn bind(&mut self, index: u64, code: u64) {
+        if code == 0 {
+            return;
+        }
+        let at = index as usize;
+        self.all.resize(self.all.len().max(at + 1), 0);
+        self.all[at] = code;
+        self.index.insert(hash_of(&code), index as u32);
+        self.checksum ^= fingerprint_of(&(index, code));
+    }
+
+    /// Adds nothing without codes, because replicas of earlier releases must have the same digest.
+    pub(super) fn digest(&self, digest: &mut Digest) {
+        if !self.all.is_empty() {
+            digest.put_table("codes", self.all.len());
+            digest.put_u64(self.checksum);
+        }
+    }
+
+    pub(super) fn heap_bytes(&self) -> usize {
+        self.all.capacity() * size_of::<u64>() + self.index.heap_bytes()
+    }
+}
