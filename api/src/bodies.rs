@@ -55,6 +55,7 @@ impl BodyRule {
     pub const PICTURE: Self = Self::file(pictures::FILE_BYTES_MAX, BodyRight::Member(Task::Sale));
     pub const TICKET_LIST: Self =
         Self::file(FILE_BYTES_MAX, BodyRight::Event(&[Task::Sale, Task::Doors]));
+    pub const ACCESS_LIST: Self = Self::file(FILE_BYTES_MAX, BodyRight::Event(&[Task::Sale]));
     pub const GUEST_LIST: Self =
         Self::file(GUEST_FILE_BYTES_MAX, BodyRight::Event(&[Task::Orders]));
 

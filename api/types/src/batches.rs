@@ -183,6 +183,9 @@ pub struct SeriesRequest {
     /// Whether the copies are published. Otherwise they stay drafts.
     #[serde(default)]
     pub publish: bool,
+    /// The copies become nights of this event's tour, as with `night_of` of a new event. Otherwise they belong to no tour.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub night_of: Option<String>,
     /// Requests with the same value share their drafts and events, date by date. So a later one can add dates or publish the drafts.
     /// By default the `Idempotency-Key`.
     #[schema(min_length = 1, max_length = 255)]

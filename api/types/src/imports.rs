@@ -86,6 +86,9 @@ impl ColumnMeaning {
         Self::VoidIf,
         Self::ValidIf,
     ];
+    /// Of an access list with codes or member numbers.
+    pub const OF_CODES: &[Self] = &[Self::Ignore, Self::Code];
+    pub const OF_ADDRESSES: &[Self] = &[Self::Ignore, Self::Email];
 
     /// As in JSON and in the query.
     pub fn name(self) -> String {
@@ -238,6 +241,16 @@ pub enum FindingCode {
     CodesGrouped,
     SeveralPerCode,
     GuestsSkipped,
+    NoEntries,
+    EntriesMissing,
+    EntryEmpty,
+    EntryUnclear,
+    EntryRepeated,
+    EntryListed,
+    CodeTooShort,
+    TooManyEntries,
+    TooManyFiles,
+    ListFull,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -57,6 +57,9 @@ pub struct LiveSale {
     pub chart_id: Option<String>,
     /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
     pub sale: Cow<'static, str>,
+    /// Absent unless the event is a night of a tour or has sale phases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tour: Option<crate::tours::TourMembership>,
     /// ISO 4217.
     pub currency: String,
     /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative.

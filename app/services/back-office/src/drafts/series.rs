@@ -45,6 +45,7 @@ pub async fn create(
         original: &original,
         key: key.unwrap_or_else(|| text::id(context.random_id())),
         opens_at: request.opens_at,
+        night_of: request.night_of,
         is_published: request.publish,
     };
     let (budget, mut results) = (TimeBudget::start(), Vec::with_capacity(dates.len()));
@@ -78,6 +79,9 @@ fn validate(request: &SeriesRequest) -> Result<Vec<Timestamp>, Problem> {
     if let Some(opens_at) = &request.opens_at {
         text::parse_time(opens_at).ok_or_else(|| invalid_time("opens_at"))?;
     }
+    if let Some(night) = &request.night_of {
+        text::parse_event(night).ok_or_else(|| Problem::field("night_of", "the id of an event"))?;
+    }
     check_key(request.batch_key.as_deref())?;
     Ok(dates)
 }
@@ -89,6 +93,7 @@ struct Series<'a> {
     original: &'a EventRecord,
     key: String,
     opens_at: Option<String>,
+    night_of: Option<String>,
     is_published: bool,
 }
 
@@ -101,7 +106,8 @@ impl Series<'_> {
     ) -> Result<Option<String>, Problem> {
         let (context, original) = (self.context, text::id(self.original.plan.event.0));
         let opens_together = self.opens_at.is_some();
-        let key = format!("{original} {} {} {opens_together}", self.key, starts_at.0);
+        let mut key = format!("{original} {} {} {opens_together}", self.key, starts_at.0);
+        key.extend(self.night_of.as_deref());
         if self.is_published {
             if let Some(event) = self.published_before(&key) {
                 return Ok(Some(event));
@@ -126,6 +132,9 @@ impl Series<'_> {
             new_draft_content(copy, context, &rights, ChosenHouse(None)).await?;
         if context.backend.version() >= version::PRODUCTIONS {
             event["date_of"] = original.into();
+        }
+        if let Some(night) = self.night_of.as_deref() {
+            event["night_of"] = night.into();
         }
         let draft = store_new(context, audit, Some(key), house, event).await?;
         *draft_id = Some(draft.draft_id.clone());

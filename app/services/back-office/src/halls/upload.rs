@@ -8,7 +8,10 @@ use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobKind, Copies};
 use catalogue::version::{DOCUMENT_FILES, DOCUMENT_OWNERS};
-use catalogue::{AuditEntry, CatalogueAcceptance, CatalogueCommand, DocumentId, Piece};
+use catalogue::{
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, DocumentFile, DocumentFormat, DocumentId,
+    Piece,
+};
 use people::HouseId;
 
 use super::files::describe;
@@ -43,7 +46,10 @@ pub(crate) async fn store(
 ) -> Result<DocumentId, Problem> {
     let id = DocumentId::of(&document);
     match context.backend.version() >= DOCUMENT_FILES {
-        true => store_file(context, (id, document), owner, audit_entry).await?,
+        true => {
+            let file = describe(document.clone()).await?;
+            store_file(context, (id, document), file, owner, audit_entry).await?
+        }
         false => store_pieces(context, document, owner, audit_entry).await?,
     }
     // The next request may refer to it at this node.
@@ -52,14 +58,31 @@ pub(crate) async fn store(
     Ok(id)
 }
 
+/// Hashes can begin like a picture, so the format of an access list is not detected.
+pub(crate) async fn store_list(
+    context: &Context,
+    (document, bytes): (DocumentId, Bytes),
+    owner: HouseId,
+    audit_entry: AuditEntry,
+) -> Result<(), Problem> {
+    let file = DocumentFile {
+        size: u32::try_from(bytes.len()).unwrap_or(u32::MAX),
+        format: DocumentFormat::AccessList,
+        name: String::new(),
+        width: 0,
+        height: 0,
+    };
+    store_file(context, (document, bytes), file, owner, audit_entry).await
+}
+
 async fn store_file(
     context: &Context,
     (document, bytes): (DocumentId, Bytes),
+    file: DocumentFile,
     HouseId(owner): HouseId,
     audit_entry: AuditEntry,
 ) -> Result<(), Problem> {
     let (backend, deadline) = (&*context.backend, context.config.limits.deadline);
-    let file = describe(bytes.clone()).await?;
     // Room may have been made through another node a moment ago.
     backend.catch_up(SYSTEM, deadline).await?;
     let checked = read_catalogue(backend, |catalogue| {

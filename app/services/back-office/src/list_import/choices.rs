@@ -39,11 +39,20 @@ pub struct Choices {
 
 impl Choices {
     pub fn parse(kind: ListKind, query: &ImportQuery) -> Result<Self, Problem> {
+        Self::among(kind, kind.meanings(), query)
+    }
+
+    /// As [`Self::parse`], for a list whose columns can have only these meanings.
+    pub(super) fn among(
+        kind: ListKind,
+        meanings: &[ColumnMeaning],
+        query: &ImportQuery,
+    ) -> Result<Self, Problem> {
         let mut columns = BTreeMap::new();
         for (column, name) in items(query.columns.as_deref()) {
-            let meaning = kind.meanings().iter().find(|known| known.name() == name);
+            let meaning = meanings.iter().find(|known| known.name() == name);
             let (Some(column), Some(meaning)) = (column, meaning) else {
-                let names: Vec<String> = kind.meanings().iter().map(|it| it.name()).collect();
+                let names: Vec<String> = meanings.iter().map(|it| it.name()).collect();
                 let detail = format!("a column from 1, a colon, and one of: {}", names.join(", "));
                 return Err(Problem::field("columns", detail));
             };

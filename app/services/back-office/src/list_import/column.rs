@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use api_types::imports::ColumnMeaning;
 use api_types::imports::ColumnMeaning::*;
+use api_types::imports::{ColumnMeaning, PreviewColumn};
 use charts::formats::words;
 
 use super::choices::ListKind;
-use super::content::{count, has_digit, is_digits, is_listed, is_negative, tidy};
+use super::columns::EXAMPLE_CHARS_MAX;
+use super::content::{count, has_digit, is_digits, is_listed, is_negative, shortened, tidy};
 use super::dates::{has_date, is_date, is_occasion, is_time, is_timestamp};
 use super::headings::Rating;
 use super::shape::GROUPS_MAX;
@@ -19,6 +20,7 @@ use super::validity::of_value;
 
 /// Distinct values by which a column is judged. They are collected from all rows, so a rare status is among them.
 const SAMPLE_MAX: usize = 200;
+const EXAMPLES: usize = 3;
 /// A longer text that mentions a cancellation is no status.
 const STATUS_WORDS_MAX: usize = 5;
 
@@ -52,6 +54,18 @@ impl Column {
             meaning: Ignore,
             rating: 0,
             is_chosen: false,
+        }
+    }
+
+    pub fn view(&self) -> PreviewColumn {
+        let short = |text: &String| shortened(text, EXAMPLE_CHARS_MAX);
+        PreviewColumn {
+            heading: short(&self.heading),
+            examples: self.sample.iter().take(EXAMPLES).map(short).collect(),
+            meaning: self.meaning,
+            is_chosen: self.is_chosen,
+            is_unclear: false,
+            statuses: Vec::new(),
         }
     }
 

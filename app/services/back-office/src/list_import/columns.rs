@@ -8,7 +8,7 @@ use api_types::imports::{ColumnMeaning, FindingCode, ListFinding, PreviewColumn}
 
 use super::choices::{Choices, ListKind};
 use super::column::{Column, RemarkTest};
-use super::content::{count, has_digit, is_digits, is_internal_id, is_name, is_prose, shortened};
+use super::content::{count, has_digit, is_digits, is_internal_id, is_name, is_prose};
 use super::dates::has_date;
 use super::findings::{Fault, fault, finding};
 use super::headings::{CODE_CERTAIN, CODE_UNLIKELY, Rating, meanings};
@@ -19,7 +19,6 @@ use super::terms::Term;
 use super::validity::of_value;
 
 pub const EXAMPLE_CHARS_MAX: usize = 60;
-const EXAMPLES: usize = 3;
 /// A shorter number under a vague heading is taken for a running number.
 const UNLIKELY_CODE_BYTES_MIN: usize = 6;
 
@@ -369,16 +368,7 @@ impl Columns {
     }
 
     pub fn views(&self) -> Vec<PreviewColumn> {
-        let short = |text: &String| shortened(text, EXAMPLE_CHARS_MAX);
-        let view = |column: &Column| PreviewColumn {
-            heading: short(&column.heading),
-            examples: column.sample.iter().take(EXAMPLES).map(short).collect(),
-            meaning: column.meaning,
-            is_chosen: column.is_chosen,
-            is_unclear: false,
-            statuses: Vec::new(),
-        };
-        self.all.iter().map(view).collect()
+        self.all.iter().map(Column::view).collect()
     }
 
     /// Returns a note if the column of the codes or names is an assumption.

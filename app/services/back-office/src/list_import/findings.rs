@@ -149,5 +149,15 @@ fn sentence(code: FindingCode) -> &'static str {
         CodesGrouped => "codes to which a spreadsheet may have added thousands separators: {}",
         SeveralPerCode => "lines with a quantity above 1, whose code admits only one person: {}",
         GuestsSkipped => "lines that get no ticket because of their status or quantity: {}",
+        NoEntries => "the list has no entries",
+        EntriesMissing => "it is not clear which column has the entries; choose it with `columns`",
+        EntryEmpty => "the entry is empty; fill it in, or remove the line",
+        EntryUnclear => "`{}` is unlike the other entries; remove the line",
+        EntryRepeated => "the entry is the same as in line {}",
+        EntryListed => "the entry is in an earlier file of this phase",
+        CodeTooShort => "the code has fewer than {} characters, so it could be guessed",
+        TooManyEntries => "a file is limited to {} entries; split the list into several files",
+        TooManyFiles => "a phase is limited to {} files; remove some, and upload them as one",
+        ListFull => "the list of this phase can take only {} more entries",
     }
 }

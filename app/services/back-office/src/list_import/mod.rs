@@ -13,6 +13,7 @@
 //! | `shape`, `subheadings`, `odd_tickets`, `odd_guests`, `repeats`, `unclear_columns` | the checks that raise them |
 //! | `table` | all of these steps, and access to cells by meaning |
 //! | `tickets`, `guests`, `guest_line`, `parties` | the two kinds of list |
+//! | `entries`, `entry_column` | access lists of phases, of which one column is read |
 //! | `findings` | notes, questions and faults |
 
 mod choices;
@@ -21,7 +22,9 @@ mod columns;
 mod content;
 mod dates;
 mod doubts;
-mod findings;
+pub(crate) mod entries;
+mod entry_column;
+pub(crate) mod findings;
 mod guest_line;
 pub(crate) mod guests;
 mod headings;

@@ -57,7 +57,7 @@ pub fn read<T>(
 }
 
 /// Number of the columns with content, checked before each is walked.
-fn width(layout: &Layout<'_>, choices: &Choices) -> Result<usize, Fault> {
+pub fn width(layout: &Layout<'_>, choices: &Choices) -> Result<usize, Fault> {
     let rows = || layout.rows.iter().chain(&layout.header);
     let last = rows()
         .filter_map(|row| (0..row.width).rfind(|at| !row.text(*at).is_empty()))

@@ -121,7 +121,7 @@ fn seat(row: &str, seat: &str) -> String {
 }
 
 /// As in `1.23457E+15`.
-fn is_shortened(code: &str) -> bool {
+pub(super) fn is_shortened(code: &str) -> bool {
     let parts = code.split_once("E+").or(code.split_once("e+"));
     parts.is_some_and(|(number, exponent)| {
         number.replace(',', ".").parse::<f64>().is_ok() && is_digits(exponent)

@@ -6,6 +6,7 @@ use api_types::events::CountsView;
 use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
 use api_types::orders::currency;
 use api_types::problem::Problem;
+use api_types::tours::TourMembership;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, text};
@@ -82,6 +83,10 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
         opens_at: text::time(record.plan.rules.opens_at),
         chart_id: details.chart.map(|chart| text::id(chart.0)),
         sale: sale.into(),
+        tour: record.plan.rules.tour.as_ref().map(|tour| TourMembership {
+            tour_id: text::id(tour.id.0),
+            sells_in_phases: now < tour.phases_until,
+        }),
         currency: currency(record),
         income: ledger::journal::unsigned(orders.income),
         counts,

@@ -79,6 +79,16 @@ fn sentence(language: Language, finding: &ListFinding) -> String {
         ZerosLost => i.zeros_lost,
         SeveralPerCode => i.several_per_code,
         GuestsSkipped => i.guests_skipped,
+        NoEntries => return i.no_entries.to_owned(),
+        EntriesMissing => return i.entries_missing.to_owned(),
+        EntryEmpty => return i.entry_empty.to_owned(),
+        EntryUnclear => i.entry_unclear,
+        EntryRepeated => i.entry_repeated,
+        EntryListed => return i.entry_listed.to_owned(),
+        CodeTooShort => i.code_too_short,
+        TooManyEntries => i.too_many_entries,
+        TooManyFiles => i.too_many_files,
+        ListFull => i.list_full,
     };
     fill(message, &[&finding.value])
 }

@@ -81,7 +81,7 @@ impl Mapping {
         query: &ImportQuery,
         preview: &ListPreview,
     ) -> Option<Self> {
-        use FindingCode::{CodeAmbiguous, CodeMissing, NameMissing};
+        use FindingCode::{CodeAmbiguous, CodeMissing, EntriesMissing, NameMissing};
         let i = ImportTexts::of(language);
         let mut faults = preview.faults.iter();
         let mut mapping = Self {
@@ -100,8 +100,12 @@ impl Mapping {
                 .collect(),
             used: Vec::new(),
             unused: Vec::new(),
-            lacks_column: faults
-                .any(|it| matches!(it.code, CodeMissing | CodeAmbiguous | NameMissing)),
+            lacks_column: faults.any(|it| {
+                matches!(
+                    it.code,
+                    CodeMissing | CodeAmbiguous | NameMissing | EntriesMissing
+                )
+            }),
             statuses: Vec::new(),
         };
         for (at, of_list) in (1..).zip(&preview.columns) {

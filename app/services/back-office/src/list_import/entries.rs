@@ -1,0 +1,244 @@
+//! Entries of a phase's access list: codes, member numbers or email addresses, of which only hashes are kept.
+//!
+//! One column is read, and every row counts. The checks of statuses and structure do not apply.
+
+use api_types::imports::{ColumnMeaning, FindingCode, ImportQuery, ListPreview};
+use api_types::phases::{FILE_ENTRIES_MAX, LISTED_CODE_CHARS_MIN, LISTED_CODE_DIGITS_MIN};
+use api_types::problem::Problem;
+use catalogue::ListKind as EntryKind;
+use charts::formats::label;
+use people::address::Address;
+use people::secrets::PeopleSecrets;
+use sale::queue::access::{LoadedAccess, hash_of_entry, hash_of_person};
+use sale::vouchers::text::letters;
+use spreadsheets::{Row, Sheet};
+
+use super::choices::{Choices, ListKind};
+use super::column::Column;
+use super::columns::title;
+use super::content::{is_digits, is_prose, tidy};
+use super::entry_column;
+use super::findings::{Fault, NAMED_MAX, fault, finding, listing, on_line, unreadable};
+use super::guest_line::Line;
+use super::layout::Layout;
+use super::source::open;
+use super::table::width;
+use super::tickets::is_shortened;
+
+/// A buyer can type 256 bytes.
+const ENTRY_CHARS_MAX: usize = 64;
+
+/// The list to which a file is added.
+pub struct List<'a> {
+    pub kind: EntryKind,
+    pub key: [u8; 16],
+    pub people: &'a PeopleSecrets,
+}
+
+/// The hashes of a file's entries in ascending order, each with its line.
+pub struct Entries(Vec<(u64, u64)>);
+
+pub fn choices(kind: EntryKind, query: &ImportQuery) -> Result<Choices, Problem> {
+    if query.valid.is_some() || query.void.is_some() {
+        return Err(Problem::field(
+            "valid",
+            "every line of an access list counts",
+        ));
+    }
+    match kind {
+        EntryKind::Emails => Choices::among(ListKind::Guests, ColumnMeaning::OF_ADDRESSES, query),
+        _ => Choices::among(ListKind::Tickets, ColumnMeaning::OF_CODES, query),
+    }
+}
+
+impl Entries {
+    /// The entries are incomplete if the preview has faults.
+    pub fn read(file: &[u8], list: &List<'_>, choices: &Choices) -> (Self, ListPreview) {
+        let mut preview = ListPreview::default();
+        let sheet = open(file, choices, &mut preview);
+        let mut hashes =
+            match sheet.and_then(|(sheet, _)| hashes(&sheet, list, choices, &mut preview)) {
+                Ok(hashes) => hashes,
+                Err(fault) => {
+                    let is_empty = fault.code == FindingCode::Empty;
+                    preview.faults.push(if is_empty {
+                        finding(FindingCode::NoEntries, "")
+                    } else {
+                        *fault
+                    });
+                    Vec::new()
+                }
+            };
+        hashes.sort_unstable();
+        let repeated = hashes
+            .array_windows()
+            .filter(|[one, other]| one.0 == other.0);
+        let repeated = repeated.map(|[first, again]| (again.1, first.1));
+        refuse_first(&mut preview, FindingCode::EntryRepeated, repeated);
+        (Self(hashes), preview)
+    }
+
+    /// Adds faults for the entries that the phase has already.
+    pub fn refuse_listed(&self, known: &LoadedAccess, preview: &mut ListPreview) {
+        let listed = self.0.iter().filter(|(hash, _)| known.lists(*hash));
+        refuse_first(
+            preview,
+            FindingCode::EntryListed,
+            listed.map(|(_, line)| (*line, "")),
+        );
+    }
+
+    /// See [`catalogue::AccessFile`].
+    pub fn document(&self) -> Vec<u8> {
+        self.0
+            .iter()
+            .flat_map(|(hash, _)| hash.to_be_bytes())
+            .collect()
+    }
+
+    pub fn count(&self) -> u32 {
+        self.0.len() as u32
+    }
+}
+
+/// Adds faults with their lines and values, and keeps those of the first lines.
+fn refuse_first<T: Ord + ToString>(
+    preview: &mut ListPreview,
+    code: FindingCode,
+    faults: impl Iterator<Item = (u64, T)>,
+) {
+    let mut faults: Vec<_> = faults.collect();
+    faults.sort_unstable();
+    let first = faults.into_iter().take(NAMED_MAX);
+    preview
+        .faults
+        .extend(first.map(|(line, value)| on_line(line, finding(code, value))));
+    preview.faults.sort_by_key(|it| it.line);
+    preview.faults.truncate(NAMED_MAX);
+}
+
+fn hashes(
+    sheet: &Sheet,
+    list: &List<'_>,
+    choices: &Choices,
+    preview: &mut ListPreview,
+) -> Result<Vec<(u64, u64)>, Fault> {
+    let layout = entry_column::layout(list.kind, sheet, choices)?;
+    preview.header_line = layout.header.map_or(0, |row| row.line);
+    if layout.rows.len() > FILE_ENTRIES_MAX as usize {
+        return Err(fault(FindingCode::TooManyEntries, FILE_ENTRIES_MAX));
+    }
+    let (at, column) = choose_column(list.kind, &layout, choices, preview)?;
+    preview.faults.extend(layout.check_titles(sheet, choices));
+    preview
+        .notes
+        .extend(listing(FindingCode::LinesSkipped, &layout.skipped));
+    if preview.columns.len() == 1 {
+        refuse_first(
+            preview,
+            FindingCode::EntryEmpty,
+            empty_lines(sheet, &layout).map(|line| (line, "")),
+        );
+    }
+    let is_numeric = column.sample.iter().all(|cell| is_digits(&letters(cell)));
+    let form = Form {
+        chars_min: match list.kind {
+            EntryKind::Codes if is_numeric => LISTED_CODE_DIGITS_MIN,
+            EntryKind::Codes => LISTED_CODE_CHARS_MIN,
+            EntryKind::MemberNumbers | EntryKind::Emails => 1,
+        },
+        has_words: column.mostly(is_prose),
+        width: layout.header.map_or(usize::MAX, |header| header.width),
+    };
+    let mut hashes = Vec::with_capacity(layout.rows.len());
+    for row in &layout.rows {
+        match hash(list, &form, *row, at) {
+            Ok(hash) => hashes.push((hash, row.line)),
+            Err(_) if preview.faults.len() >= NAMED_MAX => break,
+            Err(fault) => preview.faults.push(on_line(row.line, *fault)),
+        }
+    }
+    Ok(hashes)
+}
+
+/// The column with the entries and its index. The preview gets all columns.
+fn choose_column(
+    kind: EntryKind,
+    layout: &Layout<'_>,
+    choices: &Choices,
+    preview: &mut ListPreview,
+) -> Result<(usize, Column), Fault> {
+    let column = |at| Column {
+        is_chosen: choices.columns.contains_key(&at),
+        ..Column::of(
+            layout.header.map_or("", |row| row.text(at)),
+            &layout.rows,
+            at,
+        )
+    };
+    let mut columns: Vec<_> = (0..width(layout, choices)?).map(column).collect();
+    preview.columns = columns.iter().map(Column::view).collect();
+    for (at, meaning) in &choices.columns {
+        preview.columns[*at].meaning = *meaning;
+    }
+    let at = entry_column::chosen(choices)?.or_else(|| entry_column::detect(kind, &columns));
+    let at = at.ok_or_else(|| fault(FindingCode::EntriesMissing, ""))?;
+    preview.columns[at].meaning = match kind {
+        EntryKind::Emails => ColumnMeaning::Email,
+        EntryKind::Codes | EntryKind::MemberNumbers => ColumnMeaning::Code,
+    };
+    let unused = preview
+        .columns
+        .iter()
+        .enumerate()
+        .filter(|(other, it)| *other != at && !it.examples.is_empty());
+    preview.notes.extend(listing(
+        FindingCode::ColumnsSkipped,
+        unused.map(|(at, it)| title(at, it)),
+    ));
+    Ok((at, columns.swap_remove(at)))
+}
+
+/// The first of each run of empty lines between two entries. A sheet has no rows for them.
+fn empty_lines(sheet: &Sheet, layout: &Layout<'_>) -> impl Iterator<Item = u64> {
+    let line = |row: Option<&Row<'_>>| row.map_or(0, |it| it.line);
+    let between = line(layout.rows.first())..line(layout.rows.last());
+    let pairs = sheet.rows().zip(sheet.rows().skip(1));
+    let gaps =
+        pairs.filter(move |(row, next)| between.contains(&row.line) && next.line > row.line + 1);
+    gaps.map(|(row, _)| row.line + 1)
+}
+
+/// The properties that all entries of a file have.
+struct Form {
+    chars_min: usize,
+    /// Whether entries are phrases. Otherwise a phrase is a remark, which anybody could guess.
+    has_words: bool,
+    /// The number of headings.
+    width: usize,
+}
+
+fn hash(list: &List<'_>, form: &Form, row: Row<'_>, at: usize) -> Result<u64, Fault> {
+    if form.width > 1 && row.cells().skip(form.width).any(|cell| !cell.is_empty()) {
+        return Err(fault(FindingCode::CellsShifted, ""));
+    }
+    let cell = tidy(row.exact(at).map_err(unreadable)?);
+    let chars = cell.chars().filter(|it| it.is_alphanumeric()).count();
+    match list.kind {
+        _ if chars == 0 => Err(fault(FindingCode::EntryEmpty, "")),
+        EntryKind::Emails => {
+            let address = match Line::parse(&cell).emails[..] {
+                [_] if !cell.contains([',', ';', '<']) => Address::typed(&cell).ok(),
+                [typed] => Address::typed(typed).ok(),
+                _ => None,
+            };
+            let address = address.ok_or_else(|| fault(FindingCode::EmailInvalid, &cell))?;
+            Ok(hash_of_person(&list.key, list.people.person_id(&address)))
+        }
+        _ if is_shortened(&cell) => Err(fault(FindingCode::CodeShortened, cell)),
+        _ if !form.has_words && is_prose(&cell) => Err(fault(FindingCode::EntryUnclear, cell)),
+        _ if chars > ENTRY_CHARS_MAX => Err(fault(FindingCode::CodeTooLong, ENTRY_CHARS_MAX)),
+        _ if chars < form.chars_min => Err(fault(FindingCode::CodeTooShort, form.chars_min)),
+        kind => Ok(hash_of_entry(&list.key, kind, &label(&cell))),
+    }
+}
