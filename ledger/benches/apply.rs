@@ -89,6 +89,7 @@ fn hold(n: u64, want: Want, until: u64) -> Command {
         buyer,
         want,
         until,
+        phase: 0,
     }))
 }
 

@@ -82,6 +82,7 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
             buyer: BuyerId(1),
             want,
             until,
+            phase: 0,
         };
         match world.apply(
             ShardId(1 + u16::from(leg)),

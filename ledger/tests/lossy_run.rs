@@ -163,6 +163,7 @@ impl Run {
                 buyer: order.buyer,
                 want,
                 until: order.until,
+                phase: 0,
             };
             if let Ok(Acceptance::LegHeld(held)) = self
                 .world

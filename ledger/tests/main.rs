@@ -11,4 +11,5 @@ mod payments;
 mod replay;
 mod script;
 mod ticket_histories;
+mod tours;
 mod transactions;

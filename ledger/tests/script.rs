@@ -12,7 +12,9 @@ mod payments;
 mod purchases;
 mod setting;
 mod states;
+mod tours;
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -87,6 +89,10 @@ fn run_script(text: &str, wrong: &mut String, file: &str) -> String {
 struct Story {
     world: World,
     plan: EventPlan,
+    /// The other nights and phases of its tour.
+    members: BTreeMap<EventId, EventPlan>,
+    /// The commands that bring archived events back.
+    restores: BTreeMap<EventId, Command>,
 }
 
 impl Default for Story {
@@ -94,6 +100,8 @@ impl Default for Story {
         Self {
             world: World::new(1),
             plan: test_ledger::plan::event(Vec::new()),
+            members: BTreeMap::new(),
+            restores: BTreeMap::new(),
         }
     }
 }
@@ -110,6 +118,7 @@ impl Story {
             Self::after_sale,
             Self::journal,
             Self::state,
+            Self::tour,
         ];
         let mut answers = areas.iter();
         let answer = answers.find_map(|area| area(self, words[0], &words[1..]));
@@ -167,7 +176,11 @@ fn answer(outcome: Outcome) -> String {
     match outcome {
         Ok(Acceptance::EventInstalled) => "installed".into(),
         Ok(Acceptance::QueueJoined { indexes }) => {
-            let indexes: Vec<String> = indexes.iter().map(u64::to_string).collect();
+            let show = |index: &u64| match *index {
+                ledger::queue::CODE_USED => "used".to_owned(),
+                index => index.to_string(),
+            };
+            let indexes: Vec<String> = indexes.iter().map(show).collect();
             format!("index {}", indexes.join(" "))
         }
         Ok(Acceptance::OrderOpened { until }) => format!("opened until {}", time(until)),

@@ -29,7 +29,7 @@ macro_rules! commands {
 }
 
 commands! {
-    InstallEvent, SetRules, RemoveEvent, JoinQueue, JoinUnverified, DrawQueue,
+    InstallEvent, SetRules, RemoveEvent, JoinQueue, JoinUnverified, JoinWithCodes, RecordBallotMails, DrawQueue,
     SetVersion, Tick, ExtendHolds, ResetClock, Deliver, Acknowledge,
     OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer, ExtendOrder,
     ShortenOrder, HandOverOrder, ReportCorrection,

@@ -9,15 +9,16 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 use ledger::snapshot::Part;
-use ledger::{Ledger, ShardId};
+use ledger::{Command, Ledger, ShardId};
 use proto::snapshot::{restore, save};
 
 use crate::examples::archive::{parts_with_archive, slice};
-use crate::examples::commands::{EVENT, commands, outcomes};
+use crate::examples::commands::{self, EVENT, outcomes};
 use crate::examples::exchanges::{parts_with_exchanges, parts_with_losses};
 use crate::examples::facts::changes;
 use crate::examples::journal::parts_with_journal;
 use crate::examples::snapshots::*;
+use crate::examples::tours::{self, parts_with_phase};
 use crate::examples::transactions::parts_with_transactions;
 
 fn path(name: &str) -> PathBuf {
@@ -35,6 +36,10 @@ fn read(name: &str) -> Bytes {
 fn read_parts(name: &str, count: usize) -> Vec<Bytes> {
     let parts = (0..count).map(|index| read(&format!("{name}_{index:02}")));
     parts.collect()
+}
+
+fn commands() -> Vec<(&'static str, Command)> {
+    [commands::commands(), tours::commands().into()].concat()
 }
 
 /// Snapshots of later releases, by the name of their files.
@@ -60,6 +65,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_exchanges", parts_with_exchanges()),
         ("snapshot_losses", parts_with_losses()),
         ("snapshot_claims", parts_with_claims()),
+        ("snapshot_phase", parts_with_phase()),
     ]
 }
 

@@ -129,6 +129,7 @@ fn rules() -> impl Strategy<Value = EventRules> {
                 standby,
             )| {
                 EventRules {
+                    tour: None,
                     sale,
                     opens_at: Timestamp(opens_at),
                     hold_ms,
@@ -252,6 +253,7 @@ fn hold() -> impl Strategy<Value = HoldLeg> {
             buyer: BuyerId(buyer),
             want,
             until: Timestamp(until),
+            phase: 0,
         },
     )
 }

@@ -55,7 +55,7 @@ pub struct AuditFact {
     pub event: Option<EventFact>,
 }
 
-/// An event after a change, or before its deletion.
+/// An event or a phase after a change, or before its deletion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventFact {
     pub kind: EventFactKind,
@@ -67,6 +67,8 @@ pub struct EventFact {
     pub venue: String,
     pub starts_at: Option<Timestamp>,
     pub sale: Sale,
+    pub tour: Option<EventId>,
+    pub is_phase: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,7 +94,7 @@ numbers! {
 
 messages! {
     AuditFact = AuditFact { record, event }
-    EventFact = EventFact { kind, event, organizer, version, name, venue, starts_at: starts_at_ms, sale }
+    EventFact = EventFact { kind, event, organizer, version, name, venue, starts_at: starts_at_ms, sale, tour, is_phase }
 }
 
 pub fn encode_audit_facts(facts: &[AuditFact]) -> Bytes {
@@ -158,5 +160,7 @@ fn event_fact(kind: EventFactKind, record: &EventRecord) -> EventFact {
         venue: record.venue.clone(),
         starts_at: record.details.starts_at,
         sale: record.plan.rules.sale,
+        tour: record.plan.rules.tour.as_ref().map(|it| it.id),
+        is_phase: record.plan.is_phase(),
     }
 }

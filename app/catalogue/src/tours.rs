@@ -1,8 +1,8 @@
-//! Tours: the checks of a new night or phase, and the rules that the members of a tour derive from each other (ADR 0135).
+//! Tours: the checks of a new night or phase, and the rules that the members of a tour derive from each other (ADR 0136).
 
 use std::sync::Arc;
 
-use ledger::events::{ALL_PERCENT, EventPlan, EventRules};
+use ledger::events::{ALL_PERCENT, EventPlan, EventRules, NEVER};
 use ledger::limits::NIGHTS_PER_TOUR_MAX;
 use ledger::{EventId, Timestamp};
 
@@ -95,19 +95,23 @@ impl Catalogue {
             return;
         };
         let members: Vec<_> = self.tour(plan.tour_id()).cloned().collect();
-        let others = members.iter().map(|it| &it.plan);
-        let mut nights = others.filter(|it| !it.is_phase() && it.event != changed);
+        let nights = members
+            .iter()
+            .filter(|it| !it.plan.is_phase() && it.plan.event != changed);
         let limit = |plan: &EventPlan| plan.rules.buyer_seats_max;
-        // A new night takes over the limit per person, and a changed limit holds for all nights.
+        // A changed limit per person holds for all nights. A new member takes over that of the newest night, because an older one
+        // may have been in the archive during a change.
         let seats_max = match before {
-            None => nights.next().map(limit),
+            None => nights
+                .max_by_key(|it| it.created_at)
+                .map(|it| limit(&it.plan)),
             Some(before) => after.map(limit).filter(|it| *it != limit(before)),
         };
         let phases = members.iter().map(|it| &it.plan.rules);
         let phases: Vec<_> = phases.filter(|it| it.phase().is_some()).collect();
         for member in &members {
             let (event, rules) = (member.plan.event, &member.plan.rules);
-            let derived = derive(rules, &phases, seats_max);
+            let derived = derive(member, &phases, seats_max);
             let has_new_version =
                 event == changed && before.is_none_or(|it| it.version != member.plan.version);
             if derived != *rules
@@ -122,18 +126,19 @@ impl Catalogue {
     }
 }
 
-fn derive(rules: &EventRules, phases: &[&EventRules], seats_max: Option<u16>) -> EventRules {
-    let mut rules = rules.clone();
+fn derive(member: &EventRecord, phases: &[&EventRules], seats_max: Option<u16>) -> EventRules {
+    let mut rules = member.plan.rules.clone();
     rules.buyer_seats_max = seats_max.unwrap_or(rules.buyer_seats_max);
     let Some(tour) = &mut rules.tour else {
         return rules;
     };
+    tour.sale_ends_at = member.details.sale_end(rules.opens_at).unwrap_or(NEVER);
     match &mut tour.phase {
         Some(phase) => {
             let opened = phases.iter().filter(|it| it.opens_at <= rules.opens_at);
-            let shares =
-                opened.filter_map(|it| Some(it.phase()?.share_percent.unwrap_or(ALL_PERCENT)));
-            phase.ceiling_percent = shares.fold(0, u8::saturating_add).min(ALL_PERCENT);
+            let shares = opened.filter_map(|it| it.phase()?.share_percent);
+            let sum = shares.fold(0, u8::saturating_add).min(ALL_PERCENT);
+            phase.ceiling_percent = phase.share_percent.map_or(ALL_PERCENT, |_| sum);
         }
         None => {
             let running = phases.iter().filter(|it| !it.sale.is_over());

@@ -8,10 +8,10 @@ use crate::state::Ledger;
 
 impl Ledger {
     /// `None` unless the event is a phase. The seats of a paused night count as held, because they may become available again.
-    pub(super) fn phase_stock(&self, event: EventId) -> Option<Stock> {
+    pub(super) fn phase_stock(&self, event: EventId, now: Timestamp) -> Option<Stock> {
         let ceiling = self.events.get(&event)?.plan.rules.phase()?.ceiling_percent;
         let mut stock = Stock::default();
-        let on_sale = |night: &&EventPlan| !night.rules.sale.is_over();
+        let on_sale = |night: &&EventPlan| !night.rules.has_night_ended(now);
         for night in self.other_nights(event).filter(on_sale) {
             let kept = &night.rules.standby_sections;
             let sections = self.seats.sections(night.event);
@@ -28,9 +28,12 @@ impl Ledger {
         Some(stock)
     }
 
-    /// Schedules the reports of the phases of an event's tour, after a change of the event or its seats.
+    /// Schedules the reports of the remaining phases of an event's tour, after a change of the event or its seats.
     pub(crate) fn schedule_phase_stock(&mut self, event: EventId, now: Timestamp) {
-        let phases = self.phases(event).map(|it| it.event);
+        let phases = self
+            .phases(event)
+            .filter(|it| !it.rules.has_phase_ended(now));
+        let phases = phases.map(|it| it.event);
         let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();
         for phase in phases {
             self.seats.schedule_stock_report(phase, now, &mut self.due);

@@ -1,4 +1,4 @@
-//! Tours and their sale phases (ADR 0135).
+//! Tours and their sale phases (ADR 0136).
 //!
 //! A tour is a set of events with the same [`Tour::id`]. Its *nights* have seats, and share the homes and limits of buyers. A *phase* is an
 //! event without sections: its waiting room admits buyers to all nights. Every member is installed in every shard of the tour.
@@ -25,6 +25,8 @@ pub struct Tour {
     pub registrars: Vec<ShardId>,
     /// Of a night: the end of the last phase, before which its own sale and waiting room do not open. The catalogue derives it.
     pub phases_until: Timestamp,
+    /// Of a night: the end of its online sale, from which its seats are no stock of a phase. The catalogue derives it. Can be [`NEVER`].
+    pub sale_ends_at: Timestamp,
     /// `None` for a night.
     pub phase: Option<Phase>,
 }
@@ -36,7 +38,7 @@ pub struct Phase {
     pub number: u8,
     /// Can be [`NEVER`].
     pub ends_at: Timestamp,
-    /// The part of each section that the phase adds to those of the phases before it. `None`: all seats that are left.
+    /// The part of each section that the phase adds to the shares of the phases before it. `None`: all seats that are left.
     pub share_percent: Option<u8>,
     /// The phase sells a section until this part of it is taken. The catalogue derives it from the shares.
     pub ceiling_percent: u8,
@@ -59,6 +61,7 @@ impl Tour {
             id: night.event,
             registrars: night.sections.iter().map(|it| it.shard).collect(),
             phases_until: Timestamp(0),
+            sale_ends_at: NEVER,
             phase: None,
         }
     }
@@ -83,6 +86,11 @@ impl EventRules {
         self.tour
             .as_ref()
             .map_or(Timestamp(0), |tour| tour.phases_until)
+    }
+
+    /// Whether the event is a night that is closed, cancelled, or past the end of its sale.
+    pub fn has_night_ended(&self, now: Timestamp) -> bool {
+        self.sale.is_over() || self.tour.as_ref().is_some_and(|it| now >= it.sale_ends_at)
     }
 
     /// Whether the event is a phase that is closed or has reached its end.

@@ -170,7 +170,7 @@ impl Ledger {
 
     /// Handles `Due::Stock`: reports this shard's stock to the waiting room.
     pub(crate) fn stock_due(&mut self, event: EventId, now: Timestamp) {
-        let of_phase = self.phase_stock(event);
+        let of_phase = self.phase_stock(event, now);
         if of_phase.is_none() {
             self.schedule_phase_stock(event, now);
         }

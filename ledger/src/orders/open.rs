@@ -12,7 +12,7 @@ use super::validate::check_leg;
 use super::{LegList, Order, OrderLeg, OrderState};
 use crate::buyers::BuyerKey;
 use crate::change::{Change, OrderRef};
-use crate::command::{CloseReason, HoldLeg, OpenOrder, Pass};
+use crate::command::{CloseReason, HoldLeg, OpenOrder};
 use crate::due::Due;
 use crate::ids::*;
 use crate::limits::PASS_DURATION_MS;
@@ -73,7 +73,7 @@ impl Ledger {
         };
         self.record_change(Change::OrderOpened { order });
         let (legs, state) = if is_local || is_transaction {
-            let legs = self.hold_in_place(open, &remote, now, until)?;
+            let legs = self.hold_in_place(open, replaced, &remote, now, until)?;
             self.commit_steps();
             self.record_change(Change::OrderHeld { order, until });
             (legs, OrderState::Held)
@@ -142,6 +142,7 @@ impl Ledger {
     fn hold_in_place(
         &mut self,
         open: &OpenOrder,
+        replaced: Option<&Order>,
         remote: &RemoteLegs,
         now: Timestamp,
         until: Timestamp,
@@ -150,12 +151,12 @@ impl Ledger {
             order: open.order,
             leg: leg as u8,
         };
-        let phase = Pass::phase_of(open.pass);
-        let ceiling = self.ceiling(open.event, phase)?;
         LegList::make(open.legs.len(), |leg| {
             if let Some(held) = remote.get(&key(leg)) {
                 return Ok(OrderLeg::held_at_once(&open.legs[leg], held));
             }
+            let phase = open.limiting_phase(&open.legs[leg].want, replaced);
+            let ceiling = self.ceiling(open.event, phase)?;
             let hold = HoldLeg {
                 leg: key(leg),
                 event: open.event,

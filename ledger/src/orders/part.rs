@@ -4,7 +4,7 @@
 use super::RemoteLegs;
 use super::{LegList, Order, OrderLeg, OrderState};
 use crate::change::{Change, OrderRef};
-use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
+use crate::command::{HoldLeg, LegWant, OpenOrder, Pass, Want};
 use crate::due::Due;
 use crate::ids::*;
 use crate::outcome::{Acceptance, HeldLeg, LegSeats, Rejection};
@@ -102,11 +102,17 @@ impl Ledger {
         self.record_change(Change::OrderOpened { order });
         let legs = self.hold_part(order, given, remote, until, now);
         self.record_change(Change::OrderHeld { order, until });
+        // The seats stay those of their phase.
+        let index = before.pass_index().filter(|_| before.phase_number() > 0);
         let open = OpenOrder {
             order: order.order,
             event: order.event,
             buyer: order.buyer,
-            pass: None,
+            pass: index.map(|index| Pass {
+                index,
+                until,
+                nobody_waits: false,
+            }),
             legs: given.wants(),
             instead_of: None,
             voucher: None,

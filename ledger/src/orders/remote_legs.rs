@@ -6,7 +6,7 @@ use super::Order;
 use super::part::Part;
 use super::validate::check_group_leg;
 use crate::change::OrderRef;
-use crate::command::{HoldLeg, LegWant, OpenOrder, Pass, Want};
+use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::hooks::Privileges;
 use crate::ids::{Generation, LegKey, SeatNo, SectionKey, ShardId, Timestamp};
 use crate::outcome::{HeldLeg, Rejection};
@@ -40,8 +40,8 @@ impl Ledger {
         };
         let mut legs = RemoteLegs::new();
         let holds = holds(order, &open.legs, until).filter(|(shard, _)| *shard != self.shard);
-        let phase = Pass::phase_of(open.pass);
         let steps = holds.map(|(shard, hold)| {
+            let phase = open.limiting_phase(&hold.want, replaced);
             let hold = HoldLeg { phase, ..hold };
             let unblocked = privileges.unblocked(&hold.want);
             let replaced = replaced.map_or(Vec::new(), |order| legs_in(order, shard).collect());

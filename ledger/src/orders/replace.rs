@@ -5,13 +5,38 @@
 //!
 //! Between two orders of the box office the buyer can differ, because customers give their address after they have seen the seats.
 
-use super::OrderState;
+use super::{Order, OrderState};
 use crate::buyers::BuyerKey;
-use crate::command::{CloseReason, OpenOrder};
+use crate::command::{CloseReason, OpenOrder, Pass, Want};
 use crate::ids::*;
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
+
+impl OpenOrder {
+    /// The number of the phase whose share limits a leg; 0 for none. Named seats need no share if the replaced order has as many in
+    /// their section.
+    pub(super) fn limiting_phase(&self, want: &Want, replaced: Option<&Order>) -> u8 {
+        let phase = Pass::phase_of(self.pass);
+        let Some((order, (section, _))) = replaced
+            .filter(|_| phase > 0)
+            .and_then(|it| Some((it, want.named()?)))
+        else {
+            return phase;
+        };
+        // A search can end in any section.
+        let wants = self.legs.iter().map(|leg| &leg.want);
+        let wants = wants.filter(|it| it.named().is_none_or(|(of, _)| of == section));
+        let held = order
+            .held_legs()
+            .into_iter()
+            .filter(|it| it.section == section);
+        match wants.map(Want::count).sum::<u16>() <= held.map(|it| it.seats.count()).sum() {
+            true => 0,
+            false => phase,
+        }
+    }
+}
 
 impl Ledger {
     /// Opens an order in the place of `earlier`. If that one has ended or is paid, there is nothing to replace.

@@ -15,10 +15,11 @@ impl Story {
                         order: order(name),
                         leg,
                     },
-                    event: EVENT,
+                    event: self.plan.event,
                     buyer: buyer(rest[2]),
                     want: leg_want.want,
                     until: Timestamp(ms(rest[5])),
+                    phase: 0,
                 };
                 self.apply(leg_want.shard, Command::HoldLeg(Box::new(hold)))
             }
@@ -58,7 +59,7 @@ impl Story {
                 let round = rest[0].parse().unwrap();
                 let value_of = rest.get(2).map_or(round, |other| other.parse().unwrap());
                 let draw = Command::DrawQueue {
-                    event: EVENT,
+                    event: self.plan.event,
                     round,
                     signature: test_value(value_of).to_vec(),
                 };
@@ -70,7 +71,7 @@ impl Story {
                 self.apply(
                     shard,
                     Command::JoinQueue {
-                        event: EVENT,
+                        event: self.plan.event,
                         buyers,
                     },
                 )
@@ -93,6 +94,10 @@ impl Story {
                     until: Timestamp(ms(words_left.next().unwrap())),
                     nobody_waits: false,
                 });
+            } else if *word == "phase" {
+                let pass: &mut Pass = pass.as_mut().expect("after `pass`");
+                pass.index =
+                    Pass::index_in(words_left.next().unwrap().parse().unwrap(), pass.index);
             } else if *word == "instead" {
                 instead_of = words_left.next().map(|name| order(name));
             } else if *word == "office" {
@@ -121,7 +126,7 @@ impl Story {
         }
         let open = OpenOrder {
             order: order(words[0]),
-            event: EVENT,
+            event: self.plan.event,
             buyer: buyer(words[1]),
             pass,
             legs,
@@ -200,6 +205,7 @@ impl Story {
                     .want()
                     .expect("a leg requested by numbers keeps its request"),
                 until,
+                phase: found.phase_number(),
             };
             match self
                 .world

@@ -49,7 +49,7 @@ impl Story {
                 self.plan.version += 1;
                 let rules = Box::new(self.plan.rules.clone());
                 all_the_same(self.world.apply_everywhere(&Command::SetRules {
-                    event: EVENT,
+                    event: self.plan.event,
                     version: self.plan.version,
                     rules,
                 }))
@@ -84,15 +84,14 @@ impl Story {
                 self.plan.rules.vouchers.push(voucher);
                 self.plan.version += 1;
                 all_the_same(self.world.apply_everywhere(&Command::SetRules {
-                    event: EVENT,
+                    event: self.plan.event,
                     version: self.plan.version,
                     rules: Box::new(self.plan.rules.clone()),
                 }))
             }
-            "remove-event" => all_the_same(
-                self.world
-                    .apply_everywhere(&Command::RemoveEvent { event: EVENT }),
-            ),
+            "remove-event" => all_the_same(self.world.apply_everywhere(&Command::RemoveEvent {
+                event: self.plan.event,
+            })),
             "at" => {
                 self.world.now = Timestamp(ms(rest[0]));
                 String::new()
@@ -193,7 +192,7 @@ impl Story {
                         _ => Sale::Closed,
                     }
                 }
-                other => panic!("no such rule: {other}"),
+                other => tours::set_rule(rules.tour.as_mut().expect(other), other, pair[1]),
             }
         }
     }

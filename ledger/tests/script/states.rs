@@ -14,7 +14,7 @@ impl Story {
                     .world
                     .shards
                     .iter()
-                    .map(|shard| shard.buyer(EVENT, buyer(rest[0])).seats);
+                    .map(|shard| shard.buyer(self.plan.event, buyer(rest[0])).seats);
                 format!("{} seats", seats.sum::<u16>())
             }
             "price" => {
@@ -33,13 +33,16 @@ impl Story {
             "takings" => self.show_takings(),
             "mails-refused" => {
                 let shards = self.world.shards.iter();
-                let refused = shards.map(|shard| shard.mails_refused(EVENT).count());
+                let refused = shards.map(|shard| shard.mails_refused(self.plan.event).count());
                 refused.sum::<usize>().to_string()
             }
             "stuck-payments" => {
                 let shards = self.world.shards.iter();
-                let stuck =
-                    shards.map(|shard| shard.orders_stuck_in_payment(EVENT, shard.now()).count());
+                let stuck = shards.map(|shard| {
+                    shard
+                        .orders_stuck_in_payment(self.plan.event, shard.now())
+                        .count()
+                });
                 stuck.sum::<usize>().to_string()
             }
             "next-tick" => match self
@@ -102,7 +105,7 @@ impl Story {
         let seats = self.world.shard(shard).seats();
         let counts = seats
             .section(SectionKey {
-                event: EVENT,
+                event: self.plan.event,
                 section,
             })
             .unwrap()
@@ -134,7 +137,7 @@ impl Story {
         let room = self
             .world
             .shard(rules.waiting_room_shard)
-            .waiting_room(EVENT)
+            .waiting_room(self.plan.event)
             .expect("the event has a waiting room");
         let status = room.status(rules);
         let left = format!("{} available, {} held", status.available, status.held);
@@ -165,8 +168,10 @@ impl Story {
     fn show_takings(&self) -> String {
         let shards = self.world.shards.iter();
         let shown = shards.filter_map(|shard| {
-            let income = shard.totals(EVENT).map_or(0, |it| it.money().income());
-            let takings = shard.takings(EVENT).into_iter();
+            let income = shard
+                .totals(self.plan.event)
+                .map_or(0, |it| it.money().income());
+            let takings = shard.takings(self.plan.event).into_iter();
             let sold = takings.flat_map(|takings| takings.sold_from(Timestamp(0)));
             let sold = sold.map(|(at, section, sold)| {
                 let (tickets, price) = (sold.tickets, sold.price);
@@ -185,7 +190,10 @@ impl Story {
 
     /// Refunds that the provider has accepted or that have failed.
     fn show_paused(&self, name: &str) -> String {
-        let paused = self.world.shard(order(name).home()).paused_refunds(EVENT);
+        let paused = self
+            .world
+            .shard(order(name).home())
+            .paused_refunds(self.plan.event);
         let paused = paused.filter(|(key, _)| key.order == order(name));
         let paused: Vec<String> = paused
             .map(|(key, attempt)| {

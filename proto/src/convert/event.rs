@@ -13,7 +13,7 @@ messages! {
     waiting_room_shard: room_shard, notice, release_window_ms, vouchers, invoice_facts,
     after_sale as unless_default, standby_sections, claimed_homes, tour,
     }
-    Tour = Tour { id, registrars, phases_until: phases_until_ms, phase }
+    Tour = Tour { id, registrars, phases_until: phases_until_ms, phase, sale_ends_at: sale_ends_at_ms }
     Phase = SalePhase { number, ends_at: ends_at_ms, share_percent, ceiling_percent, ballot }
     Ballot = Ballot { closes_at: closes_at_ms, winners }
     AfterSale = AfterSale { is_personal, ends_at: ends_at_ms, returns, resale, law }

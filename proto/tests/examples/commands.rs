@@ -39,6 +39,7 @@ pub fn seats(numbers: &[u16]) -> SeatList {
 
 pub fn rules() -> EventRules {
     EventRules {
+        tour: None,
         sale: Sale::Paused,
         opens_at: Timestamp(1_700_000_000_001),
         hold_ms: 600_000,
@@ -123,6 +124,7 @@ pub fn hold() -> HoldLeg {
         buyer: BUYER,
         want: want_seats(),
         until: Timestamp(1_700_000_600_002),
+        phase: 0,
     }
 }
 

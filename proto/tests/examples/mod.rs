@@ -6,4 +6,5 @@ pub mod exchanges;
 pub mod facts;
 pub mod journal;
 pub mod snapshots;
+pub mod tours;
 pub mod transactions;

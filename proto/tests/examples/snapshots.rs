@@ -62,6 +62,7 @@ pub fn parts() -> Vec<Part> {
         waiting_room_due: Some(Timestamp(NOW + 250)),
     };
     let roster = RosterPart {
+        codes: Vec::new(),
         event: EVENT,
         first: 0,
         buyers: vec![BUYER, BuyerId(2), BuyerId(3 << 100)],
@@ -103,6 +104,7 @@ fn room() -> SavedWaitingRoom {
         ..CursorMark::default()
     };
     SavedWaitingRoom {
+        ballot_mails: Default::default(),
         event: EVENT,
         draw: Some(SavedDraw {
             at: Timestamp(NOW - 3_000),

@@ -16,7 +16,7 @@ pub fn parts_with_transactions() -> Vec<Part> {
     let (order, ticket) = (OrderId::new(shard, 8), TicketId::new(shard, 9));
     let (person, card, leg) = (Claimant::Person(to), Claimant::Card(Instrument(10)), LegKey { order, leg: 1 });
     let counters = [Counter::Voucher(11), Counter::Code { voucher: 11, holder: 12 }, Counter::Of(card)];
-    let hold = HoldLeg { leg, event, buyer: from, want: Want::Standing { section, count: 2 }, until: Timestamp(13) };
+    let hold = HoldLeg { leg, event, buyer: from, want: Want::Standing { section, count: 2 }, until: Timestamp(13), phase: 0 };
     let held = HeldLeg { leg: 1, section, seats: LegSeats::Standing(2), generation: Generation(14), price_each: 15 };
     let moved = vec![HeldTicket { id: ticket, event, buyer: from, holder: Some(to), home: Some(shard) }];
     let refunds = vec![ResaleRefund { order, tickets: vec![ticket], kept_share: 16 }];

@@ -24,7 +24,10 @@ fn archive(sequence: &mut Sequence) -> Option<()> {
         return None;
     }
     sequence.archived_at = sequence.entries().len();
-    let (event, seal) = (sequence.plan()?.event, sequence.entries().len() as u64);
+    let (event, seal) = (
+        sequence.plan_or_phase()?.event,
+        sequence.entries().len() as u64,
+    );
     if !sequence.rng.one_in(6) {
         finish(sequence, event);
     }

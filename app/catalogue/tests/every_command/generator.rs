@@ -428,7 +428,10 @@ impl Generator {
         change.expected = change.expected.wrapping_sub(self.pick(&[0, 0, 1]));
         CorrectEvent {
             change,
-            rules: self.rules(),
+            rules: EventRules {
+                tour: known.plan.rules.tour,
+                ..self.rules()
+            },
             sections,
         }
     }

@@ -6,6 +6,7 @@
 mod archive;
 mod generator;
 mod subscriptions;
+mod tours;
 
 use std::collections::BTreeSet;
 
@@ -65,6 +66,7 @@ struct Coverage {
     accepted: BTreeSet<Kind>,
     rejections: BTreeSet<String>,
     has_restored: bool,
+    phases_max: usize,
 }
 
 /// Names the failed step if `apply` or a check panics.
@@ -104,6 +106,7 @@ fn every_command_in_every_combination_keeps_the_invariants() {
         assert!(coverage.accepted.contains(kind), "never accepted: {kind:?}");
     }
     assert!(coverage.has_restored, "no event returned from the archive");
+    assert!(coverage.phases_max >= 2, "no catalogue had several phases");
     for limit in LIMITS {
         let is_reached = coverage.rejections.contains(limit);
         assert!(is_reached, "never reached: {limit}");
@@ -177,6 +180,9 @@ fn play(seed: u64, coverage: &mut Coverage) {
             let kind = generator.pick(&steps);
             command = generator.command(kind, &catalogue, raise_to);
         }
+        if seed.is_multiple_of(5) && !is_full && generator.below(2) == 0 {
+            command = tours::command(&mut generator, &catalogue).unwrap_or(command);
+        }
         if !earlier.is_empty() && generator.below(10) == 0 {
             // A proposal is repeated, or arrives late.
             command = generator.pick(&earlier[earlier.len().saturating_sub(5)..]);
@@ -194,6 +200,8 @@ fn play(seed: u64, coverage: &mut Coverage) {
         coverage.commands += 1;
         let is_restored = |event| catalogue.archive().restored_at(event).is_some();
         coverage.has_restored |= catalogue.events().any(|it| is_restored(it.plan.event));
+        let phases = catalogue.events().filter(|it| it.plan.is_phase());
+        coverage.phases_max = coverage.phases_max.max(phases.count());
         earlier.push(command);
     }
 }
@@ -265,6 +273,9 @@ fn apply_and_check(
         return outcome;
     }
     assert_eq!(catalogue.violated_invariants(), [""; 0]);
+    if let Some(event) = command.changed_event() {
+        tours::check(&before, catalogue, event);
+    }
     let restored = codec::restore(&codec::save(catalogue)).expect("its own snapshot");
     assert!(
         restored.with_capacity(CAPACITY) == *catalogue,

@@ -28,6 +28,7 @@ const KEY: KeyId = KeyId(0x0102_0304_0506_0708);
 
 fn rules(sale: Sale) -> EventRules {
     EventRules {
+        tour: None,
         sale,
         opens_at: Timestamp(START + 1),
         hold_ms: 600_000,
@@ -53,6 +54,7 @@ fn details() -> EventDetails {
         ..TicketType::default()
     };
     EventDetails {
+        access: None,
         chart: None,
         picture: Some(DocumentId::of(&PICTURE)),
         starts_at: Some(Timestamp(START + 2)),
@@ -91,7 +93,7 @@ fn details() -> EventDetails {
     }
 }
 
-fn record(event: EventId, sale: Sale) -> EventRecord {
+pub fn record(event: EventId, sale: Sale) -> EventRecord {
     let seated = Layout::Seated(Grid {
         rows: 10,
         seats_per_row: 30,
@@ -702,6 +704,7 @@ pub fn command_lines() -> Lines {
     commands.extend(super::repairs::commands().map(|command| (None, command)));
     commands.extend(for_issued_documents().map(|command| (None, command)));
     commands.push((None, subscriptions::with_admin()));
+    commands.extend(super::tours::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -14,7 +14,7 @@ fn file(format: DocumentFormat) -> DocumentFile {
     }
 }
 
-fn register(document: u128, format: DocumentFormat, owner: u128) -> CatalogueCommand {
+pub fn register(document: u128, format: DocumentFormat, owner: u128) -> CatalogueCommand {
     let (document, file) = (DocumentId(document), file(format));
     CatalogueCommand::RegisterDocument {
         document,

@@ -11,6 +11,7 @@ mod people;
 mod repairs;
 mod roles;
 mod subscriptions;
+mod tours;
 
 use std::fmt::Debug;
 use std::path::PathBuf;

@@ -63,7 +63,13 @@ impl World {
         OrderId::new(home, self.rng.next().into())
     }
 
+    /// An event with seats.
     pub fn plan(&self) -> Option<EventPlan> {
+        let with_seats = self.plans.iter().filter(|plan| !plan.is_phase());
+        self.rng.pick(with_seats).cloned()
+    }
+
+    pub fn plan_or_phase(&self) -> Option<EventPlan> {
         self.rng.pick(&self.plans).cloned()
     }
 

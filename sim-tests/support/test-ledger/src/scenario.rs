@@ -20,7 +20,9 @@ pub trait Scenario: 'static {
 
     /// The home shard of a buyer's new order, whose first leg is in `_first_leg`.
     fn home(&mut self, plan: &EventPlan, buyer: BuyerId, _first_leg: ShardId) -> ShardId {
-        plan.sections[buyer.0 as usize % plan.sections.len()].shard
+        let at = buyer.0 as usize % plan.sections.len();
+        let tour = plan.rules.tour.as_ref();
+        tour.map_or(plan.sections[at].shard, |tour| tour.registrars[at])
     }
 
     /// Sends a command for which every outcome is allowed. `None` if it is rejected.

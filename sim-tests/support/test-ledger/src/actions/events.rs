@@ -188,7 +188,7 @@ fn voucher(world: &World, number: u16) -> Voucher {
 }
 
 /// Stores a newer plan in the catalogue. Each shard learns of it at once, or with a later change.
-fn publish(world: &mut dyn Scenario, mut plan: EventPlan, command: fn(EventPlan) -> Command) {
+pub fn publish(world: &mut dyn Scenario, mut plan: EventPlan, command: fn(EventPlan) -> Command) {
     plan.version += 1;
     world.plans[plan.event.0 as usize - 1] = plan.clone();
     match world.rng.one_in(5) {
@@ -223,7 +223,7 @@ fn correct_sections(world: &mut dyn Scenario) -> Option<()> {
 
 /// The catalogue deletes only events without orders in any shard.
 fn remove(world: &mut dyn Scenario) -> Option<()> {
-    let mut plan = world.plan()?;
+    let mut plan = world.plan_or_phase()?;
     let event = plan.event;
     let has_orders = |shard: &ShardId| world.shard(*shard).has_orders_of(event);
     if let Some(used) = world.shard_ids().find(has_orders) {
@@ -238,7 +238,7 @@ fn remove(world: &mut dyn Scenario) -> Option<()> {
 }
 
 fn join(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world.plan()?;
+    let plan = world.plan_or_phase()?;
     let buyers = (0..world.rng.below(10)).map(|_| BuyerId(world.rng.below(12) as u128));
     let (event, buyers) = (plan.event, buyers.collect());
     let shard = plan.rules.waiting_room_shard;
@@ -246,7 +246,9 @@ fn join(world: &mut dyn Scenario) -> Option<()> {
 }
 
 fn join_unverified(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world.plan().filter(|plan| plan.rules.queue.is_some())?;
+    let plan = world
+        .plan_or_phase()
+        .filter(|plan| plan.rules.queue.is_some())?;
     let join = |_| {
         let buyer = BuyerId(world.rng.below(5) as u128);
         (buyer, world.rng.one_of(&[1, 1, 2, 2, 3, 3, 0]))
@@ -257,10 +259,12 @@ fn join_unverified(world: &mut dyn Scenario) -> Option<()> {
 }
 
 fn draw(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world.plan().filter(|plan| plan.rules.queue.is_some())?;
+    let plan = world
+        .plan_or_phase()
+        .filter(|plan| plan.rules.queue.is_some())?;
     let shard = plan.rules.waiting_room_shard;
     world.attempt(shard, Command::Tick);
-    let (event, _, round) = world.shard(shard).pending_draws().pop()?;
+    let (event, _, round) = world.rng.pick(world.shard(shard).pending_draws())?;
     world.now = world.now.plus_ms(world.rng.one_of(&[0, 3_000]));
     let command = Command::DrawQueue {
         event,

@@ -6,6 +6,7 @@ pub mod orders;
 pub mod payments;
 mod reservations;
 pub mod tickets;
+pub mod tours;
 
 use ledger::Timestamp;
 
@@ -19,6 +20,7 @@ pub fn all() -> Vec<(usize, Action)> {
         payments::ACTIONS,
         tickets::ACTIONS,
         money::ACTIONS,
+        tours::ACTIONS,
     ];
     tables.concat()
 }
@@ -29,6 +31,10 @@ pub fn play_all<S: Scenario>(scenario: &mut S, own: &[(usize, Action<S>)], comma
     // Leaves room for resets of the clock.
     scenario.world_mut().now = Timestamp(1_700_000_000_000);
     events::create(scenario);
+    // Small limits leave no room for a phase later.
+    if scenario.world().rng.one_in(3) {
+        tours::add_phase(scenario);
+    }
     let (shared, rng) = (all(), &scenario.world().rng);
     let weights = shared
         .iter()

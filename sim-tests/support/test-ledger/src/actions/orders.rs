@@ -6,17 +6,14 @@ use ledger::outcome::OrderPhase;
 use ledger::quotas::Claimant;
 use ledger::*;
 
-use super::{payments, reservations};
+use super::{payments, reservations, tours};
 use crate::commands::{CODE, ISSUER, account, new_order};
 use crate::{Action, Scenario, World};
 
 pub const ACTIONS: &[(usize, Action)] = &[
     (6, buy),
     (6, |world| open(world).map(drop)),
-    (3, |world| {
-        let order = world.order(OrderPhase::Opening)?;
-        hold_legs(world, order.id)
-    }),
+    (3, hold_missing_legs),
     (2, close),
     (2, set_ticket_types),
     (3, use_voucher),
@@ -63,9 +60,18 @@ pub fn open_for(world: &mut dyn Scenario, event: EventId) -> Option<OrderId> {
     let home = world.home(&plan, buyer, legs[0].shard);
     let is_by_office = wants_office && buyer.0 >= world.mix.first_office_buyer as u128;
     let has_codes = !plan.rules.vouchers.is_empty() || world.mix.has_unusual_values;
+    let phases = tours::phases(world, plan.tour_id()).filter(|_| !world.rng.one_in(5));
+    let phases: Vec<u8> = phases
+        .filter_map(|it| Some(it.rules.phase()?.number))
+        .collect();
+    let phase = if phases.is_empty() {
+        0
+    } else {
+        world.rng.one_of(&phases)
+    };
     let open = OpenOrder {
-        pass: plan.rules.queue.as_ref().map(|_| Pass {
-            index: buyer.0 as u64,
+        pass: (phase > 0 || plan.rules.queue.is_some()).then(|| Pass {
+            index: Pass::index_in(phase, buyer.0 as u64),
             until: world.now.plus_ms(60_000),
             nobody_waits: !world.rng.one_in(4),
         }),
@@ -111,6 +117,11 @@ pub fn code(world: &World) -> VoucherCode {
     }
 }
 
+pub fn hold_missing_legs(world: &mut dyn Scenario) -> Option<()> {
+    let order = world.order(OrderPhase::Opening)?;
+    hold_legs(world, order.id)
+}
+
 /// Acts as the API server of an order across shards, which can stop at any step.
 fn hold_legs(world: &mut dyn Scenario, id: OrderId) -> Option<()> {
     let order = world.shard(id.home()).order(id)?.clone();
@@ -128,6 +139,7 @@ fn hold_legs(world: &mut dyn Scenario, id: OrderId) -> Option<()> {
             buyer: order.buyer,
             want: leg.want()?,
             until: order.until,
+            phase: order.phase_number(),
         };
         match world.send(leg.shard, Command::HoldLeg(Box::new(hold))) {
             Ok(Acceptance::LegHeld(held)) => legs.push(held),
