@@ -7,10 +7,10 @@ routes! {
         response: handlers::tours::tour_show(id),
         cached: true,
     }
-    /// The phases of an event's tour with their settings, figures and warnings.
+    /// The phases of an event's tour with their settings, figures and warnings. `sold` can be five seconds old.
     phases_list(id): GET "/api/v1/events/{id}/phases" -> 200 phases::PhaseList {
         access: ORGANIZERS "`figures`", load: Browse, scope: Event, key: Unbound, body: SMALL,
-        answer: services::back_office::phases::timeline::list(caller, client, id),
+        response: handlers::tours::phases_list(caller, client, id),
     }
     /// Adds a sale phase to an event and the other nights of its tour. The caller needs the right for every night.
     phase_create(id): POST "/api/v1/events/{id}/phases", json phases::PhaseRequest -> 201 tours::PhaseView {

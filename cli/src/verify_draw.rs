@@ -34,6 +34,10 @@ pub struct Args {
     /// Also print the position of this person: the pseudonym from their page.
     #[arg(long, value_name = "PSEUDONYM")]
     pub person: Option<String>,
+    /// For a ballot: `winners` of https://SHOP/api/v1/events/ID/queue. Prints whether the person has won, or else lists the winners.
+    /// The organizer chooses this number and can raise it, so it is not part of the draw.
+    #[arg(long, value_name = "COUNT")]
+    pub winners: Option<u64>,
 }
 
 /// Why there is nothing to verify.
@@ -69,7 +73,8 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let verified = match proof {
         // A shop that wants to hide its roster could answer with the proof of somebody else.
         Ok(_) if is_url => return Err(Error::OnlyProof(args.source)),
-        Ok(proof) => verify_proof(&proof).map(|proven| describe_proof(&proof.pseudonym, &proven)),
+        Ok(proof) => verify_proof(&proof)
+            .map(|proven| describe_proof(&proof.pseudonym, &proven, args.winners)),
         Err(_) => match DrawFile::verify(&bytes) {
             Ok(file) => {
                 if is_url && event_in(&args.source) != Some(file.event) {
@@ -79,7 +84,12 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
                 if let Some(person) = args.person {
                     let entrant = file.person(&person);
                     let entrant = entrant.ok_or_else(|| Error::PersonUnknown(person.clone()))?;
-                    describe_person(&person, entrant, &file.draw);
+                    describe_person(&person, entrant, &file.draw, args.winners);
+                } else if let Some(winners) = args.winners {
+                    print_line("The winners, with their positions:");
+                    for (position, pseudonym) in (1..=winners).zip(file.queue()) {
+                        print_line(&format!("{position} {pseudonym:032x}"));
+                    }
                 }
                 Ok(())
             }
@@ -111,12 +121,12 @@ fn describe(file: &DrawFile) {
     describe_published(&file.draw);
 }
 
-fn describe_proof(pseudonym: &str, proven: &Proven) {
+fn describe_proof(pseudonym: &str, proven: &Proven, winners: Option<u64>) {
     let event = text::id(proven.event.0);
     print_line(&format!(
         "The proof of one person in the draw of event {event} is correct."
     ));
-    describe_person(pseudonym, proven.entrant, &proven.draw);
+    describe_person(pseudonym, proven.entrant, &proven.draw, winners);
     describe_published(&proven.draw);
     print_line("Whether anybody took part twice can only be seen in the whole draw file.");
 }
@@ -145,13 +155,21 @@ fn describe_published(draw: &Published) {
     }
 }
 
-fn describe_person(pseudonym: &str, entrant: Entrant, draw: &Published) {
+fn describe_person(pseudonym: &str, entrant: Entrant, draw: &Published, winners: Option<u64>) {
     print_line(&format!(
         "Person {pseudonym} joined as number {} and was drawn to position {} of {}.",
         entrant.index + 1,
         entrant.position + 1,
         draw.people
     ));
+    if let Some(winners) = winners {
+        let not = if entrant.position < winners {
+            ""
+        } else {
+            "not "
+        };
+        print_line(&format!("This person is {not}among the {winners} winners."));
+    }
 }
 
 async fn download(url: &str) -> Result<Vec<u8>, Error> {

@@ -2,8 +2,9 @@
 //! them.
 //!
 //! Method: one event with a hall plan and a picture is archived. Another is archived, restored and archived again, and has a
-//! chargeback after the backup.
+//! chargeback after the backup. A second test restores a tour with an access list.
 
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
@@ -19,7 +20,8 @@ use ops::verify::online::{fetch, verify_nodes};
 use ops::verify::report::{Promise, VerificationReport};
 use serde_json::{Value, json};
 use server::archive_view::ArchiveView;
-use workload::client::{ClusterClient, open_event};
+use workload::client::open_event::{self, rfc3339};
+use workload::client::{ClusterClient, now_ms};
 
 use crate::support::in_process::{SHARDS, TestCluster, TestProvider, configs, successor_configs};
 use crate::support::{HALL, PICTURE, call, succeed};
@@ -34,7 +36,11 @@ struct User {
 
 impl User {
     async fn new(http: SocketAddr, role: &str) -> Self {
-        let token = open_event::token(&ClusterClient::new(&[http], 1), role, role).await;
+        Self::named(http, role, role).await
+    }
+
+    async fn named(http: SocketAddr, name: &str, role: &str) -> Self {
+        let token = open_event::token(&ClusterClient::new(&[http], 1), name, role).await;
         let bearer = bearer(&token.unwrap());
         Self { http, bearer }
     }
@@ -105,6 +111,31 @@ impl User {
         )
         .await;
         (event, order)
+    }
+
+    /// Joins a phase, waits for the turn, and returns the queue token.
+    async fn admitted(&self, phase: &str, code: &str) -> String {
+        let join = format!("/api/v1/queue/join?event_id={phase}&code={code}");
+        let token = field(
+            &self.send(("POST", &join), "application/json", b"").await,
+            "queue_token",
+        );
+        let (http, bearer) = (self.http, bearer(&token));
+        Self { http, bearer }
+            .await_field("/api/v1/queue/status", "status", "admitted")
+            .await;
+        token
+    }
+
+    /// The error code of a request that must be refused.
+    async fn refusal(&self, path: &str, body: &[u8]) -> String {
+        let headers = format!("{}Content-Type: application/json\r\n", self.bearer);
+        let request = Request::post(path, body).with_headers(&headers);
+        let mut connection = Connection::new(self.http);
+        field(
+            connection.call(&request, TIMEOUT).await.unwrap().body,
+            "error",
+        )
     }
 
     async fn await_field(&self, path: &str, name: &str, wanted: &str) {
@@ -376,4 +407,98 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     new.stop().await;
     let report = offline::verify(&[data_dir], Some(&payments)).await.unwrap();
     assert!(!report.verdicts.is_broken(), "{:?}", report.lines());
+}
+
+/// Holds back each shard in turn. The orders in the others must depend on the phase's waiting room, until the shard has followed.
+fn assert_cuts_find_the_phase(chain: &Chain, phase: &str) {
+    let (entries, mut rooms) = (chain.all_entries().unwrap(), BTreeSet::new());
+    for behind in 1..=u32::from(SHARDS) {
+        let mut state = chain.load_snapshots().unwrap();
+        for (&group, entries) in entries.iter().filter(|(group, _)| **group != behind) {
+            for entry in entries {
+                state.apply(group, entry).unwrap();
+            }
+        }
+        for unmet in cut::unmet_dependencies(&state.replicas) {
+            if let Dependency::BuyerAdmitted { event, .. } = unmet {
+                rooms.insert(catalogue::text::id(event.0));
+            }
+        }
+        assert_eq!(cut::make_consistent(&mut state, &entries).unwrap(), []);
+    }
+    assert_eq!(Vec::from_iter(rooms), [phase]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restored_tour_keeps_its_list_its_used_codes_and_its_limit() {
+    const RESERVE: &str = "/api/v1/seats/reserve";
+    let root = tempfile::tempdir().unwrap();
+    let provider = TestProvider::start().await;
+    let mut old = configs(&root.path().join("old"), 1, provider.address);
+    old[0].raft.snapshot_every_entries = 100_000;
+    let old = TestCluster::start_new(old).await;
+    let config = old.configs[0].clone();
+    let organizer = User::new(config.http, "organizer").await;
+    let mut nights: Vec<String> = Vec::new();
+    for _ in 0..2 {
+        let sections = ["A", "B"]
+            .map(|name| json!({"name": name, "rows": 1, "seats_per_row": 9, "price": 900}));
+        let night = json!({
+            "name": "Tour", "venue": "Barn", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR", "max_per_order": 2,
+            "max_per_buyer": 2, "queue": null, "sections": sections, "spread": 2, "night_of": nights.first(),
+        });
+        nights.push(field(
+            &organizer.change(("POST", "/api/v1/events"), &night).await,
+            "event_id",
+        ));
+    }
+    let phases = format!("/api/v1/events/{}/phases", nights[0]);
+    let presale = json!({"name": "Fans", "opens_at": rfc3339(now_ms()), "admit_per_minute": 6_000, "access": "listed_codes"});
+    let phase = field(
+        &organizer.change(("POST", &phases), &presale).await,
+        "phase_id",
+    );
+    let list = b"code\nFAN-1001\nFAN-1002\nFAN-1003\n";
+    organizer
+        .send(("POST", &format!("{phases}/1/lists")), "text/csv", list)
+        .await;
+    // Their homes differ, so one of them is not the shard of the waiting room.
+    for (name, code, seat) in [("ann", "FAN-1001", "A-1-1"), ("ben", "FAN-1002", "B-1-1")] {
+        let buyer = User::named(config.http, name, "buyer").await;
+        let pass = buyer.admitted(&phase, code).await;
+        for night in &nights {
+            let wanted = json!({"event_id": night, "seat_ids": [seat], "queue_token": pass});
+            let order = field(&buyer.change(("POST", RESERVE), &wanted).await, "order_id");
+            let pay = format!("/api/v1/orders/{order}/pay");
+            buyer
+                .change(("POST", &pay), &json!({"payment_method": "pm_ok"}))
+                .await;
+        }
+    }
+    old.await_nothing_outstanding().await;
+    let backup = root.path().join("backup");
+    let manifest = create(&backup, &old.admin_names(), None)
+        .await
+        .unwrap()
+        .manifest;
+    assert_eq!((manifest.files.len(), manifest.missing_files.len()), (1, 0));
+    old.stop().await;
+    assert_cuts_find_the_phase(&Chain::open(&backup).unwrap(), &phase);
+
+    let new = successor_configs(&root.path().join("new"), 1, &config, provider.address);
+    restore(&backup, &new, None, None).await.unwrap();
+    let (http, new) = (new[0].http, TestCluster::start(new).await);
+    new.await_ready().await;
+    let cleo = User::named(http, "cleo", "buyer").await;
+    let join = format!("/api/v1/queue/join?event_id={phase}&code=FAN-1001");
+    assert_eq!(cleo.refusal(&join, b"").await, "PHASE_CODE_USED");
+    cleo.admitted(&phase, "FAN-1003").await;
+    let ann = User::named(http, "ann", "buyer").await;
+    let pass = ann.admitted(&phase, "").await;
+    let third = json!({"event_id": nights[1], "seat_ids": ["B-1-9"], "queue_token": pass});
+    assert_eq!(
+        ann.refusal(RESERVE, third.to_string().as_bytes()).await,
+        "ALLOWANCE_EXCEEDED"
+    );
+    new.stop().await;
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::feed::FACT_TYPES;
+use catalogue::backend::Shards;
 use catalogue::feed::Fact;
 use catalogue::text;
 use ledger::change::{Change, OrderRef, SeatChange};
@@ -193,6 +194,14 @@ async fn the_table_of_types_has_exactly_the_types_and_members_that_are_sent() {
     };
     let others = other_changes(order).into_iter().map(Fact::Change);
     server.backend.add_facts(ShardId(1), others);
+    let phases = format!("/api/v1/events/{event}/phases");
+    let phase = json!({"name": "Presale", "opens_at": text::time(server.backend.now()), "admit_per_minute": 60});
+    server.post(&phases, &olga, phase).await.expect(201);
+    // It is closed first, which is a change.
+    assert_eq!(
+        server.delete(&format!("{phases}/1"), &olga).await.status,
+        204
+    );
 
     let facts = facts(&server, "", &olga).await;
     let mut sent = BTreeMap::<&str, BTreeSet<&str>>::new();

@@ -76,7 +76,7 @@ async fn call(season: &Season, route: &Route, date: &Date, draft: &str, token: &
             Some("tickets") => &date.ticket,
             Some("drafts") => draft,
             Some("lists") => "orders",
-            Some("vouchers") => "1",
+            Some("vouchers" | "phases") => "1",
             _ => ABSENT,
         };
         segments.push(value);

@@ -3,7 +3,9 @@
 //! Method: a tour of two nights on three shards, with a limit of 4 seats, and a clock that the test moves. This file has the steps.
 
 mod ballot;
+mod data;
 mod features;
+mod lists;
 mod planning;
 mod sale;
 

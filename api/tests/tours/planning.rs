@@ -193,3 +193,79 @@ async fn tours_wait_for_the_end_of_an_upgrade() {
         .buy(0, &["A-1-2"])
         .await;
 }
+
+#[tokio::test]
+async fn a_share_counts_also_after_a_phase_without_one() {
+    let tour = Tour::new().await;
+    tour.phase(json!({"ends_at": tour.in_hours(1)})).await;
+    tour.phase(json!({"opens_at": tour.in_hours(1), "share_percent": 30}))
+        .await;
+    let phases = &tour.timeline().await["phases"];
+    assert_eq!([0, 1].map(|it| &phases[it]["ceiling_percent"]), [100, 30]);
+}
+
+#[tokio::test]
+async fn a_night_that_was_paused_in_a_presale_keeps_its_own_start_of_sale() {
+    let tour = Tour::new().await;
+    tour.phase(json!({})).await;
+    tour.change_sale(0, "pause").await;
+    tour.change_phase(1, json!({"action": "close"}))
+        .await
+        .expect(200);
+    tour.change_sale(0, "resume").await;
+    assert_eq!(tour.timeline().await["nights"][0]["sale"], "scheduled");
+}
+
+#[tokio::test]
+async fn a_member_of_one_night_cannot_change_the_limit_of_all() {
+    let tour = Tour::new().await;
+    let server = &tour.server;
+    crate::houses::name(server, &tour.olga, "Tours").await;
+    let invitation =
+        json!({"email": "max@example.org", "role": "sale", "events": tour.nights[..1]});
+    server
+        .post("/api/v1/house/members", &tour.olga, invitation)
+        .await
+        .expect(201);
+    let max = crate::houses::organizer(server, "max@example.org").await;
+    let night = format!("/api/v1/events/{}", tour.nights[0]);
+    let change = async |limit| {
+        server
+            .patch(
+                &night,
+                &max,
+                json!({"max_per_buyer": limit, "max_per_order": 3}),
+            )
+            .await
+    };
+    change(500).await.refused(403, "ROLE_MISSING");
+    change(4).await.expect(200);
+}
+
+#[tokio::test]
+async fn an_operator_pauses_a_phase_and_sets_its_rate() {
+    let tour = Tour::new().await;
+    let phase = tour.phase(json!({})).await;
+    let change = json!({"action": "pause", "admit_per_minute": 7});
+    let request = serde_json::from_value(change.clone()).expect("a request");
+    let entry = |action: &str, about| catalogue::AuditEntry {
+        id: 1,
+        actor: catalogue::Actor::Unproven,
+        request: String::new(),
+        action: action.to_owned(),
+        about,
+    };
+    let changed = back_office::events::sale::change_by_operator(
+        &tour.server.context,
+        &phase,
+        &request,
+        entry,
+    );
+    assert_eq!(changed.await.expect("a phase").sale, "paused");
+    assert_eq!(tour.timeline().await["phases"][0]["admit_per_minute"], 7);
+    let by_organizer = format!("/api/v1/events/{phase}/sale");
+    tour.server
+        .patch(&by_organizer, &tour.olga, change)
+        .await
+        .refused(404, "EVENT_UNKNOWN");
+}

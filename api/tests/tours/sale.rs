@@ -173,6 +173,12 @@ async fn a_presale_sells_its_share_and_leaves_the_rest_to_the_next_phase() {
         .await
         .expect(201);
     assert_ne!(best["seats"][0]["section"], "A");
+    let other =
+        json!({"best_available": {"count": 1, "except": ["A-2-5"]}, "replaces": best["order_id"]});
+    assert_ne!(
+        ann.request(0, other).await.expect(201)["seats"][0]["section"],
+        "A"
+    );
     let old_pass = ann.pass;
 
     tour.advance_hours(1).await;

@@ -42,8 +42,8 @@ pub struct PhaseRequest {
     /// Never changes.
     #[serde(default)]
     pub access: Access,
-    /// For `shared_code`: 4 to 64 letters and digits. Case, spaces and hyphens do not matter.
-    #[schema(max_length = 128)]
+    /// For `shared_code`: at least 4 letters or digits. Case, spaces and hyphens do not matter.
+    #[schema(max_length = 64)]
     pub code: Option<String>,
     /// For `generated_codes`: their number.
     #[schema(minimum = 1, maximum = 1000000)]
@@ -69,7 +69,7 @@ pub struct PhaseChange {
     pub admit_per_minute: Option<u32>,
     pub verify_at_turn: Option<bool>,
     /// People who have joined with the earlier code keep their positions.
-    #[schema(max_length = 128)]
+    #[schema(max_length = 64)]
     pub code: Option<String>,
     /// It can only grow. The earlier codes stay valid.
     #[schema(minimum = 1, maximum = 1000000)]

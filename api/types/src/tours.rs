@@ -98,7 +98,7 @@ pub enum Access {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BallotTerms {
-    /// When the registration closes, RFC 3339. The draw follows at once.
+    /// When the registration closes, RFC 3339. The draw follows half a minute later.
     #[schema(format = "date-time")]
     pub closes_at: String,
     /// The drawn positions from 1 to this number are admitted.

@@ -6,7 +6,10 @@ use tokio_postgres::Client;
 use crate::Error;
 
 /// Entry `i` leads to version `i + 1`. A released one never changes.
-const MIGRATIONS: [&str; 1] = [include_str!("migrations/001.sql")];
+const MIGRATIONS: [&str; 2] = [
+    include_str!("migrations/001.sql"),
+    include_str!("migrations/002.sql"),
+];
 const NEWEST: i32 = MIGRATIONS.len() as i32;
 
 /// The server ends the session of an exporter whose machine is gone, which releases its lock. A copy has long statements,

@@ -37,17 +37,20 @@ pub async fn replace(client: &Client, page: &Page) -> Result<(), Error> {
     let rows = &page.rows;
     let deleted: Vec<_> = page.deleted_events.iter().collect();
     let events: Vec<_> = rows.events.iter().map(|row| &row.id).collect();
+    let phases: Vec<_> = rows.phases.iter().map(|row| &row.id).collect();
     let orders: Vec<_> = rows.orders.iter().map(|row| &row.id).collect();
     let tickets: Vec<_> = rows.tickets.iter().map(|row| &row.id).collect();
     // An event with paid orders cannot be deleted, but one with imported tickets can.
     for (table, column, ids) in [
         ("events", "id", &deleted),
+        ("phases", "id", &deleted),
         ("ticket_types", "event_id", &deleted),
         ("sections", "event_id", &deleted),
         ("seats", "event_id", &deleted),
         ("tickets", "event_id", &deleted),
         ("scans", "event_id", &deleted),
         ("events", "id", &events),
+        ("phases", "id", &phases),
         ("ticket_types", "event_id", &events),
         ("orders", "id", &orders),
         ("order_items", "order_id", &orders),

@@ -173,6 +173,24 @@ async function keepsArchivedEvents() {
   assert.deepEqual(await exporters.differences(), []);
 }
 
+async function addsToursToAnEarlierSchema() {
+  const { manager } = season;
+  await postgres.run(`DROP TABLE phases; ALTER TABLE events DROP tour_id; ALTER TABLE orders DROP phase_no;
+    DELETE FROM export_migrations WHERE version > 1`);
+  const tour = await createEvent(season, "Farewell");
+  const phases = `/events/${tour}/phases`;
+  await season.post(manager, phases, { name: "Fans", opens_at: inDays(0.2), admit_per_minute: 60, share_percent: 10 });
+  await season.post(manager, phases, { name: "Mistake", opens_at: inDays(0.3), admit_per_minute: 60 });
+  await exporters.once([], { text: "migrated the schema" });
+  assert.equal(await count("phases"), 2);
+  await season.patch(manager, `${phases}/1`, { share_percent: 20 });
+  await season.client.send(manager, "DELETE", `/api/v1${phases}/2`);
+  await exporters.once();
+  const rows = await postgres.rows("SELECT e.id, p.name, share_percent FROM events e JOIN phases p USING (tour_id)");
+  assert.deepEqual(rows.map(Object.values), [[tour, "Fans", 20]]);
+  assert.deepEqual(await exporters.differences(), []);
+}
+
 async function removesPeopleDespiteOtherFailures() {
   await postgres.run("ALTER TABLE orders ADD CONSTRAINT no_orders CHECK (false) NOT VALID");
   await buySeat("Stalls-2-4");
@@ -283,8 +301,8 @@ try {
   exporters = new Exporters(program, postgres, [cluster.nodes[0].admin]);
   for (const step of [
     followsASeason, hidesTheIdsOfImportedTickets, survivesOutagesAndHasAStandby, refusesWhatNeedsAnOperator, erasesWhileStopped,
-    exportsUsableZonesAndContacts, keepsArchivedEvents, removesPeopleDespiteOtherFailures, reportsALock, copiesAgainAfterARestore,
-    needsASessionOfItsOwn, readsConnectionStrings, verifiesCertificates,
+    exportsUsableZonesAndContacts, keepsArchivedEvents, addsToursToAnEarlierSchema, removesPeopleDespiteOtherFailures, reportsALock,
+    copiesAgainAfterARestore, needsASessionOfItsOwn, readsConnectionStrings, verifiesCertificates,
   ]) {
     await step();
     console.log(`${step.name}: ok`);

@@ -134,7 +134,10 @@ impl ArchiveIndex {
     }
 
     pub(crate) fn register_metrics(&self, registry: &mut Registry) {
-        let archived = self.catalogue.read(|it, _, _| it.archive().events().len());
+        let archived = self.catalogue.read(|catalogue, _, _| {
+            let events = catalogue.archive().events();
+            events.filter(|it| !it.is_phase()).count()
+        });
         crate::metrics::archive_metrics(archived, self.lock().missing, registry);
     }
 

@@ -65,6 +65,7 @@ pub struct FactView {
     /// `order_opened`, `seats_held`, ...
     #[serde(rename = "type")]
     pub kind: String,
+    /// The event, or the sale phase in facts about a phase and its waiting room.
     pub event_id: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order_id: Option<String>,
@@ -116,7 +117,7 @@ pub struct FactView {
     pub event: Option<EventFactView>,
 }
 
-/// An event after a change, or before its deletion.
+/// An event or a sale phase after a change, or before its deletion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct EventFactView {
     pub house_id: String,
@@ -127,4 +128,7 @@ pub struct EventFactView {
     pub starts_at: Option<String>,
     /// `scheduled` (it opens automatically), `open`, `paused`, `closed` or `cancelled`.
     pub sale: String,
+    /// The tour of a night or a phase.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tour_id: Option<String>,
 }

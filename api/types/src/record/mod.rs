@@ -12,6 +12,7 @@ pub struct Page {
     pub rows: Rows,
     /// Sections whose rows may have changed. Those of a section with another fingerprint have to be requested.
     pub sections: Vec<SectionVersion>,
+    /// Also deleted phases.
     pub deleted_events: Vec<String>,
 }
 

@@ -71,8 +71,9 @@ macro_rules! tables {
             }
         )+
 
-        /// Rows by table.
+        /// Rows by table. Earlier releases send fewer tables.
         #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+        #[serde(default)]
         pub struct Rows {
             $(pub $table: Vec<$row>,)+
         }
@@ -107,6 +108,20 @@ tables! {
         currency: String,
         currency_digits: i64,
         created_at: String,
+        tour_id: Option<String>,
+    }
+    phases(id): PhaseRow {
+        id: String,
+        tour_id: String,
+        phase_no: u16,
+        name: String,
+        sale: String,
+        opens_at: String,
+        ends_at: Option<String>,
+        share_percent: Option<u16>,
+        access: String,
+        ballot_closes_at: Option<String>,
+        ballot_winners: Option<i64>,
     }
     ticket_types(event_id, type_no): TicketTypeRow {
         event_id: String,
@@ -144,6 +159,7 @@ tables! {
         ordered_at: String,
         currency: String,
         amount: i64,
+        phase_no: Option<u16>,
     }
     order_items(order_id, position): OrderItemRow {
         order_id: String,

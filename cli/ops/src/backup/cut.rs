@@ -20,7 +20,10 @@ use catalogue::archive::ArchiveStatus;
 use cluster::SYSTEM_GROUP;
 use cluster::route::{fixed_home, registrar};
 use ledger::archive::{ArchiveMark, MarkState};
+use ledger::command::Pass;
+use ledger::events::EventPlan;
 use ledger::messages::Message;
+use ledger::orders::Order;
 use ledger::quotas::Claimant;
 use ledger::step::Step;
 use ledger::{EventId, Generation, Ledger, LegKey, OrderId, ShardId};
@@ -62,7 +65,7 @@ pub enum Dependency {
         shard: ShardId,
         generation: Generation,
     },
-    /// The home shard has redeemed a pass: the event's waiting room, in `shard`, has admitted the buyer with
+    /// The home shard has redeemed a pass: the waiting room of the event or phase, in `shard`, has admitted the buyer with
     /// this index.
     BuyerAdmitted {
         event: EventId,
@@ -411,18 +414,26 @@ fn add_dependencies_of(
                 });
             }
         }
-        let rules = ledger.event(order.event).map(|event| &event.plan.rules);
-        if let (Some(index), Some(rules)) = (order.pass_index(), rules)
-            && rules.queue.is_some()
-            && !dropped.contains(&(rules.waiting_room_shard, order.event))
+        if let Some((plan, index)) = admitted_by(ledger, order)
+            && !dropped.contains(&(plan.rules.waiting_room_shard, plan.event))
         {
             found.push(Dependency::BuyerAdmitted {
-                event: order.event,
-                shard: rules.waiting_room_shard,
+                event: plan.event,
+                shard: plan.rules.waiting_room_shard,
                 index,
             });
         }
     }
+}
+
+/// The event or phase whose waiting room has issued an order's pass, and the buyer's index in it. `None` without a pass, and after the
+/// phase was archived or deleted.
+pub(crate) fn admitted_by<'a>(home: &'a Ledger, order: &Order) -> Option<(&'a EventPlan, u64)> {
+    let (plan, index) = match Pass::phase_and_index(order.pass_index()?) {
+        (0, index) => (&home.event(order.event)?.plan, index),
+        (number, index) => (home.phase(order.event, number)?, index),
+    };
+    plan.rules.queue.is_some().then_some((plan, index))
 }
 
 /// Without its claim, a restored buyer or card could get a second home, and a second purchase limit.

@@ -87,6 +87,12 @@ impl DrawFile {
         let position = self.permutation.position(index)?;
         Some(Entrant { index, position })
     }
+
+    /// The pseudonyms in the drawn order.
+    pub fn queue(&self) -> impl Iterator<Item = u128> {
+        let indexes = (0..self.draw.people).filter_map(|position| self.permutation.index(position));
+        indexes.map(|index| self.roster[index as usize])
+    }
 }
 
 /// Foreign text as it can be printed: a terminal would obey control characters in it.

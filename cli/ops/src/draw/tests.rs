@@ -86,6 +86,8 @@ fn a_draw_is_repeated_from_its_file_and_every_change_is_found() {
         let name = format!("{:032x}", pseudonym(&KEY, roster[index as usize]));
         let position = room.position(index).expect("drawn");
         assert_eq!(verified.person(&name), Some(Entrant { index, position }));
+        let in_queue = verified.queue().nth(position as usize);
+        assert_eq!(in_queue.map(|it| format!("{it:032x}")), Some(name));
     }
     assert_eq!(verified.person("x"), None);
     assert_eq!(verified.person(&"0".repeat(32)), None);

@@ -12,6 +12,7 @@ use catalogue::EventRecord;
 use cluster::plan::{GroupObservation, dry_run};
 use ledger::ShardId;
 use sale::events::browse::summaries;
+use sale::events::tour::Members;
 use serde::Serialize;
 use tokio::time::Instant;
 
@@ -93,6 +94,8 @@ struct EventSnapshot {
     /// Held seats whose payment is in progress. They are not released before the provider has answered.
     pinned: u64,
     queue: Option<QueueSnapshot>,
+    /// The phases of its tour that have not ended, each with its name.
+    phases: Vec<(String, QueueSnapshot)>,
 }
 
 #[derive(Debug, Serialize)]
@@ -289,6 +292,9 @@ fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
         let record = event.and_then(|event| admin.context.backend.event(event));
         EventSnapshot {
             pinned: record.as_ref().map_or(0, |record| pinned(admin, record)),
+            phases: record
+                .as_ref()
+                .map_or_else(Vec::new, |it| phases(admin, it)),
             queue: record.and_then(|record| queue(admin, &record)),
             summary,
         }
@@ -300,6 +306,17 @@ fn pinned(admin: &Admin, record: &EventRecord) -> u64 {
     let ledgers = admin.replicas.ledgers.values();
     let each = ledgers.map(|ledger| ledger.read(|ledger, _, _| ledger.counts(record.plan.event)));
     each.map(|counts| u64::from(counts.pinned)).sum()
+}
+
+fn phases(admin: &Admin, night: &EventRecord) -> Vec<(String, QueueSnapshot)> {
+    let now = admin.context.backend.now();
+    if night.plan.rules.phases_until() <= now {
+        return Vec::new();
+    }
+    let phases = Members::of(&admin.context, night).phases.into_iter();
+    let running = phases.filter(|it| !it.plan.rules.has_phase_ended(now));
+    let rooms = running.filter_map(|it| Some((it.name.clone(), queue(admin, &it)?)));
+    rooms.collect()
 }
 
 fn queue(admin: &Admin, record: &EventRecord) -> Option<QueueSnapshot> {

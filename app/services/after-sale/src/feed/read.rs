@@ -226,7 +226,7 @@ fn catalogue_lags(context: &Context, shard: ShardId, event: EventId) -> Result<b
     let installed = context
         .read(shard, |ledger, _| Some(ledger.event(event)?.plan.version))
         .map_err(|_| ReadError::Unavailable)?;
-    Ok(match context.any_event(event) {
+    Ok(match context.any_event_or_phase(event) {
         Some(AnyEvent::Live(known)) => installed > Some(known.plan.version),
         // A shard that has it may have restored it.
         Some(AnyEvent::Archived(_)) => installed.is_some(),

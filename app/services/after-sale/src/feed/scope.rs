@@ -61,11 +61,11 @@ fn event_of(line: &FeedLine) -> Option<EventId> {
     }
 }
 
-/// The event and the house of a fact. The changes of a deleted event belong to no house; those of an archived one keep theirs.
+/// The event or phase and the house of a fact. The changes of a deleted event belong to no house; those of an archived one keep theirs.
 pub(crate) fn owner(context: &Context, line: &FeedLine) -> Option<(EventId, HouseId)> {
     let event = event_of(line)?;
     let house = match &line.fact {
-        Fact::Change(_) => context.any_event(event)?.organizer(),
+        Fact::Change(_) => context.any_event_or_phase(event)?.organizer(),
         Fact::Audit(audit) => audit.event.as_ref()?.organizer,
     };
     Some((event, HouseId(house)))

@@ -128,10 +128,13 @@ async fn imported_ticket(
 }
 
 fn event_type(fact: &EventFact) -> &'static str {
-    match fact.kind {
-        EventFactKind::Created => "event_created",
-        EventFactKind::Changed => "event_changed",
-        EventFactKind::Deleted => "event_deleted",
+    match (fact.kind, fact.is_phase) {
+        (EventFactKind::Created, false) => "event_created",
+        (EventFactKind::Changed, false) => "event_changed",
+        (EventFactKind::Deleted, false) => "event_deleted",
+        (EventFactKind::Created, true) => "phase_created",
+        (EventFactKind::Changed, true) => "phase_changed",
+        (EventFactKind::Deleted, true) => "phase_deleted",
     }
 }
 
@@ -208,6 +211,7 @@ fn event_view(fact: &EventFact) -> FactView {
             venue: fact.venue.clone(),
             starts_at: fact.starts_at.map(text::time),
             sale: sale_name(fact.sale).to_owned(),
+            tour_id: fact.tour.map(|tour| text::id(tour.0)),
         }),
         ..FactView::default()
     }
@@ -266,6 +270,13 @@ fn set_details(
     record: Option<&EventRecord>,
     change: &Change,
 ) {
+    if let Change::EventInstalled { event, .. } = change
+        && context
+            .any_event_or_phase(*event)
+            .is_some_and(|it| it.is_phase())
+    {
+        "phase_installed".clone_into(&mut view.kind);
+    }
     match change {
         Change::EventInstalled { version: value, .. }
         | Change::RulesChanged { version: value, .. }

@@ -97,7 +97,9 @@ async fn copy_ledgers(context: &Context) -> Result<Vec<Ledger>, Problem> {
 /// Gives the shards the catalogue's plans. A copy can lack a plan that its shard has confirmed. Returns whether any was missing.
 async fn install_plans(context: &Context, ledgers: &[Ledger]) -> Result<bool, Problem> {
     let mut has_installed = false;
-    for record in context.backend.events() {
+    let with_phases: Vec<_> =
+        read_catalogue(&*context.backend, |it| it.events().cloned().collect());
+    for record in with_phases {
         let (plan, shards) = (&record.plan, own_shards(&record.plan));
         for ledger in ledgers.iter().filter(|it| shards.contains(&it.shard())) {
             let known = ledger.event(plan.event);

@@ -16,6 +16,7 @@ use catalogue::{
 };
 use ledger::{EventId, Timestamp};
 use sale::events::about::place_line;
+use sale::events::tour::Members;
 use sale::receipts::facts;
 
 use super::about::apply_about;
@@ -56,6 +57,16 @@ pub async fn change(
     let mut announced = Vec::new();
     let version = save(context, event, &audit_entry, |record| {
         context.require(&caller, Task::Sale, record)?;
+        let rules = &record.plan.rules;
+        if rules.tour.is_some()
+            && request
+                .max_per_buyer
+                .is_some_and(|it| it != rules.buyer_seats_max)
+        {
+            for night in Members::of(context, record).nights {
+                context.require(&caller, Task::Sale, &night)?;
+            }
+        }
         let change = changed_texts(&request, production, context, record)?;
         announced = match &change {
             Some(change) if change.is_announced => change.details.changed.clone(),

@@ -1,4 +1,4 @@
-//! A new event as a further night of a tour (ADR 0135).
+//! A new event as a further night of a tour (ADR 0136).
 
 use std::sync::Arc;
 

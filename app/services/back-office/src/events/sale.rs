@@ -1,5 +1,5 @@
 //! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener, through
-//! [`change_sale`].
+//! [`change_by_operator`].
 
 use api_types::events::{SaleAnswer, SaleRequest};
 use api_types::problem::{Code, Problem};
@@ -16,6 +16,7 @@ use ledger::version::UNVERIFIED_JOINS;
 use sale::events::sale_state::state;
 
 use super::request::ADMIT_PER_MINUTE_MAX;
+use crate::phases;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;
@@ -33,9 +34,32 @@ pub async fn change(
     change_sale(context, event_id, &request, authorize, audit_entry).await
 }
 
+/// As [`change`], for an operator, who can also name a sale phase.
+pub async fn change_by_operator(
+    context: &Context,
+    id: &str,
+    request: &SaleRequest,
+    audit_entry: impl FnOnce(&str, String) -> AuditEntry,
+) -> Result<SaleAnswer, Problem> {
+    let record = text::parse_event(id).and_then(|it| context.backend.event(it));
+    let Some(phase) = record
+        .filter(|it| it.plan.is_phase())
+        .map(|it| it.plan.event)
+    else {
+        return change_sale(context, id, request, |_| Ok(()), audit_entry).await;
+    };
+    check_sale_request(request)?;
+    let (action, change) = request.describe();
+    let entry = audit_entry(action, format!("{}{change}", text::id(phase.0)));
+    let plan = &phases::manage::change_sale(context, phase, request, &entry)
+        .await?
+        .plan;
+    Ok(answer(&plan.rules, plan.version, context.backend.now()))
+}
+
 /// Changes the sale of the event with the id `event`. `authorize` refuses callers who may not change this
 /// event; `audit_entry` makes the audit log entry from an action and what it is about.
-pub async fn change_sale(
+async fn change_sale(
     context: &Context,
     event: &str,
     request: &SaleRequest,
@@ -184,7 +208,7 @@ fn next_state(
         Sale::Paused | Sale::Closed | Sale::Cancelled => false,
     };
     // A night can be paused during a phase, before its own sale opens.
-    let was_scheduled = was_scheduled || rules.phases_until() > Timestamp(0);
+    let was_scheduled = was_scheduled || rules.tour.is_some();
     match (action, rules.sale) {
         ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
         ("close", _) => Ok(Sale::Closed),

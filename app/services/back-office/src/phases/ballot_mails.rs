@@ -40,7 +40,7 @@ impl BallotMails {
         let found = context.read(self.shard, |ledger, _| {
             let room = ledger.waiting_room(result.phase)?;
             let index = room.draw()?.index(result.position.into())?;
-            let night = ledger.other_nights(result.phase).next()?.event;
+            let night = night_on_sale(ledger, result.phase)?;
             Some((*room.roster().get(index as usize)?, night))
         });
         let never = |why: &str| NoMessage::Never(why.to_owned());
@@ -118,9 +118,19 @@ impl BallotMails {
     }
 }
 
-/// The due results of a ballot, those of the winners first.
+fn night_on_sale(ledger: &Ledger, phase: EventId) -> Option<EventId> {
+    let mut nights = ledger.other_nights(phase);
+    Some(
+        nights
+            .find(|it| !it.rules.has_night_ended(ledger.now()))?
+            .event,
+    )
+}
+
+/// The due results of a ballot, those of the winners first. They wait while no night sells.
 fn due_of(ledger: &Ledger, phase: EventId) -> impl Iterator<Item = (bool, std::ops::Range<u32>)> {
     let found = ledger.event(phase).zip(ledger.waiting_room(phase));
+    let found = found.filter(|_| night_on_sale(ledger, phase).is_some());
     found.into_iter().flat_map(move |(event, room)| {
         [true, false].into_iter().flat_map(move |has_won| {
             let due = room.ballot_mails_due(&event.plan.rules, has_won, ledger.now());

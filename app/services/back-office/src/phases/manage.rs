@@ -1,5 +1,8 @@
 //! Creation, changes and deletion of phases.
 
+use std::sync::Arc;
+
+use api_types::events::SaleRequest;
 use api_types::phases::{PhaseChange, PhaseRequest};
 use api_types::problem::{Code, FieldCause, Problem};
 use api_types::tours::{Access, PhaseView};
@@ -208,6 +211,25 @@ pub async fn change(
     installed_view(context, phase.plan.event).await
 }
 
+/// Runs a phase for an operator, who needs no right to its nights. Returns the phase afterwards.
+pub(crate) async fn change_sale(
+    context: &Context,
+    phase: EventId,
+    request: &SaleRequest,
+    entry: &AuditEntry,
+) -> Result<Arc<EventRecord>, Problem> {
+    let request = PhaseChange {
+        action: request.action.clone(),
+        admit_per_minute: request.admit_per_minute,
+        verify_at_turn: request.verify_at_turn,
+        ..PhaseChange::default()
+    };
+    let change =
+        |before: &EventRecord| changed(context, &Members::of(context, before), before, &request);
+    save_phase(context, phase, entry, change).await?;
+    context.event_or_phase(phase)
+}
+
 /// Replaces the name, the details and the rules of a phase, starting from its latest version.
 pub(super) async fn save_phase(
     context: &Context,
@@ -233,18 +255,8 @@ pub async fn delete(
 ) -> Result<(), Problem> {
     let tour = Tour::authorized(context, &caller, Task::Sale, event_id).await?;
     let phase = tour.phase(number)?;
-    let (event, shard) = (phase.plan.event, phase.plan.rules.waiting_room_shard);
-    context
-        .backend
-        .catch_up(shard, context.config.limits.deadline)
-        .await?;
-    let (joined, _) = context.read_room(phase, |room| room.status(&phase.plan.rules).joined)?;
-    if joined > Some(0) {
-        return Err(Problem::new(
-            Code::EVENT_IN_USE,
-            "people have joined this phase; close it instead",
-        ));
-    }
+    let event = phase.plan.event;
+    check_unjoined(context, phase).await?;
     let about = format!("{} {:?}", text::id(tour.night.plan.event.0), phase.name);
     let entry = audit.entry(context, "phase.delete", about);
     let close = |before: &EventRecord| {
@@ -253,6 +265,16 @@ pub async fn delete(
         Ok(after)
     };
     let expected = save_phase(context, event, &entry, close).await?;
+    // A shard removes only a phase that it knows to be closed.
+    if context.event_or_phase(event)?.plan.version < expected
+        || !context.backend.installed_everywhere(event)
+    {
+        return Err(Problem::new(
+            Code::NOT_READY,
+            "not every shard has closed the phase yet",
+        ));
+    }
+    check_unjoined(context, phase).await?;
     let deleted = propose(
         context,
         entry.clone(),
@@ -269,6 +291,21 @@ pub async fn delete(
         released.await?.map_err(rejections::catalogue)?;
     }
     wait_for_tour(context, &tour.night).await.map(drop)
+}
+
+async fn check_unjoined(context: &Context, phase: &EventRecord) -> Result<(), Problem> {
+    let (rules, deadline) = (&phase.plan.rules, context.config.limits.deadline);
+    context
+        .backend
+        .catch_up(rules.waiting_room_shard, deadline)
+        .await?;
+    match context.read_room(phase, |room| room.status(rules).joined)? {
+        (None | Some(0), _) => Ok(()),
+        _ => Err(Problem::new(
+            Code::EVENT_IN_USE,
+            "people have joined this phase; close it instead",
+        )),
+    }
 }
 
 pub(super) async fn propose(

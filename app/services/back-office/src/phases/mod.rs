@@ -1,4 +1,4 @@
-//! Sale phases of a tour: planning, access lists, figures, and the emails of a ballot (ADR 0135).
+//! Sale phases of a tour: planning, access lists, figures, and the emails of a ballot (ADR 0136).
 
 mod ballot_mails;
 pub mod codes;

@@ -1,6 +1,7 @@
 //! The phases of a tour with their settings, figures and warnings.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use api_types::phases::{ListFile, PhaseDetails, PhaseList, PhaseWarning};
 use api_types::problem::Problem;
@@ -9,6 +10,7 @@ use base::Context;
 use base::auth::Task;
 use base::clients::Client;
 use base::identity::Caller;
+use base::pools::SharedResults;
 use catalogue::{EventRecord, PhaseAccess, text};
 use ledger::events::{ALL_PERCENT, Phase};
 use ledger::{EventId, Timestamp};
@@ -19,8 +21,22 @@ use super::tour::Tour;
 /// Valid tickets by night and number of the phase.
 type Sold = BTreeMap<(EventId, u8), u64>;
 
+/// Counting walks the orders of all nights, so all who watch a tour share the result for this time.
+const SOLD_LIFETIME_MS: u64 = 5_000;
+const TOURS_MAX: usize = 256;
+
+/// Cache of the sold tickets, by tour.
+pub struct PhaseSales(SharedResults<EventId, Arc<Sold>>);
+
+impl Default for PhaseSales {
+    fn default() -> Self {
+        Self(SharedResults::new(SOLD_LIFETIME_MS, TOURS_MAX))
+    }
+}
+
 pub async fn list(
     context: &Context,
+    sales: &PhaseSales,
     caller: Caller,
     Client(client): Client,
     event_id: &str,
@@ -28,32 +44,36 @@ pub async fn list(
     let Tour { night, members } =
         Tour::authorized(context, &caller, Task::Figures, event_id).await?;
     let shows_code = context.rights(&caller).may(Task::Sale, &night);
-    let reader = context.live().clone();
-    let read = move || {
-        let view = members.view(&reader, &night)?;
-        let sold = sold(&reader, &members)?;
-        let phases = members
-            .terms()
-            .zip(view.phases)
-            .map(|((record, terms), view)| {
-                let mut details = details(&reader, &members, (record, terms), view, &sold)?;
-                details.code.take_if(|_| !shows_code);
-                Ok(details)
-            });
-        Ok(PhaseList {
-            tour_id: view.tour_id,
-            max_per_buyer: view.max_per_buyer,
-            nights: view.nights,
-            phases: phases.collect::<Result<_, Problem>>()?,
-        })
+    let (context, now) = (context.live(), context.backend.now());
+    let view = members.view(&context, &night)?;
+    let sold = match members.phases.is_empty() {
+        true => Arc::default(),
+        false => {
+            let (reader, nights) = (context.clone(), members.nights.clone());
+            let count = move || sold(&reader, &nights).map(Arc::new);
+            sales
+                .0
+                .get(members.tour, now, (&context.calculations, client), count)
+                .await?
+        }
     };
-    context.calculations.run(client, read).await?
+    let phases = members.terms().zip(view.phases).map(|((record, terms), view)| {
+        let mut details = details(&context, &members, (record, terms), view, &sold)?;
+        details.code.take_if(|_| !shows_code);
+        Ok(details)
+    });
+    Ok(PhaseList {
+        tour_id: view.tour_id,
+        max_per_buyer: view.max_per_buyer,
+        nights: view.nights,
+        phases: phases.collect::<Result<_, Problem>>()?,
+    })
 }
 
 /// Walks the orders of one night in one shard at a time.
-fn sold(context: &Context, members: &Members) -> Result<Sold, Problem> {
+fn sold(context: &Context, nights: &[Arc<EventRecord>]) -> Result<Sold, Problem> {
     let mut sold = Sold::new();
-    for night in members.nights.iter().filter(|_| !members.phases.is_empty()) {
+    for night in nights {
         let event = night.plan.event;
         for shard in night.plan.shards() {
             context.read(shard, |ledger, _| {
@@ -164,7 +184,9 @@ fn warnings(
     let is_public = |record: &EventRecord| {
         record.details.access.is_none() && record.plan.rules.ballot().is_none()
     };
-    let is_last = others().all(|(other, it)| it.ends_at <= terms.ends_at && !is_public(other));
+    let is_last = others().all(|(other, it)| {
+        it.ends_at < terms.ends_at || it.ends_at == terms.ends_at && !is_public(other)
+    });
     let mut nights = members.nights.iter();
     if is_last && !is_public(record) && nights.any(|it| it.plan.rules.opens_at < terms.ends_at) {
         warnings.push(PhaseWarning::DelaysGeneralSale);

@@ -195,20 +195,19 @@ fn live_keys(
     Ok((keys, next))
 }
 
-/// Returns the first event of the next part.
+/// Adds events and phases, and returns the first one of the next part.
 fn add_events(context: &Context, from: EventId, keys: &mut Keys) -> Option<EventId> {
-    let mut events = context.backend.events();
-    events.retain(|record| record.plan.event >= from);
-    events.sort_unstable_by_key(|record| record.plan.event);
-    let mut sections = 0;
-    for record in events {
-        if sections >= PART_SECTIONS {
-            return Some(record.plan.event);
+    read_catalogue(&*context.backend, |catalogue| {
+        let mut sections = 0;
+        for record in catalogue.events_from(from) {
+            if sections >= PART_SECTIONS {
+                return Some(record.plan.event);
+            }
+            sections += record.plan.sections.len();
+            keys.of(record.plan.event).has_event = true;
         }
-        sections += record.plan.sections.len();
-        keys.of(record.plan.event).has_event = true;
-    }
-    None
+        None
+    })
 }
 
 /// Returns `false` after the last slice.

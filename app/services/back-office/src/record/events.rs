@@ -1,18 +1,21 @@
-//! Rows of events, their sections and their seats.
+//! Rows of events, their sections and their seats, and of sale phases.
 
 use after_sale::feed::sale_name;
 use api_types::orders::currency;
 use api_types::problem::Problem;
-use api_types::record::{EventRow, Page, Rows, SeatRow, SectionRow, SectionVersion, TicketTypeRow};
+use api_types::record::{
+    EventRow, Page, PhaseRow, Rows, SeatRow, SectionRow, SectionVersion, TicketTypeRow,
+};
 use base::Context;
 use base::archive::OpenEvent;
 use base::halls::Places;
 use catalogue::{EventRecord, seat_ids, text};
-use ledger::events::Layout;
+use ledger::events::{Layout, Phase};
 use ledger::seats::SeatStatus;
 use ledger::table::fingerprint_of;
 use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};
 use locale::format::decimals;
+use sale::events::tour::{access_of, time_unless_never};
 
 use super::reader::Reader;
 use crate::lists::money::whole;
@@ -43,6 +46,9 @@ fn time_zone(name: &str) -> &str {
 }
 
 pub(super) fn add_event(record: &EventRecord, rows: &mut Rows) {
+    if let Some(phase) = record.plan.rules.phase() {
+        return rows.phases.push(phase_row(record, phase));
+    }
     let (id, details) = (text::id(record.plan.event.0), &record.details);
     let stated = |text: &String| (!text.is_empty()).then(|| text.clone());
     let types = (0..=u16::MAX).zip(&details.ticket_types);
@@ -67,7 +73,24 @@ pub(super) fn add_event(record: &EventRecord, rows: &mut Rows) {
         currency_digits: decimals(&currency).into(),
         currency,
         created_at: text::time(record.created_at),
+        tour_id: record.plan.rules.tour.as_ref().map(|it| text::id(it.id.0)),
     });
+}
+
+fn phase_row(record: &EventRecord, phase: &Phase) -> PhaseRow {
+    PhaseRow {
+        id: text::id(record.plan.event.0),
+        tour_id: text::id(record.plan.tour_id().0),
+        phase_no: phase.number.into(),
+        name: record.name.clone(),
+        sale: sale_name(record.plan.rules.sale).to_owned(),
+        opens_at: text::time(record.plan.rules.opens_at),
+        ends_at: time_unless_never(phase.ends_at),
+        share_percent: phase.share_percent.map(u16::from),
+        access: access_of(record).name().to_owned(),
+        ballot_closes_at: phase.ballot.map(|it| text::time(it.closes_at)),
+        ballot_winners: phase.ballot.map(|it| it.winners.into()),
+    }
 }
 
 pub(super) fn version(record: &EventRecord, section: SectionNo) -> SectionVersion {

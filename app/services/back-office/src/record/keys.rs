@@ -24,7 +24,7 @@ pub struct Keys(BTreeMap<EventId, EventKeys>);
 
 #[derive(Debug, Default)]
 pub(super) struct EventKeys {
-    /// The event itself, with its ticket types and sections.
+    /// The event itself, with its ticket types and sections, or the phase.
     pub has_event: bool,
     pub seats: BTreeMap<SectionNo, BTreeSet<SeatNo>>,
     /// Each with all of its tickets.
@@ -133,7 +133,7 @@ impl Keys {
         for archived in archived {
             let (archive, keys) = (context.in_archive(&archived).await?, keys.clone());
             let add = move |_: &Reader| {
-                let record = archive.event(archived.event)?;
+                let record = archive.event_or_phase(archived.event)?;
                 keys.0[&archived.event].add_rows(&archive, &record, &mut page)?;
                 Ok(page)
             };
@@ -146,7 +146,7 @@ impl Keys {
     fn live_rows(&self, context: &Context) -> Result<Option<Partial>, Problem> {
         let (mut page, mut live, mut archived) = (Page::default(), Vec::new(), Vec::new());
         for (event, keys) in &self.0 {
-            match context.any_event(*event) {
+            match context.any_event_or_phase(*event) {
                 Some(AnyEvent::Live(record)) => live.push(record),
                 Some(AnyEvent::Archived(summary)) => archived.push(summary),
                 None => page

@@ -44,6 +44,7 @@ pub(super) fn add(
         ordered_at: text::time(order.ordered_at()),
         currency: currency(places.record()),
         amount: whole(valid.map(|item| i128::from(item.price.price)).sum::<i128>()),
+        phase_no: Some(order.phase_number().into()).filter(|number| *number > 0),
     });
     for (position, item) in (1..=u16::MAX).zip(&booking.items) {
         rows.order_items.push(OrderItemRow {

@@ -103,7 +103,7 @@ impl Context {
     /// Loads the file of an archived event. `None` if there is no such event.
     pub fn open_event(&self, event: EventId) -> BoxFuture<'_, Result<Option<OpenEvent>, Problem>> {
         Box::pin(self.until_unmoved(move || async move {
-            let (context, watch) = match self.any_event(event) {
+            let (context, watch) = match self.any_event_or_phase(event) {
                 None => return Ok(Some(None)),
                 Some(AnyEvent::Live(_)) => {
                     let live = self.live();

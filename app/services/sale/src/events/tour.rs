@@ -90,7 +90,7 @@ pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
     Members::of(context, &record).view(context, &record)
 }
 
-fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
+pub(crate) fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
     let counts = Counts {
         available: section.available as u32,
         sold: (section.held + section.sold) as u32,

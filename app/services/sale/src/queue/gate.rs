@@ -20,8 +20,8 @@ use super::position::{Position, Turn};
 #[derive(Clone, Copy)]
 pub(crate) struct Admitted {
     pub(crate) pass: Pass,
-    /// Whether it is that of a phase which sells only a part of the seats.
-    pub(crate) has_share: bool,
+    /// The part of each section that the buyer's phase may sell.
+    pub(crate) ceiling_percent: u8,
 }
 
 /// The pass that the hold will spend; `None` when the event has no waiting room, and does not sell in phases.
@@ -97,10 +97,11 @@ pub(crate) fn check_pass(
         nobody_waits: position.is_some_and(|position| position.nobody_waits)
             || planted!(TurnsNeverEnd),
     };
-    let has_share = rules
-        .phase()
-        .is_some_and(|it| it.ceiling_percent < ALL_PERCENT);
-    Ok(Some(Admitted { pass, has_share }))
+    let ceiling_percent = rules.phase().map_or(ALL_PERCENT, |it| it.ceiling_percent);
+    Ok(Some(Admitted {
+        pass,
+        ceiling_percent,
+    }))
 }
 
 /// The phase with this id, if it is one of the night's tour.

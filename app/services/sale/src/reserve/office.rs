@@ -67,7 +67,7 @@ pub async fn reserve_at_office(
     };
     let plan_for = |seed: &Seed| match &earlier {
         Some(earlier) => Ok(replace::same_seats(earlier)),
-        None => plan::plan(context, record, &request, seed),
+        None => plan::plan(context, record, &request, seed, ledger::events::ALL_PERCENT),
     };
     let mut plan = plan_for(&seed)?;
     if seed

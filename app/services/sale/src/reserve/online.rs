@@ -11,6 +11,7 @@ use base::{SaleContext, idempotency};
 use catalogue::{EventRecord, text};
 use cluster::route::registrar;
 use ledger::command::VoucherCode;
+use ledger::events::ALL_PERCENT;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::quotas::Claimant;
@@ -81,12 +82,16 @@ pub async fn reserve(
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
-    let mut plan = hold.plan()?;
-    let pass = hold.pass()?;
+    let pass = hold.pass();
+    let ceiling_percent = match &pass {
+        Ok(Some(admitted)) => admitted.ceiling_percent,
+        _ => ALL_PERCENT,
+    };
+    let (mut plan, pass) = (hold.plan(ceiling_percent)?, pass?);
     if home.is_none() {
         let claim = hold.seed.claim_home(context, &record.plan, person, &plan);
         if Box::pin(claim).await? && plan.best_available {
-            plan = hold.plan()?;
+            plan = hold.plan(ceiling_percent)?;
         }
     }
     let opened = hold.hold(&plan, pass).await?;
@@ -150,7 +155,7 @@ impl HoldRequest<'_> {
     }
 
     /// The seats to ask for, by attempt and shard.
-    fn plan(&self) -> Result<Plan, Problem> {
+    fn plan(&self, ceiling_percent: u8) -> Result<Plan, Problem> {
         let Self {
             context,
             record,
@@ -160,7 +165,7 @@ impl HoldRequest<'_> {
         } = *self;
         let plan = match with_voucher::kept_plan(context, record, request, self.voucher, seed)? {
             Some(plan) => plan,
-            None => plan::plan(context, record, request, seed)?,
+            None => plan::plan(context, record, request, seed, ceiling_percent)?,
         };
         if record.details.no_single_seats {
             orphan_seats::check(context, record, &plan, self.replaced)?;
@@ -195,7 +200,7 @@ impl HoldRequest<'_> {
             Some(replaced) => Box::pin(replace::open_instead(&attempts, replaced)).await,
             None => attempts.run().await.map_err(|refused| refused.problem),
         };
-        match admitted.is_some_and(|it| it.has_share) {
+        match admitted.is_some_and(|it| it.ceiling_percent < ALL_PERCENT) {
             true => opened.map_err(refusal::within_share),
             false => opened,
         }

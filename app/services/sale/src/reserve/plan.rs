@@ -17,7 +17,7 @@ use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
 use catalogue::version::BEST_SEATS_BY_PRICE;
 use ledger::command::{LegWant, Want};
-use ledger::events::{Grid, Layout, SectionPlan};
+use ledger::events::{ALL_PERCENT, Grid, Layout, SectionPlan};
 use ledger::limits::{
     LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX,
 };
@@ -26,6 +26,8 @@ use ledger::{SeatNo, SectionNo, ShardId, version};
 
 use super::Seed;
 use super::others::Search;
+use crate::events::browse::counts_by_section;
+use crate::events::tour::available_below;
 
 /// Shards that are asked for the best seats.
 pub(crate) const ATTEMPTS_MAX: usize = 16;
@@ -44,6 +46,7 @@ pub(crate) fn plan(
     record: &EventRecord,
     request: &ReserveRequest,
     seed: &Seed,
+    ceiling_percent: u8,
 ) -> Result<Plan, Problem> {
     // Before anything is looked up: places and standing sections are compared with those of up to 2,000 sections.
     let best_sections = request.best_available.as_ref();
@@ -75,7 +78,7 @@ pub(crate) fn plan(
             "best_available",
             "either best_available, or seat_ids and general_admission",
         )),
-        Some(best) => best_attempts(context, record, best, seed),
+        Some(best) => best_attempts(context, record, best, seed, ceiling_percent),
         None if !named => Err(Problem::field(
             "seat_ids",
             "seat_ids, general_admission or best_available is needed",
@@ -213,6 +216,7 @@ fn best_attempts(
     record: &EventRecord,
     best: &BestAvailable,
     seed: &Seed,
+    ceiling_percent: u8,
 ) -> Result<Plan, Problem> {
     if !(1..=SEATS_PER_LEG_MAX).contains(&usize::from(best.count)) {
         return Err(Problem::field(
@@ -236,6 +240,13 @@ fn best_attempts(
     }
     candidates.sort_by_key(|candidate| (candidate.rank, candidate.section));
     if !except.is_empty() {
+        if ceiling_percent < ALL_PERCENT {
+            let counts = counts_by_section(context, record)?;
+            candidates.sort_by_key(|it| {
+                available_below(&counts[usize::from(it.section.0)], ceiling_percent)
+                    < best.count.into()
+            });
+        }
         let sections = candidates.iter();
         let sections: Vec<_> = sections.map(|known| (known.shard, known.section)).collect();
         let search = Search {

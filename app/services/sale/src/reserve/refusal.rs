@@ -38,7 +38,7 @@ pub(crate) fn refusal(
 /// A refusal in a phase with a share, which leaves seats available that the buyer cannot have.
 pub(crate) fn within_share(problem: Problem) -> Problem {
     match problem.code() == Code::NOT_ENOUGH_SEATS {
-        true => Problem::new(
+        true => problem.restated(
             Code::PHASE_SHARE_SOLD,
             "the share of this phase has no such seats left",
         ),

@@ -90,6 +90,7 @@ fn check_archive(nodes: &[StoppedNode], system: &StoppedNode, sales: &mut Sales)
 
 fn check_limits_and_draws(ledgers: &[&Ledger], report: &mut VerificationReport) {
     check_purchase_limits(ledgers, report);
+    check_ballots(ledgers, report);
     for ledger in ledgers {
         for event in ledger.events() {
             check_draw(ledger, event.plan.event, report);
@@ -113,20 +114,68 @@ fn check_missing_entries(replicas: &Replicas, are_majority: bool, report: &mut V
     }
 }
 
-/// P7: no buyer has more seats than the event allows.
+/// P7: no buyer has more seats than an event allows, or all nights of a tour together. The box office can exceed the limit.
 fn check_purchase_limits(ledgers: &[&Ledger], report: &mut VerificationReport) {
-    let mut bought: BTreeMap<(EventId, BuyerId), u32> = BTreeMap::new();
-    for order in ledgers.iter().flat_map(|ledger| ledger.orders()) {
-        if !matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
-            *bought.entry((order.event, order.buyer)).or_default() += u32::from(order.seat_count());
+    // The seats and their limit.
+    let mut bought: BTreeMap<(Limited, BuyerId), (u32, u16)> = BTreeMap::new();
+    for ledger in ledgers {
+        for order in ledger.orders().into_iter().filter(|order| !order.is_by_office()) {
+            if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
+                continue;
+            }
+            let plan = ledger.event(order.event).map(|event| &event.plan);
+            // A night does not count while it is archived.
+            let limited = match plan.filter(|_| ledger.archive_mark(order.event).is_none()) {
+                Some(plan) => Limited::Tour(plan.tour_id()),
+                None => Limited::Night(order.event),
+            };
+            let (seats, max) = bought.entry((limited, order.buyer)).or_default();
+            *seats += u32::from(order.seat_count());
+            *max = plan.map_or(0, |it| it.rules.buyer_seats_max).max(*max);
         }
     }
-    for ((event, buyer), seats) in bought {
-        let known = ledgers.iter().find_map(|ledger| ledger.event(event));
-        let max = known.map_or(0, |event| u32::from(event.plan.rules.buyer_seats_max));
-        if seats > max {
+    for ((_, buyer), (seats, max)) in bought {
+        if seats > max.into() {
             let found = format!("buyer {:032x} has {seats} seats, {max} allowed", buyer.0);
             report.add_violation(Promise::P7, found);
+        }
+    }
+}
+
+/// The scope of a purchase limit.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Limited {
+    Tour(EventId),
+    Night(EventId),
+}
+
+/// P7: a ballot has admitted only its winners, and only they have ordered with its passes.
+fn check_ballots(ledgers: &[&Ledger], report: &mut VerificationReport) {
+    let mut ballots = BTreeMap::new();
+    for ledger in ledgers {
+        for phase in ledger.all_phases() {
+            let room = ledger.waiting_room(phase.event);
+            let Some((room, ballot)) = room.zip(phase.rules.ballot()) else {
+                continue;
+            };
+            let (admitted, winners) = (room.cursor(), u64::from(ballot.winners));
+            if admitted > winners {
+                let id = phase.event.0;
+                let found = format!("ballot {id:032x} has admitted {admitted}, {winners} have won");
+                report.add_violation(Promise::P7, found);
+            }
+            ballots.insert(phase.event, (room, winners));
+        }
+    }
+    for ledger in ledgers {
+        for order in ledger.orders() {
+            if let Some((phase, index)) = cut::admitted_by(ledger, order)
+                && let Some((room, winners)) = ballots.get(&phase.event)
+                && room.position(index).is_some_and(|it| it >= *winners)
+            {
+                let found = format!("the buyer of order {} has not won the ballot", order.id);
+                report.add_violation(Promise::P7, found);
+            }
         }
     }
 }
@@ -174,11 +223,149 @@ fn check_draw(ledger: &Ledger, event: EventId, report: &mut VerificationReport) 
 
 #[cfg(test)]
 mod tests {
+    use ledger::command::{LegWant, OfficeOrder, OpenOrder, Pass, Want};
+    use ledger::events::{Ballot, EventPlan, Layout, NEVER, Phase, QueueRules, Tour};
     use ledger::messages::Message;
-    use ledger::{Command, LegKey, OrderId, Stamp, Timestamp};
+    use ledger::queue::beacon::{Beacon, test_value};
+    use ledger::{Command, LegKey, OrderId, SectionNo, Stamp, Timestamp, examples};
     use server::machines::SystemMachine;
 
     use super::*;
+
+    const SHARD: ShardId = ShardId(1);
+    const NIGHTS: [EventId; 2] = [EventId(1), EventId(2)];
+    const NOW: Timestamp = Timestamp(1_800_000_000_000);
+
+    fn apply(ledger: &mut Ledger, after_ms: u64, command: Command) {
+        let (at, entropy) = (NOW.plus_ms(after_ms), [0; 32]);
+        ledger
+            .apply(Stamp { at, entropy }, &command)
+            .expect("it is accepted");
+    }
+
+    /// With a limit of 8 seats.
+    fn night(event: EventId) -> EventPlan {
+        let floor = examples::section(SHARD, Layout::Standing { capacity: 99 }, 1);
+        let mut plan = examples::event(event, vec![floor]);
+        let id = NIGHTS[0];
+        plan.rules.tour = Some(Tour {
+            id,
+            ..Tour::beginning_with(&plan)
+        });
+        plan
+    }
+
+    fn tour() -> Ledger {
+        let (mut ledger, version) = (Ledger::new(SHARD), ledger::version::NEWEST);
+        apply(&mut ledger, 0, Command::SetVersion { version });
+        for event in NIGHTS {
+            apply(
+                &mut ledger,
+                0,
+                Command::InstallEvent(Box::new(night(event))),
+            );
+        }
+        ledger
+    }
+
+    fn order(event: EventId, count: u8) -> Box<OpenOrder> {
+        let want = Want::Standing {
+            section: SectionNo(0),
+            count,
+        };
+        Box::new(OpenOrder {
+            order: OrderId::new(SHARD, event.0),
+            event,
+            buyer: BuyerId(1),
+            pass: None,
+            legs: vec![LegWant { shard: SHARD, want }],
+            instead_of: None,
+            voucher: None,
+            office: None,
+        })
+    }
+
+    fn violations(ledgers: &[&Ledger]) -> usize {
+        let mut report = VerificationReport::default();
+        check_limits_and_draws(ledgers, &mut report);
+        report.violations(Promise::P7).len()
+    }
+
+    /// Two ledgers stand for two homes of one buyer, each with an allowance.
+    #[test]
+    fn the_limit_counts_over_all_nights_without_the_orders_of_the_box_office() {
+        let with = |order| {
+            let mut ledger = tour();
+            apply(&mut ledger, 0, Command::OpenOrder(order));
+            ledger
+        };
+        let first = with(order(NIGHTS[0], 5));
+        assert_eq!(violations(&[&first, &with(order(NIGHTS[1], 3))]), 0);
+        assert_eq!(violations(&[&first, &with(order(NIGHTS[1], 4))]), 1);
+        let mut by_clerk = order(NIGHTS[1], 4);
+        by_clerk.office = Some(OfficeOrder {
+            until: NOW.plus_ms(60_000),
+            types: Vec::new(),
+            complimentary: 0,
+        });
+        assert_eq!(violations(&[&first, &with(by_clerk)]), 0);
+    }
+
+    /// The ledger trusts the passes that the API server has verified, so it accepts that of a loser.
+    #[test]
+    fn an_order_with_the_pass_of_a_ballot_needs_a_winning_position() {
+        let (mut ledger, event, beacon) = (tour(), EventId(3), Beacon::Test);
+        let mut plan = EventPlan {
+            sections: Vec::new(),
+            ..night(event)
+        };
+        plan.rules.tour.as_mut().expect("a tour").phase = Some(Phase {
+            number: 1,
+            ends_at: NEVER,
+            share_percent: None,
+            ceiling_percent: 100,
+            ballot: Some(Ballot {
+                closes_at: NOW.plus_ms(1),
+                winners: 1,
+            }),
+        });
+        plan.rules.queue = Some(QueueRules {
+            admit_per_minute: 600,
+            verify_at_turn: false,
+            draw: DrawRules::Public {
+                beacon,
+                pseudonym_key: [8; 32],
+            },
+        });
+        apply(&mut ledger, 0, Command::InstallEvent(Box::new(plan)));
+        let buyers = vec![BuyerId(1), BuyerId(2)];
+        apply(&mut ledger, 0, Command::JoinQueue { event, buyers });
+        apply(&mut ledger, 1, Command::Tick);
+        let round = beacon.deciding_round(NOW.plus_ms(1));
+        let signature = test_value(round).to_vec();
+        apply(
+            &mut ledger,
+            60_000,
+            Command::DrawQueue {
+                event,
+                round,
+                signature,
+            },
+        );
+        let drawn = ledger.waiting_room(event).and_then(|room| room.draw());
+        let found = [0, 1].map(|position| {
+            let index = drawn.and_then(|it| it.index(position)).expect("drawn");
+            let (mut ledger, mut order) = (ledger.clone(), order(NIGHTS[1], 1));
+            order.pass = Some(Pass {
+                index: Pass::index_in(1, index),
+                until: NOW.plus_ms(120_000),
+                nobody_waits: false,
+            });
+            apply(&mut ledger, 60_000, Command::OpenOrder(order));
+            violations(&[&ledger])
+        });
+        assert_eq!(found, [0, 1]);
+    }
 
     /// The log of a node that was killed can lack the last entries of one group, while other
     /// groups already continue from them. Its orders then seem to be incomplete.

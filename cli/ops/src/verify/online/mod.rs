@@ -121,7 +121,7 @@ async fn check_sales(
         report.add_violation(Promise::Invariants, mismatch);
     }
     for path in archive.missing_documents {
-        let found = format!("the node lacks the hall plan or picture {path}");
+        let found = format!("the node lacks the hall plan, picture or list {path}");
         report.add_violation(Promise::Invariants, found);
     }
     Ok(report)
