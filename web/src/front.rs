@@ -82,8 +82,9 @@ impl FrontPages {
             ] => true,
             // A page reads the event's hall plan and pictures without the API.
             [Some("e"), Some(id), page, None] => {
-                let is_of_sale =
-                    |page| ["opening.ics", "queue", "seats", "reserve"].contains(&page);
+                let is_of_sale = |page| {
+                    ["opening.ics", "closing.ics", "queue", "seats", "reserve"].contains(&page)
+                };
                 page.is_none_or(|page| is_of_sale(page) || is_legal(page))
                     && text::parse_event(id)
                         .is_some_and(|id| self.state.backend.event(id).is_some())

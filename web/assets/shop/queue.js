@@ -9,7 +9,7 @@ import { draw } from "./crowd.js";
 import { fill, localizeTimes, number } from "./page.js";
 import { follow, isDistant } from "./queue-position.js";
 
-const { event, queueToken, position: first } = document.querySelector("[data-queue-token]").dataset;
+const { event, queueToken, position: first, quietUntil } = document.querySelector("[data-queue-token]").dataset;
 const view = document.querySelector("[data-view]");
 const notice = document.querySelector("[data-lost]");
 /** The address and the forms for its code, while the position is unverified. */
@@ -113,7 +113,7 @@ function showDrawing({ roster_root: root, draw_at: at }) {
  * is visible. Without an alarm, a visible page shows the seats at once.
  */
 function beginTurn() {
-  const seats = location.pathname.replace(/queue$/, "seats");
+  const seats = document.getElementById("turn").content.querySelector("a").getAttribute("href");
   const go = () => location.assign(seats);
   const announce = () => ring(view.querySelector("h1").textContent);
   if (!document.hidden && !ring.isOn()) {
@@ -193,7 +193,9 @@ async function personalStatus() {
 /** Returns when to ask again, in milliseconds; `null` if nothing will change any more. */
 async function poll() {
   const position = (await publicStatus()) ?? (await personalStatus());
-  if (position === null || position.status === "lapsed") {
+  // The server renders the result of a ballot, and the queue of its winners.
+  const hasResult = quietUntil && position?.queue_position && position.status !== "admitted";
+  if (position === null || position.status === "lapsed" || hasResult) {
     location.reload();
     return RETRY_MS_MAX;
   }
@@ -261,6 +263,8 @@ if (view.dataset.view === "verify") {
   await requestCode();
   next = RETRY_MS_MAX;
 }
+// A ballot does not change for days, until its draw or its opening.
+if (quietUntil) await new Promise((resolve) => countDown(Number(quietUntil), (left) => left === 0 && resolve()));
 while (next !== null) {
   await pause(jitter(next));
   try {

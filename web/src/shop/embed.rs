@@ -21,7 +21,7 @@ use super::productions::{Production, by_production, read_page};
 use super::texts::Language;
 use super::visitor::language;
 use super::visitor::session::Area;
-use crate::texts::{EmbedTexts, PageTexts};
+use crate::texts::{EmbedTexts, PageTexts, TourTexts};
 
 pub const SCRIPT: &str = "/embed.js";
 pub const EVENT: &str = "/embed/e/{id}";
@@ -59,6 +59,7 @@ struct Facts<'a> {
     starts_at: Option<&'a str>,
     zone: Option<&'a str>,
     sale: SaleState,
+    sells_in_phases: bool,
     opens_at: String,
 }
 
@@ -73,6 +74,9 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
             .trim_start_matches(", ")
             .to_owned(),
         state: match facts.sale {
+            SaleState::Scheduled | SaleState::Open if facts.sells_in_phases => {
+                TourTexts::of(language).see_sale_dates
+            }
             SaleState::Open => "",
             SaleState::Scheduled => EmbedTexts::of(language).from.template(),
             SaleState::SoldOut => t.sold_out,
@@ -98,6 +102,7 @@ pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Re
             Facts {
                 id: &event.event_id,
                 sale: event.sale(),
+                sells_in_phases: event.sells_in_phases(),
                 name: event.name,
                 venue: &event.venue,
                 starts_at: event.about.starts_at.as_deref(),
@@ -143,6 +148,7 @@ fn production_line(language: Language, production: Production<EventSummary>) -> 
         let facts = Facts {
             id: &event.event_id,
             sale: event.sale(),
+            sells_in_phases: event.sells_in_phases,
             name: event.name,
             venue: &event.venue,
             starts_at: event.starts_at.as_deref(),

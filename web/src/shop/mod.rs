@@ -9,7 +9,7 @@
 //! context directly only for what has no route or is the same for every visitor:
 //!
 //! - the clock, random bytes, settings and the cluster version;
-//! - parsed hall plans, the sizes of pictures, and the event that a ticket code names;
+//! - parsed hall plans, the sizes of pictures, the event that a ticket code names, and whether an id is that of a sale phase;
 //! - the payment provider's form and methods, and whether wallets are configured;
 //! - a member's house, event and rights, for the navigation of the back office (ADR 0115);
 //! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);

@@ -139,7 +139,12 @@ fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
         ),
         (
             "offers",
-            Some(offers(event, url, time(&Some(event.opens_at.clone())))),
+            // A phase can open before the event's own sale, and put that off.
+            Some(offers(
+                event,
+                url,
+                time(&(!event.sells_in_phases()).then(|| event.opens_at.clone())),
+            )),
         ),
     ]);
     Some(data)
@@ -154,6 +159,7 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
             .any(|section| section.counts.available > 0);
         let availability = match event.sale() {
             SaleState::Scheduled => "PreOrder",
+            SaleState::Open if has_tickets && event.sells_in_phases() => "PreOrder",
             SaleState::Open | SaleState::Paused if has_tickets => "InStock",
             // Tickets can no longer be bought. Google knows no other value for that.
             _ => "SoldOut",

@@ -27,7 +27,7 @@ use super::form_state::FormState;
 use super::limits::count;
 use super::times::{from_field, to_field};
 use super::{amounts, held_back, ticket_types};
-use crate::texts::{CorrectTexts, OrganizerTexts};
+use crate::texts::{CorrectTexts, OrganizerTexts, TimelineTexts};
 
 const PER_ORDER_MAX: u64 = 64;
 const PER_PERSON_MAX: u64 = 65_535;
@@ -47,6 +47,8 @@ struct CorrectPage {
     dates: DateChoice,
     has_hall: bool,
     can_move_opening: bool,
+    /// Empty unless the event is in a tour.
+    limit_more: &'static str,
     /// Descriptions of the changes. Empty before the first click.
     changes: Vec<String>,
     message: &'static str,
@@ -410,6 +412,10 @@ impl CorrectPage {
             input,
             lines: current.lines().into_iter().enumerate().map(line).collect(),
             dates: current.dates,
+            limit_more: event
+                .tour
+                .as_ref()
+                .map_or("", |_| TimelineTexts::of(language).limit_of_tour),
             has_hall: event.chart_id.is_some(),
             can_move_opening: event.sale() == SaleState::Scheduled,
             changes: Vec::new(),

@@ -20,7 +20,7 @@ use web::shop::{
 
 use super::houses::{self, Choice, may};
 use super::snippet::Snippet;
-use crate::texts::{HouseTexts, OrganizerTexts};
+use crate::texts::{HouseTexts, OrganizerTexts, TimelineTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/events.html")]
@@ -262,15 +262,23 @@ fn of_event(language: Language, event: &EventSummary) -> Entry {
         path: format!("/organizer/events/{}/live", event.event_id),
         name: event.name.clone(),
         when: format!("{when}. {}", event.venue),
-        state: state(language, event.sale(), &event.opens_at),
+        state: state(
+            language,
+            event.sale(),
+            &event.opens_at,
+            event.sells_in_phases,
+        ),
         sold: Some(Sold::of(language, event.counts)),
     }
 }
 
 /// The state of a sale, as markup.
-pub fn state(language: Language, sale: SaleState, opens_at: &str) -> String {
+pub fn state(language: Language, sale: SaleState, opens_at: &str, sells_in_phases: bool) -> String {
     let o = OrganizerTexts::of(language);
     match sale {
+        SaleState::Scheduled | SaleState::Open if sells_in_phases => {
+            TimelineTexts::of(language).in_phases.to_owned()
+        }
         SaleState::Scheduled => {
             let opens_at = text::parse_time(opens_at).unwrap_or(Timestamp(0));
             let time = Time::new(language, opens_at, Show::Short).to_string();

@@ -19,7 +19,7 @@ use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
 use super::form_state::FormState;
 use super::times::to_field;
-use crate::texts::OrganizerTexts;
+use crate::texts::{OrganizerTexts, TimelineTexts};
 
 /// Halls to choose from.
 const HALLS_MAX: usize = 60;
@@ -31,6 +31,7 @@ const ADMIT_PER_MINUTE: u32 = 600;
 struct FactsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
+    t: &'static TimelineTexts,
     input: FormState,
     /// Path of the draft; `None` before it is begun.
     draft: Option<String>,
@@ -99,6 +100,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
         input.set("opens", shown);
     }
     input.set("hall", draft.text("chart"));
+    input.set("night_of", draft.text("night_of"));
+    input.set("night", "1");
     let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
     input.set("queue", if has_queue { "lot" } else { "" });
     let page = FactsPage::new(visitor, input).await?;
@@ -166,6 +169,7 @@ impl FactsPage {
         Ok(Self {
             frame: visitor.frame(o.new_event).with_script("organizer.js"),
             o,
+            t: TimelineTexts::of(visitor.language),
             input,
             draft: None,
             revision: 0,
@@ -234,6 +238,13 @@ fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<
         }
     }
     put(event, "chart", chart.map(Value::from));
+    if let Some(night) = text::parse_id(input.get("night_of")) {
+        put(
+            event,
+            "night_of",
+            input.is("night", "1").then(|| text::id(night).into()),
+        );
+    }
     let queue = event.remove("queue").filter(Value::is_object);
     if input.get("queue") == "lot" {
         let queue = queue.unwrap_or_else(|| json!({ "admit_per_minute": ADMIT_PER_MINUTE }));

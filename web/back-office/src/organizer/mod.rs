@@ -35,6 +35,7 @@
 //! | `sale` | pausing, closing and cancelling, and the speed of the waiting room |
 //! | `correct` | prices, limits and seats of a published event |
 //! | `vouchers` | promo codes for discounts, held seats and presales |
+//! | `phases` | sale phases and nights of a tour; access lists |
 //! | `standby` | figures, people and rules of the waiting list |
 //! | `causes` | translations of the API's causes: faults of hall plans, and refusals of events |
 //! | `ticket_types` | adding and retiring ticket types |
@@ -90,6 +91,7 @@ mod order_money;
 mod order_tickets;
 mod orders;
 mod owner;
+mod phases;
 mod picture;
 pub(crate) mod pieces;
 mod preview;
@@ -126,6 +128,7 @@ pub fn routes() -> Pages {
         .merge(seating::routes())
         .merge(reservations::routes())
         .merge(webhooks::routes())
+        .merge(phases::routes())
         .page("/organizer", events::show)
         .form(events::act)
         .page("/organizer/new", facts_page::begin)

@@ -21,7 +21,7 @@ use web::shop::{
 use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
-use crate::texts::OrganizerTexts;
+use crate::texts::{OrganizerTexts, TimelineTexts};
 
 /// The buyers' page, with a strip above it and without its button.
 #[derive(Template)]
@@ -38,6 +38,8 @@ struct PreviewPage<'a> {
     opens: String,
     /// How fast people are admitted; empty without a waiting room.
     rate: String,
+    /// The consequences of joining a tour; empty for other events.
+    night: &'static str,
     message: &'static str,
 }
 
@@ -104,12 +106,14 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
     };
     let (language, now) = (visitor.language, visitor.shop.now());
     let o = OrganizerTexts::of(language);
+    let t = TimelineTexts::of(language);
     let sections = event.sections.iter();
     let sums = sections.map(|section| section.price.saturating_mul(section.counts.available));
     let sum = price(language, sums.fold(0, u64::saturating_add), &event.currency);
     let places = number(language, event.counts.available);
     let opens_at = text::parse_time(&event.opens_at).filter(|at| *at > now);
     let opens = match opens_at {
+        _ if event.sells_in_phases() => t.joins_phases.to_owned(),
         None => o.opens_at_once.to_owned(),
         Some(at) => {
             let time = Time::new(language, at, Show::Short).to_string();
@@ -130,6 +134,7 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
                 &[&number(language, queue.admit_per_minute.into())],
             )
         }),
+        night: event.tour.as_ref().map_or("", |_| t.as_night_more),
         message,
     };
     let status = match message.is_empty() {

@@ -6,10 +6,11 @@ use api_types::houses::HouseView;
 use api_types::problem::Code;
 use askama::Template;
 use axum::response::Response;
-use catalogue::text;
+use catalogue::{text, version};
 use locale::format::fill;
+use serde::Deserialize;
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Refusal, Visitor, private_html,
+    Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html,
     private_html_with, redirect,
 };
 
@@ -18,7 +19,7 @@ use super::event::require_own;
 use super::events::{Sold, state};
 use super::form_state::FormState;
 use super::{houses, series, ticket_types};
-use crate::texts::{OrganizerTexts, ProductionTexts};
+use crate::texts::{OrganizerTexts, ProductionTexts, TimelineTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/production.html")]
@@ -26,12 +27,14 @@ pub struct ProductionPage {
     frame: Frame,
     pub o: &'static OrganizerTexts,
     p: &'static ProductionTexts,
+    t: &'static TimelineTexts,
     pub event: EventView,
     dates: Vec<DateLine>,
     /// Upcoming events of the house that can join, those with the same name first.
     candidates: Vec<DateLine>,
     is_changeable: bool,
     may_create: bool,
+    has_tours: bool,
     input: FormState,
 }
 
@@ -52,7 +55,12 @@ impl DateLine {
                 event.starts_at.as_deref(),
                 event.time_zone.as_deref(),
             ),
-            state: state(language, event.sale(), &event.opens_at),
+            state: state(
+                language,
+                event.sale(),
+                &event.opens_at,
+                event.sells_in_phases,
+            ),
             sold: Sold::of(language, event.counts),
             id: event.event_id,
             name: event.name,
@@ -78,8 +86,17 @@ pub async fn event_to_change(
     Ok((caller.send(calls::event_show(id)).await?, house))
 }
 
-pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
-    Ok(private_html(&ProductionPage::read(visitor, &id).await?))
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct PageQuery {
+    /// The visitor wants to add nights to the event's tour.
+    night: bool,
+}
+
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
+    let mut page = ProductionPage::read(visitor, &id).await?;
+    page.input.set("night", if query.night { "1" } else { "" });
+    Ok(private_html(&page))
 }
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
@@ -174,10 +191,12 @@ impl ProductionPage {
             frame: visitor.frame(p.title),
             o: OrganizerTexts::of(language),
             p,
+            t: TimelineTexts::of(language),
             dates: dates.into_iter().map(line).collect(),
             candidates: candidates.into_iter().map(line).collect(),
             is_changeable: all_dates::is_changeable(shop, &event),
             may_create: !house.limited,
+            has_tours: shop.state.backend.version() >= version::TOURS,
             input: series::empty_form(shop, &event),
             event,
         })

@@ -38,8 +38,13 @@ pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Ve
 }
 
 /// Names and texts of the buttons for the next states of a sale.
-pub fn buttons(o: &'static OrganizerTexts, sale: SaleState) -> Vec<(&'static str, &'static str)> {
+pub fn buttons(
+    o: &'static OrganizerTexts,
+    sale: SaleState,
+    sells_in_phases: bool,
+) -> Vec<(&'static str, &'static str)> {
     match sale {
+        SaleState::Scheduled if sells_in_phases => vec![("pause", o.pause_sale)],
         SaleState::Scheduled => vec![("open", o.open_sale)],
         SaleState::Open | SaleState::SoldOut => vec![("pause", o.pause_sale)],
         SaleState::Paused => vec![("resume", o.resume_sale)],

@@ -63,6 +63,7 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             dates: left.iter().map(|(_, at)| text::time(*at)).collect(),
             opens_at: (input.get("copy_opens") == "same")
                 .then(|| opening(&page.event, visitor.shop.now())),
+            night_of: input.is("night", "1").then(|| id.to_owned()),
             publish: form.get("action") == "publish_copies",
             // A second click finds the same drafts and events, also with more dates or the other button.
             batch_key: Some(form.get("key").to_owned()).filter(|key| !key.is_empty()),
@@ -94,6 +95,7 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     }
     Ok(redirect(&match (&*drafts, published) {
         ([draft], 0) => format!("/organizer/drafts/{draft}"),
+        ([], _) if input.is("night", "1") => super::phases::path(id),
         _ => format!("/organizer?drafts={}&published={published}", drafts.len()),
     }))
 }

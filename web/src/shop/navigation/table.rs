@@ -93,6 +93,7 @@ pub const EVENT: &[Section] = &[
     Section(|n| n.setup, &[
         page("", |n| n.details, &[Right(Sale), NotArchived]),
         page("/production", |n| n.dates, &[Right(Sale)]),
+        page("/phases", |n| n.phases, &[Right(Sale), NotArchived, Version(version::TOURS)]),
         page("/picture", |n| n.image, &[Right(Sale), NotArchived]),
         page("/questions", |n| n.questions, &[Right(Sale), NotArchived]),
         page("/website", |n| n.website, &[Right(Sale), NotArchived]),

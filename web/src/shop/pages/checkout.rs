@@ -324,7 +324,7 @@ pub async fn checkout(
             .then_some(AccountTexts::of(language).name_wrong),
         unpaid,
         // Another person has no turn in the waiting room.
-        change_email: (email.is_some() && event.queue.is_none() && !order.reserved_by_office)
+        change_email: (email.is_some() && !event.needs_admission() && !order.reserved_by_office)
             .then(|| format!("/signin?change=1&return_to={}", encode(&own))),
         email,
         is_change_refused: chosen.same_buyer,

@@ -222,7 +222,7 @@ pub async fn show(
                 return Ok(invalid_form(&page));
             }
             let is_early = offer.opens_early(&visitor.shop, &page.event);
-            let is_open = page.event.sale() == SaleState::Open && page.event.queue.is_none();
+            let is_open = page.event.sale() == SaleState::Open && !page.event.needs_admission();
             if is_open || is_early {
                 page.next = (format!("/e/{id}/seats"), t.choose_seats);
             }

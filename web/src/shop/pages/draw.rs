@@ -8,13 +8,14 @@ use askama::Template;
 use http::HeaderMap;
 use ledger::queue::beacon::QUICKNET_CHAIN;
 
-use super::queue::cookie_name;
 use super::queue_address::Unverified;
+use super::room::Room;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::number;
 use crate::shop::texts::fill;
 use crate::shop::visitor::DataOrigins;
 use crate::shop::{Frame, Id, PageResult, Visitor, private_html};
-use crate::texts::DrawTexts;
+use crate::texts::{DrawTexts, TourTexts};
 
 /// Servers of drand's network `quicknet` that browsers may read, run by different organizations.
 const BEACON_ORIGINS: [&str; 2] = ["https://api.drand.sh", "https://drand.cloudflare.com"];
@@ -24,8 +25,10 @@ const BEACON_ORIGINS: [&str; 2] = ["https://api.drand.sh", "https://drand.cloudf
 struct DrawPage {
     frame: Frame,
     d: &'static DrawTexts,
+    /// Of the event or the phase.
     event_id: String,
-    event_name: String,
+    event: EventFacts,
+    event_path: String,
     /// The text instead if nothing was drawn.
     lead: &'static str,
     drawn: Option<Drawn>,
@@ -46,15 +49,19 @@ struct Drawn {
 
 pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResult {
     let (caller, language) = (visitor.caller(), visitor.language);
-    let event = caller.send(calls::event_show(&id)).await?;
+    let room = Room::load(visitor, &id).await?;
     let document = caller.send(calls::queue_document(&id)).await?;
-    let d = DrawTexts::of(language);
+    let (d, r) = (DrawTexts::of(language), TourTexts::of(language));
+    let (nothing_drawn, waits, explained) = match room.ballot() {
+        Some(_) => (r.nothing_drawn, r.draw_waits, r.draw_explained),
+        None => (d.nothing_drawn, d.waits, d.explained),
+    };
     let lead = match &document.draw {
-        Some(DrawDocument::Beacon(BeaconDraw { draw, .. })) if draw.n < 2 => d.nothing_drawn,
+        Some(DrawDocument::Beacon(BeaconDraw { draw, .. })) if draw.n < 2 => nothing_drawn,
         Some(DrawDocument::Secret(SecretDraw {
             secret: Some(_), ..
         })) => d.by_secret,
-        _ => d.waits,
+        _ => waits,
     };
     let drawn = document.draw.and_then(|draw| match draw {
         DrawDocument::Beacon(BeaconDraw { draw, .. }) if draw.signature.is_some() && draw.n > 1 => {
@@ -65,11 +72,11 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     let drawn = drawn.map(|draw| {
         let people = number(language, draw.n);
         let servers = BEACON_ORIGINS.map(|origin| format!("{origin}/{QUICKNET_CHAIN}"));
-        let own = visitor.shop.cookies().read(&headers, &cookie_name(&id));
+        let own = room.token(visitor, &headers);
         let unverified = Unverified::read(&visitor.shop, &headers, &id);
         let token = unverified.map(|it| it.token).or(own.map(str::to_owned));
         Drawn {
-            explanation: fill(d.explained, &[&people]),
+            explanation: fill(explained, &[&people]),
             people,
             round: fill(d.round, &[&draw.round.to_string(), &draw.beacon]),
             value_url: format!("{}/public/{}", servers[0], draw.round),
@@ -78,7 +85,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
             draw,
         }
     });
-    let mut frame = visitor.frame(d.title).of_event(&visitor.shop, &event);
+    let mut frame = visitor.frame(d.title).of_event(&visitor.shop, &room.event);
     if drawn.is_some() {
         frame = frame.with_script("draw.js");
     }
@@ -86,7 +93,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
         frame,
         d,
         event_id: id,
-        event_name: event.name,
+        event: room.facts(language),
+        event_path: format!("/e/{}", room.event.event_id),
         lead,
         drawn,
     });

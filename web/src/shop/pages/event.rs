@@ -3,6 +3,7 @@
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
+use api_types::tours::{Access, TourView};
 use askama::Template;
 use catalogue::text;
 use http::HeaderMap;
@@ -13,6 +14,7 @@ use super::code::Offer;
 use super::current_order;
 use super::events::{FEW, prices as prices_between};
 use super::other_dates::OtherDates;
+use super::phases::{self, TourSection};
 use crate::shop::after_sale::with_rules;
 use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
@@ -22,7 +24,7 @@ use crate::shop::render::{fresh_html, html};
 use crate::shop::structured_data::StructuredData;
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{Frame, Id, Language, PageResult, Visitor, private_html};
-use crate::texts::{CodeTexts, PageTexts, StandbyTexts};
+use crate::texts::{CodeTexts, PageTexts, StandbyTexts, TourTexts};
 
 /// A longer first line of the description is not shown below the name.
 const TAGLINE_CHARS_MAX: usize = 100;
@@ -70,6 +72,7 @@ pub struct EventPage<'a> {
     /// The visitor's promo code, and its terms.
     pub promo: Option<(String, String)>,
     pub other_dates: Option<OtherDates>,
+    pub tour: Option<TourSection>,
 }
 
 /// When the sale opens.
@@ -94,22 +97,31 @@ pub enum Action {
     /// A page to continue with: its path, the button's text and an explanation.
     Link(String, &'static str, &'static str),
     Join,
+    /// The way into a sale phase.
+    Phase {
+        name: String,
+        path: String,
+        label: &'static str,
+        /// Whether the button joins at once, because there is nothing to enter or to read first.
+        joins: bool,
+    },
     /// Nothing is free, and people can wait for what becomes free: what is said, the path, the button's text and an explanation.
     Wait(&'static str, String, &'static str, &'static str),
     None(ProblemText),
 }
 
 impl Opening {
-    pub fn of(language: Language, event: &EventView) -> Self {
+    /// `at` is an RFC 3339 time.
+    pub fn new(language: Language, at: &str, has_queue: bool) -> Self {
         let t = PageTexts::of(language);
-        let at = text::parse_time(&event.opens_at).unwrap_or(Timestamp(0));
+        let at = text::parse_time(at).unwrap_or(Timestamp(0));
         Self {
             at_ms: at.0,
             day: Time::new(language, at, Show::Day),
             clock: Time::new(language, at, Show::Clock),
-            explanation: match event.queue {
-                Some(_) => t.opening_by_lot,
-                None => t.opening_first_come,
+            explanation: match has_queue {
+                true => t.opening_by_lot,
+                false => t.opening_first_come,
             },
         }
     }
@@ -119,7 +131,13 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     let event = visitor.caller().send(calls::event_show(&id)).await?;
     let event = with_rules(event, visitor.language);
     let mut page = EventPage::of(visitor, &event);
-    page.other_dates = super::other_dates::of(visitor, &event).await?;
+    let mut nights = Vec::new();
+    if event.tour.is_some() {
+        let tour = visitor.caller().send(calls::tour_show(&id)).await?;
+        page = page.with_tour(visitor, &tour);
+        nights = tour.nights;
+    }
+    page.other_dates = super::other_dates::of(visitor, &event, &nights).await?;
     let offer = Offer::known(visitor, &headers, &id).await?;
     let usable = offer.as_ref().filter(|offer| !offer.is_used_up(None));
     page.promo = usable.map(|it| {
@@ -145,7 +163,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     }
     let keeps_seats = offer.is_some_and(|offer| !offer.terms.seats.is_empty());
     if event.sale() == SaleState::Open
-        && event.queue.is_none()
+        && !event.needs_admission()
         && !event.has_free_seats()
         && !keeps_seats
     {
@@ -239,7 +257,8 @@ impl<'a> EventPage<'a> {
             type_names: on_sale().map(|known| &*known.name).collect(),
             companion: companion
                 .map_or(String::new(), |known| fill(t.companion_who, &[&known.name])),
-            opening: (event.sale() == SaleState::Scheduled).then(|| Opening::of(language, event)),
+            opening: (event.sale() == SaleState::Scheduled && !event.sells_in_phases())
+                .then(|| Opening::new(language, &event.opens_at, event.queue.is_some())),
             prices: prices(language, event),
             limit: fill(t.limit, &[&limit]),
             ask_to_return: match about.after_sale.as_ref().and_then(|rules| rules.returns) {
@@ -248,6 +267,7 @@ impl<'a> EventPage<'a> {
             },
             action: action(visitor, event),
             other_dates: None,
+            tour: None,
             promo: None,
             have_code: match event.has_vouchers && !event.is_free() {
                 true => CodeTexts::of(language).have_code,
@@ -255,6 +275,30 @@ impl<'a> EventPage<'a> {
             },
             event,
         }
+    }
+
+    /// Adds the other nights and the phases of the event's tour. While it sells in phases, the button leads to one of them.
+    pub fn with_tour(mut self, visitor: &Visitor, tour: &TourView) -> Self {
+        self.tour = TourSection::of(visitor, self.event, tour);
+        if tour.nights.len() > 1 {
+            self.limit = format!(
+                "{} {}",
+                self.limit,
+                TourTexts::of(visitor.language).limit_counts
+            );
+        }
+        if self.event.sells_in_phases()
+            && matches!(self.event.sale(), SaleState::Scheduled | SaleState::Open)
+            && let Some(phase) = phases::main_phase(tour, visitor.shop.now())
+        {
+            self.action = Action::Phase {
+                name: phase.name.clone(),
+                path: phases::room_path(phase),
+                label: phases::button(visitor, phase),
+                joins: phase.access == Access::Everybody && phase.ballot.is_none(),
+            };
+        }
+        self
     }
 }
 
@@ -284,6 +328,11 @@ fn action(visitor: &Visitor, event: &EventView) -> Action {
         SaleState::Cancelled => Action::None(cancelled(t, event)),
         SaleState::Paused => problem(Code::SALE_PAUSED),
         SaleState::SoldOut => Action::None(ProblemText::new(t.sold_out, "")),
+        SaleState::Scheduled | SaleState::Open if event.sells_in_phases() => Action::Link(
+            format!("{path}#phases"),
+            TourTexts::of(visitor.language).see_sale_dates,
+            "",
+        ),
         SaleState::Scheduled | SaleState::Open if event.queue.is_some() => Action::Join,
         SaleState::Open => Action::Link(format!("{path}/seats"), t.choose_seats, ""),
         SaleState::Scheduled if visitor.is_signed_in() => {

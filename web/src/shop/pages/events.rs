@@ -22,7 +22,7 @@ use crate::shop::productions::{Production, by_production, is_available, read_pag
 use crate::shop::render::html;
 use crate::shop::texts::fill;
 use crate::shop::{Failure, Frame, Language, PageResult, Params, Visitor, poster};
-use crate::texts::PageTexts;
+use crate::texts::{PageTexts, TourTexts};
 
 /// With fewer free seats a page says how many are left.
 pub const FEW: u64 = 10;
@@ -316,7 +316,9 @@ fn entries(
 
 fn entry(language: Language, today: Date, listed: Listed) -> Entry {
     let event = listed.event;
-    let few = (1..FEW).contains(&event.counts.available) && event.sale() == SaleState::Open;
+    let few = (1..FEW).contains(&event.counts.available)
+        && event.sale() == SaleState::Open
+        && !event.sells_in_phases;
     let zone = event.time_zone.as_deref().unwrap_or_default();
     let when = listed
         .starts_at
@@ -358,6 +360,9 @@ pub fn state(language: Language, event: &EventSummary) -> String {
         SaleState::Paused => t.paused.to_owned(),
         SaleState::Closed => t.closed.to_owned(),
         SaleState::Cancelled => t.event_cancelled.to_owned(),
+        SaleState::Scheduled | SaleState::Open if event.sells_in_phases => {
+            TourTexts::of(language).see_sale_dates.to_owned()
+        }
         SaleState::Scheduled => {
             let opens_at = text::parse_time(&event.opens_at).unwrap_or(Timestamp(0));
             let time = Time::new(language, opens_at, Show::Short);

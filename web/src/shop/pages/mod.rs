@@ -32,13 +32,16 @@ mod order;
 mod order_over;
 mod other_dates;
 mod pass_on;
+pub mod phases;
 mod provider;
 mod queue;
 mod queue_address;
+mod queue_phase;
 pub mod receipts;
 mod refunds;
 mod resell;
 mod resume;
+mod room;
 pub mod seats;
 mod signin;
 mod standby;
@@ -76,6 +79,7 @@ pub fn routes() -> Pages {
         .page("/", events::show)
         .page("/e/{id}", event::show)
         .page("/e/{id}/opening.ics", opening::calendar)
+        .page("/e/{id}/closing.ics", opening::closing)
         .page("/e/{id}/code", code::show)
         .page("/e/{id}/queue", queue::show)
         .form(queue::join)

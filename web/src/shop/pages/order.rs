@@ -199,7 +199,7 @@ pub async fn show(
             }))
         }
         OrderState::ActionRequired => Ok(confirm(visitor, &order, &event)),
-        OrderState::Paid => tickets::of_order(visitor, &order, &event, showing).await,
+        OrderState::Paid => tickets::of_order(visitor, &order, &event, showing, &headers).await,
         _ => {
             let is_expired = order.state() == OrderState::Expired;
             if (is_expired || order.state() == OrderState::Cancelled)

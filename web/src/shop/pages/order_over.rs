@@ -78,7 +78,8 @@ pub async fn page(
         OrderState::Cancelled => (t.cancelled, t.cancelled_more),
         _ => (t.failed, t.failed_more),
     };
-    let is_on_sale = matches!(event.sale(), SaleState::Open | SaleState::Paused);
+    let is_on_sale = matches!(event.sale(), SaleState::Open | SaleState::Paused)
+        || event.sale() == SaleState::Scheduled && event.sells_in_phases();
     let places = seats.iter().map(|id| places::of_seat(shop, event, id));
     let places: Vec<PlaceView> = places.collect::<Option<_>>().unwrap_or_default();
     let is_offered = order.state() == OrderState::Expired && is_on_sale && !places.is_empty();
@@ -152,7 +153,7 @@ async fn state_of(
     if let Some(until) = paused_until {
         return Ok(Seats::Paused(until));
     }
-    if event.queue.is_some() {
+    if event.needs_admission() {
         return Ok(Seats::FreeSoon);
     }
     let mut sections: Vec<&str> = seats

@@ -5,6 +5,7 @@ use std::time::Duration;
 use api_types::client::calls;
 use api_types::events::{EventSummary, EventView, ListQuery};
 use api_types::productions::PRODUCTION_DATES_MAX;
+use api_types::tours::NightView;
 use askama::Template;
 use catalogue::text;
 use ledger::Timestamp;
@@ -76,16 +77,21 @@ impl DateLink {
     }
 }
 
-/// The upcoming ones. `None` also while the node is too busy to search.
-pub async fn of(visitor: &Visitor, event: &EventView) -> Result<Option<OtherDates>, Refusal> {
+/// The upcoming ones, except the `nights` of the event's tour. `None` also while the node is too busy to search.
+pub async fn of(
+    visitor: &Visitor,
+    event: &EventView,
+    nights: &[NightView],
+) -> Result<Option<OtherDates>, Refusal> {
     if event.about.starts_at.is_none() {
         return Ok(None);
     }
-    let found = match timeout(WAIT_MAX, find(visitor, event)).await {
+    let mut found = match timeout(WAIT_MAX, find(visitor, event)).await {
         Ok(Ok(found)) => found,
         Ok(Err(refusal)) if !refusal.is_temporary() => return Err(refusal),
         _ => return Ok(None),
     };
+    found.retain(|date| nights.iter().all(|it| it.event_id != date.event_id));
     let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
     let year = LocalTime::new(visitor.shop.now(), zone.unwrap_or_default())
         .civil_date()

@@ -1,34 +1,40 @@
-//! `/e/{event}/queue`: the waiting room.
+//! `/e/{event}/queue`: the waiting room of an event or a sale phase.
 //!
-//! The queue token is kept in a cookie, one for each event. It is not needed to keep the position: joining again with the
+//! The queue token is kept in a cookie, one for each room. It is not needed to keep the position: joining again with the
 //! same sign-in returns the same one. The page's script polls the API itself, which costs the server a fraction of a page.
 
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
 use api_types::queue::{JoinQuery, Odds, QueueState, QueueStatusAnswer};
+use api_types::tours::{PhaseView, TourView};
 use askama::Template;
-use http::{HeaderMap, header};
+use catalogue::text;
+use http::HeaderMap;
+use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::challenge::{self, Why};
 use super::event::{Opening, cancelled};
+use super::phases::{self, NightLine, is_closed_ballot};
 use super::queue_address::{self, Unverified};
+use super::queue_phase::{self, Entrance, Stage};
+use super::room::{self, Room};
 use super::signin;
 use crate::shop::event_facts::EventFacts;
-use crate::shop::format::{event_time, number};
+use crate::shop::format::{Show, Time, number};
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{
     Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form,
     private_html, redirect,
 };
-use crate::texts::{AccountTexts, DrawTexts, PageTexts};
+use crate::texts::{AccountTexts, DrawTexts, PageTexts, TourTexts};
 
-/// Longer than any sale with a waiting room.
-const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
 /// Pages without scripts load everything again, so they do it rarely.
-const REFRESH_S_MIN: u32 = 10;
+const REFRESH_S_MIN: u64 = 10;
+/// Browsers cannot wait for the weeks of a registration.
+const REFRESH_S_MAX: u64 = 86_400;
 /// A refresh would clear the code that the visitor is typing.
 const CODE_REFRESH_S: u32 = 180;
 
@@ -38,10 +44,16 @@ struct QueuePage {
     frame: Frame,
     a: &'static AccountTexts,
     d: &'static DrawTexts,
+    r: &'static TourTexts,
+    /// Of the event or the phase.
     event_id: String,
-    event_name: String,
-    /// Date and time; empty if they are not known.
-    when: String,
+    event: EventFacts,
+    event_path: String,
+    is_phase: bool,
+    /// The page to which the turn leads.
+    turn_path: String,
+    /// The visitor's position in a ballot.
+    drawn: Option<String>,
     /// The notice that the visitor's turn is near.
     soon: &'static str,
     view: View,
@@ -64,6 +76,16 @@ struct JoinedAs {
 
 enum View {
     Join,
+    Entrance(Box<Entrance>),
+    /// The registration of a ballot has closed without the visitor.
+    NotRegistered,
+    Ballot(Stage),
+    /// The turn in a phase.
+    Nights {
+        nights: Vec<NightLine>,
+        until: Option<Time>,
+        limit: String,
+    },
     /// The form for joining without a sign-in, with its content and why that was refused.
     Address(String, Option<ProblemText>),
     /// The position is unverified, and its turn is near.
@@ -79,7 +101,9 @@ impl View {
     /// The name that the script knows the view by.
     fn name(&self) -> &'static str {
         match self {
-            Self::Join | Self::Address(..) => "join",
+            Self::Join | Self::Address(..) | Self::Entrance(_) | Self::NotRegistered => "join",
+            Self::Ballot(_) => "ballot",
+            Self::Nights { .. } => "nights",
             Self::Verify => "verify",
             Self::BeforeDraw(..) => "lobby",
             Self::Drawing(_) => "drawing",
@@ -114,52 +138,80 @@ struct Poll {
     position: String,
     /// The number of people who have joined.
     people: u64,
+    /// In a ballot before the opening: the time before which the script does not poll.
+    quiet_until: Option<Timestamp>,
     /// The outcomes without a turn: the queue's status in the API, and a text.
     endings: [(&'static str, ProblemText); 3],
 }
 
-/// The name of the cookie with the queue token of an event.
-pub fn cookie_name(event: &str) -> String {
-    format!("queue-{event}")
-}
-
 pub async fn join(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) -> PageResult {
-    match visitor.person() {
+    let code = form.get("code").trim();
+    match visitor.person_or_back_to(&queue_phase::path_with_code(&id, code)) {
         Err(Failure::SignIn { .. }) if !form.get("email").is_empty() => {
             queue_address::join(visitor, &form, &id, &headers).await
         }
         Err(sign_in @ Failure::SignIn { .. }) => {
-            let event = visitor.caller().send(calls::event_show(&id)).await?;
-            match verifies_at_turn(&event) {
+            match Room::load(visitor, &id).await?.verifies_at_turn() {
                 true => Ok(redirect(&format!("/e/{id}/queue"))),
                 false => Err(sign_in),
             }
         }
         person => {
             let caller = challenge::with_answer(&visitor.shop, person?, &form);
-            join_as(visitor, &caller, &id).await
+            join_as(visitor, &caller, &id, code).await
         }
     }
 }
 
-async fn join_as(visitor: &Visitor, caller: &Caller, event: &str) -> PageResult {
+/// `code` is empty if there is none.
+async fn join_as(visitor: &Visitor, caller: &Caller, id: &str, code: &str) -> PageResult {
+    let code = Some(code).filter(|code| !code.is_empty());
     let call = calls::queue_join().query(&JoinQuery {
-        event_id: event.to_owned(),
+        event_id: id.to_owned(),
+        code: code.map(str::to_owned),
     });
     let joined = match caller.send(call).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
-            return challenge_page(visitor, &refusal, event, &[]).await;
+            let field = code.map(|code| ("code", code));
+            return challenge_page(visitor, &refusal, id, field.as_slice()).await;
+        }
+        Err(refusal) if refusal.is_final() && !refusal.is(Code::UNAUTHENTICATED) => {
+            return refused(visitor, id, code.unwrap_or_default(), refusal).await;
         }
         joined => joined?,
     };
-    let mut response = redirect(&format!("/e/{event}/queue"));
-    let cookies = visitor.shop.cookies();
-    let name = cookie_name(event);
-    if let Some(cookie) = cookies.write(&name, &joined.queue_token, TOKEN_LIFETIME_S) {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
-    }
-    Unverified::remove(&visitor.shop, event, &mut response);
+    let mut response = redirect(&format!("/e/{id}/queue"));
+    room::write_token(visitor, id, &joined.queue_token, &mut response);
+    Unverified::remove(&visitor.shop, id, &mut response);
     Ok(response)
+}
+
+/// Shows the form of a phase again, with the cause.
+async fn refused(visitor: &Visitor, id: &str, code: &str, refusal: Refusal) -> PageResult {
+    let room = Room::load(visitor, id).await?;
+    let view = match room.phase() {
+        None if room.opens_at.is_none() => return Ok(redirect(&format!("/e/{id}"))),
+        None => return Err(refusal.into()),
+        Some(phase) => match entrance(visitor, &room, phase, code) {
+            View::Entrance(form) => {
+                View::Entrance(Box::new(form.refused(visitor, phase, &refusal)))
+            }
+            over => over,
+        },
+    };
+    Ok(invalid_form(&QueuePage::new(visitor, &room, view)))
+}
+
+/// The view of a phase for a visitor without a position.
+fn entrance(visitor: &Visitor, room: &Room, phase: &PhaseView, code: &str) -> View {
+    let r = TourTexts::of(visitor.language);
+    if is_closed_ballot(phase, visitor.shop.now()) {
+        View::NotRegistered
+    } else if room.has_ended() {
+        View::Over("closed", ProblemText::new(r.phase_ended, r.see_event))
+    } else {
+        View::Entrance(Box::new(Entrance::new(visitor, room, phase, code)))
+    }
 }
 
 pub(super) async fn challenge_page(
@@ -169,9 +221,9 @@ pub(super) async fn challenge_page(
     fields: &[(&'static str, &str)],
 ) -> PageResult {
     let d = DrawTexts::of(visitor.language);
-    let event = visitor.caller().send(calls::event_show(event)).await?;
+    let room = Room::load(visitor, event).await?;
     let why = Why {
-        event: Some(EventFacts::of(visitor.language, &event)),
+        event: Some(room.facts(visitor.language)),
         title: d.joining,
         solving: d.joining_more,
         show_person: d.show_person,
@@ -186,9 +238,9 @@ pub(super) async fn refused_address(
     email: &str,
     message: ProblemText,
 ) -> PageResult {
-    let event = visitor.caller().send(calls::event_show(event)).await?;
+    let room = Room::load(visitor, event).await?;
     let view = View::Address(email.to_owned(), Some(message));
-    Ok(invalid_form(&QueuePage::new(visitor, &event, view)))
+    Ok(invalid_form(&QueuePage::new(visitor, &room, view)))
 }
 
 #[derive(Default, Deserialize)]
@@ -197,6 +249,9 @@ pub struct QueueQuery {
     change: Option<String>,
     /// The visitor comes from entering the code of an unverified position, perhaps in another browser than the one that has joined.
     verify: Option<String>,
+    /// Fills the field for the code of a phase.
+    #[serde(default)]
+    code: String,
 }
 
 pub async fn show(
@@ -205,8 +260,8 @@ pub async fn show(
     Params(query): Params<QueueQuery>,
     headers: HeaderMap,
 ) -> PageResult {
-    let event = visitor.caller().send(calls::event_show(&id)).await?;
-    if event.queue.is_none() {
+    let room = Room::load(visitor, &id).await?;
+    if room.phase.is_none() && (room.event.queue.is_none() || room.opens_at.is_none()) {
         return Ok(redirect(&format!("/e/{id}/seats")));
     }
     let mut unverified = Unverified::read(&visitor.shop, &headers, &id);
@@ -217,11 +272,12 @@ pub async fn show(
         None => query.verify.is_some() && visitor.is_signed_in() && is_from_shop,
     };
     if has_verified {
-        return join_as(visitor, visitor.caller(), &id).await;
+        return join_as(visitor, visitor.caller(), &id, "").await;
     }
-    let own = visitor.shop.cookies().read(&headers, &cookie_name(&id));
-    let may_give_address = verifies_at_turn(&event) && own.is_none();
-    if !may_give_address && (unverified.is_none() || query.change.is_some()) {
+    let own = room.token(visitor, &headers);
+    // A phase shows its terms before the sign-in.
+    let is_public = room.phase.is_some() || room.verifies_at_turn() && own.is_none();
+    if !is_public && (unverified.is_none() || query.change.is_some()) {
         visitor.person()?;
     }
     let email = unverified.as_ref().map(|it| it.address.shown());
@@ -232,32 +288,50 @@ pub async fn show(
     };
     let position = match token {
         None => None,
-        Some(token) => {
-            let caller = visitor.caller().with_token(token);
-            known_position(caller.send(calls::queue_status()).await)?
-        }
+        Some(token) => room::position(visitor, token).await?,
     };
     let has_lapsed = |position: &QueueStatusAnswer| position.state() == QueueState::Lapsed;
-    let Some(position) = position.as_ref().filter(|position| !has_lapsed(position)) else {
-        let view = match visitor.person() {
-            Err(Failure::SignIn { .. }) => View::Address(email.unwrap_or_default(), None),
-            person => person.map(|_| View::Join)?,
+    let Some((token, position)) = token.zip(position.as_ref().filter(|it| !has_lapsed(it))) else {
+        if let Some(token) = queue_phase::earlier_token(visitor, &room).await? {
+            let mut response = redirect(&format!("/e/{id}/queue"));
+            room::write_token(visitor, &id, &token, &mut response);
+            return Ok(response);
+        }
+        let takes_address = room.phase.is_none() || room.verifies_at_turn() && !room.has_ended();
+        let view = match (visitor.person(), room.phase()) {
+            (Err(Failure::SignIn { .. }), _) if takes_address => {
+                View::Address(email.unwrap_or_default(), None)
+            }
+            (Ok(_) | Err(Failure::SignIn { .. }), Some(phase)) => {
+                entrance(visitor, &room, phase, &query.code)
+            }
+            (person, _) => person.map(|_| View::Join)?,
         };
         return Ok(private_html(&QueuePage {
             has_lapsed: position.is_some(),
-            ..QueuePage::new(visitor, &event, view)
+            ..QueuePage::new(visitor, &room, view)
         }));
     };
+    let page = |view| QueuePage {
+        drawn: queue_phase::drawn_position(visitor, &room, position),
+        ..QueuePage::new(visitor, &room, view)
+    };
     if position.state() == QueueState::Admitted {
-        return Ok(redirect(&format!("/e/{id}/seats")));
+        return Ok(match room.choice_of_nights() {
+            Some((tour, phase)) => {
+                private_html(&page(nights(visitor.language, tour, phase, position)))
+            }
+            None => redirect(&room.turn_path()),
+        });
     }
     // A turn that has ended begins again when the queue is empty.
     let can_change = matches!(position.state(), QueueState::Waiting | QueueState::Expired);
-    let people = match can_change {
+    let stage = Stage::of(visitor, &room, position);
+    let people = match can_change && stage.is_none() {
         true => people_of(visitor, &id).await,
         false => 0,
     };
-    let mut page = QueuePage::new(visitor, &event, view(visitor, &event, position, people));
+    let mut page = page(stage.map_or_else(|| view(visitor, &room, position, people), View::Ballot));
     if can_change {
         let is_due = matches!(page.view, View::Verify);
         page.joined_as = unverified.as_ref().map(|unverified| JoinedAs {
@@ -266,41 +340,49 @@ pub async fn show(
             is_due,
             code: signin::awaited_code(visitor, &headers, &unverified.address, is_due),
         });
-        let after_s = u32::try_from(position.poll_after_ms / 1_000).unwrap_or(60);
+        let now = visitor.shop.now();
+        let quiet_until = match &page.view {
+            View::Ballot(stage) => stage.until,
+            View::Drawing(_) => room.ballot().map(|_| now),
+            _ => None,
+        };
+        let after_ms = quiet_until.map_or(0, |until| until.since_ms(now)) + position.poll_after_ms;
         let after_s = match page.joined_as.as_ref().is_some_and(|it| it.code.is_some()) {
             true => CODE_REFRESH_S,
-            false => after_s.max(REFRESH_S_MIN),
+            false => (after_ms / 1_000).clamp(REFRESH_S_MIN, REFRESH_S_MAX) as u32,
         };
         page.frame = page
             .frame
             .with_script("queue.js")
             .refreshed_without_scripts(after_s);
         page.poll = Some(Poll {
-            token: token.unwrap_or_default().to_owned(),
+            token: token.to_owned(),
             position: json!(position).to_string(),
             people,
-            endings: endings(visitor.language, &event),
+            quiet_until,
+            endings: endings(visitor.language, &room),
         });
     }
     Ok(private_html(&page))
 }
 
-fn verifies_at_turn(event: &EventView) -> bool {
-    event.queue.as_ref().is_some_and(|it| it.verify_at_turn)
-}
-
 impl QueuePage {
-    fn new(visitor: &Visitor, event: &EventView, view: View) -> Self {
-        let (language, about) = (visitor.language, &event.about);
+    fn new(visitor: &Visitor, room: &Room, view: View) -> Self {
+        let (language, event) = (visitor.language, &room.event);
         let t = PageTexts::of(language);
-        let (starts_at, zone) = (about.starts_at.as_deref(), about.time_zone.as_deref());
+        let ballot = room.phase().filter(|phase| phase.ballot.is_some());
+        let title = ballot.map_or(t.waiting_room, |phase| &phase.name);
         Self {
-            frame: visitor.frame(t.waiting_room).of_event(&visitor.shop, event),
+            frame: visitor.frame(title).of_event(&visitor.shop, event),
             a: AccountTexts::of(language),
             d: DrawTexts::of(language),
-            event_id: event.event_id.clone(),
-            event_name: event.name.clone(),
-            when: event_time(language, starts_at, zone),
+            r: TourTexts::of(language),
+            event_id: room.id.clone(),
+            event: room.facts(language),
+            event_path: format!("/e/{}", event.event_id),
+            is_phase: room.phase.is_some(),
+            turn_path: room.turn_path(),
+            drawn: None,
             soon: soon(t, event),
             view,
             has_lapsed: false,
@@ -310,15 +392,23 @@ impl QueuePage {
     }
 }
 
-/// `None` if the token is invalid, for example because another person has signed in: then the visitor joins again.
-pub(super) fn known_position(
-    position: Result<QueueStatusAnswer, Refusal>,
-) -> Result<Option<QueueStatusAnswer>, Refusal> {
-    match position {
-        Err(refusal) if refusal.is_any(&[Code::UNAUTHENTICATED, Code::QUEUE_TOKEN_INVALID]) => {
-            Ok(None)
-        }
-        position => position.map(Some),
+fn nights(
+    language: Language,
+    tour: &TourView,
+    phase: &PhaseView,
+    position: &QueueStatusAnswer,
+) -> View {
+    let until = position
+        .admitted_until
+        .as_deref()
+        .and_then(text::parse_time);
+    View::Nights {
+        nights: phases::choices(language, tour, phase),
+        until: until.map(|at| Time::new(language, at, Show::Clock)),
+        limit: fill(
+            PageTexts::of(language).limit,
+            &[&tour.max_per_buyer.to_string()],
+        ),
     }
 }
 
@@ -328,16 +418,16 @@ async fn people_of(visitor: &Visitor, event: &str) -> u64 {
     document.map_or(0, |document| document.joined)
 }
 
-fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, people: u64) -> View {
+fn view(visitor: &Visitor, room: &Room, position: &QueueStatusAnswer, people: u64) -> View {
     let language = visitor.language;
     let t = PageTexts::of(language);
     let over = |[sold_out, closed, expired]: [_; 3]| match position.state() {
         QueueState::SoldOut => Some(sold_out),
-        QueueState::Closed => Some(closed),
+        QueueState::Closed | QueueState::NotSelected => Some(closed),
         QueueState::Expired => Some(expired),
         QueueState::Waiting | QueueState::Admitted | QueueState::Lapsed => None,
     };
-    if let Some((status, text)) = over(endings(language, event)) {
+    if let Some((status, text)) = over(endings(language, room)) {
         return View::Over(status, text);
     }
     match position.queue_position {
@@ -351,7 +441,7 @@ fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, peop
                 0 => t.you_are_next.to_owned(),
                 ahead => fill(t.people_ahead, &[&ahead.to_string()]),
             },
-            wait: wait(t, soon(t, event), position.estimated_wait_minutes),
+            wait: wait(t, soon(t, &room.event), position.estimated_wait_minutes),
             odds: odds(t, position),
             is_too_late: position.odds() == Some(Odds::Poor),
             number: fill(t.your_number, &[&number(language, own)]),
@@ -367,19 +457,25 @@ fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, peop
         None => {
             let joined = Some(people).filter(|people| *people > 1);
             let joined = joined.map(|people| fill(t.joined, &[&number(language, people)]));
-            View::BeforeDraw(Opening::of(language, event), joined)
+            let opens_at = room.opens_at.as_deref().unwrap_or_default();
+            View::BeforeDraw(Opening::new(language, opens_at, true), joined)
         }
     }
 }
 
-fn endings(language: Language, event: &EventView) -> [(&'static str, ProblemText); 3] {
-    let t = PageTexts::of(language);
-    let closed = match event.sale() {
-        SaleState::Cancelled => cancelled(t, event),
+fn endings(language: Language, room: &Room) -> [(&'static str, ProblemText); 3] {
+    let (t, r) = (PageTexts::of(language), TourTexts::of(language));
+    let closed = match room.event.sale() {
+        SaleState::Cancelled => cancelled(t, &room.event),
+        _ if room.phase.is_some() => ProblemText::new(r.phase_ended, r.see_event),
         _ => problem_text(language, Code::SALE_CLOSED),
     };
+    let sold_out = match room.phase {
+        Some(_) => ProblemText::new(r.phase_sold, r.see_event),
+        None => ProblemText::new(t.sold_out, ""),
+    };
     [
-        ("sold_out", ProblemText::new(t.sold_out, "")),
+        ("sold_out", sold_out),
         ("closed", closed),
         ("expired", problem_text(language, Code::PASS_EXPIRED)),
     ]

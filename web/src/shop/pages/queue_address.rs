@@ -13,7 +13,7 @@ use http::{HeaderMap, header};
 use people::address::Address;
 
 use super::signin::{self, wrong_address};
-use super::{challenge, queue};
+use super::{challenge, queue, room};
 use crate::shop::{Failure, Form, PageResult, Shop, Visitor, redirect};
 use crate::texts::AccountTexts;
 
@@ -70,8 +70,7 @@ pub(super) async fn join(
     let email = form.get("email").trim();
     let known = Unverified::read(&visitor.shop, headers, event);
     if let Some(known) = known.filter(|known| known.has_address(email)) {
-        let caller = visitor.caller().with_token(&known.token);
-        let position = queue::known_position(caller.send(calls::queue_status()).await)?;
+        let position = room::position(visitor, &known.token).await?;
         if position.is_some_and(|position| position.state() != QueueState::Lapsed) {
             return Ok(to_waiting_room(&visitor.shop, event, &known.token, email));
         }

@@ -9,6 +9,7 @@ use api_types::orders::OrderView;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
 use catalogue::text;
+use http::HeaderMap;
 use ledger::TicketId;
 use sale::tickets::words::order_name;
 
@@ -16,6 +17,7 @@ use super::changing_codes::{self, has_apple_wallet, refreshed};
 use super::kept::Keep;
 use super::offers::own_profile;
 use super::pass_on::held_tickets;
+use super::room::PhaseAdmission;
 use super::ticket_card::{TicketCard, is_own};
 use super::ticket_past::TicketPast;
 use crate::shop::event_facts::EventFacts;
@@ -24,7 +26,7 @@ use crate::shop::texts::fill;
 use crate::shop::{Failure, Frame, Language, PageResult, Shop, Visitor, private_html};
 use crate::texts::{
     HolderTexts, NoCodeTexts, PageTexts, PassOnTexts, ReceiptTexts, ResellTexts, ReturnTexts,
-    TicketStateTexts,
+    TicketStateTexts, TourTexts,
 };
 
 #[derive(Template)]
@@ -87,6 +89,7 @@ pub async fn of_order(
     order: &OrderView,
     event: &EventView,
     showing: Showing,
+    headers: &HeaderMap,
 ) -> PageResult {
     let caller = visitor.person()?;
     let mut tickets: Vec<TicketView> = Vec::new();
@@ -100,6 +103,19 @@ pub async fn of_order(
     if order.price.amount > 0 {
         let title = ReceiptTexts::of(visitor.language).title;
         page.links.push((title, format!("{}/receipts", page.files)));
+    }
+    if event.sells_in_phases() && !showing.is_kept {
+        match PhaseAdmission::of(visitor, headers, &event.event_id).await {
+            Ok(admission) => {
+                let label = TourTexts::of(visitor.language).buy_another_night;
+                page.ways
+                    .splice(..0, admission.nights_path().map(|path| (label, path)));
+            }
+            // The tickets matter more than the link.
+            Err(refusal) => {
+                tracing::info!(error = %refusal.error, "the turn of a buyer was not read")
+            }
+        }
     }
     Ok(private_html(&page))
 }

@@ -7,7 +7,7 @@ use api_types::problem::Code;
 use locale::Language;
 use locale::format::fill;
 
-use crate::texts::{CodeTexts, ErrorTexts};
+use crate::texts::{CodeTexts, ErrorTexts, TourTexts};
 
 #[derive(Clone, Debug)]
 pub struct ProblemText {
@@ -42,7 +42,7 @@ pub enum PageProblem {
 /// The text for a code of the API. `None`, and codes without a text of their own, read like an internal error.
 #[rustfmt::skip] // one code a line
 pub fn problem_text(language: Language, code: impl Into<Option<Code>>) -> ProblemText {
-    let t = ErrorTexts::of(language);
+    let (t, r) = (ErrorTexts::of(language), TourTexts::of(language));
     match code.into().unwrap_or(Code::INTERNAL) {
         Code::NOT_FOUND | Code::EVENT_UNKNOWN | Code::ORDER_UNKNOWN | Code::TICKET_UNKNOWN => ProblemText::new(t.not_found, t.not_found_more),
         Code::EVENT_ARCHIVED => ProblemText::new(t.event_archived, t.event_archived_more),
@@ -84,6 +84,13 @@ pub fn problem_text(language: Language, code: impl Into<Option<Code>>) -> Proble
         Code::PAYMENT_DECLINED => ProblemText::new(t.payment_declined, t.payment_declined_more),
         Code::AMOUNT_NOT_PAYABLE => ProblemText::new(t.amount_not_payable, t.amount_not_payable_more),
         Code::PASS_EXPIRED | Code::PASS_SPENT => ProblemText::new(t.pass_expired, t.pass_expired_more),
+        Code::PHASE_CODE_REQUIRED => ProblemText::new(r.code_required, r.code_required_more),
+        Code::PHASE_CODE_UNKNOWN => ProblemText::new(r.code_unknown, r.code_unknown_more),
+        Code::PHASE_CODE_USED => ProblemText::new(r.code_used, r.code_used_more),
+        Code::PHASE_CODE_OF_OTHER_PHASE => ProblemText::new(r.code_of_other_phase, r.code_of_other_phase_more),
+        Code::NOT_ON_LIST => ProblemText::new(r.not_on_list, r.not_on_list_more),
+        Code::PHASE_SHARE_SOLD => ProblemText::new(r.share_sold, r.share_sold_more),
+        Code::NOT_SELECTED => ProblemText::new(r.not_selected, r.not_selected_more),
         Code::SEAT_UNKNOWN | Code::SECTION_UNKNOWN | Code::ORDER_INVALID => ProblemText::new(t.seat_unknown, t.seat_unknown_more),
         Code::CODE_WRONG => ProblemText::new(t.code_wrong, t.code_wrong_more),
         Code::CODE_EXPIRED => ProblemText::new(t.code_expired, t.code_expired_more),

@@ -37,6 +37,7 @@ imported = Importierte Tickets
 setup = Einrichtung
 details = Angaben
 dates = Termine
+phases = Verkaufsphasen
 image = Bild
 questions = Fragen
 website = Website

@@ -39,6 +39,7 @@ imported = Imported tickets
 setup = Setup
 details = Details
 dates = Dates
+phases = Sale phases
 image = Image
 questions = Questions
 website = Website

@@ -117,6 +117,9 @@ function createEvent(event) {
       lines.push(["Waiting", queue.waiting, ""], ["Admitted", queue.admitted, ""]);
       lines.push(["Admitted per minute", queue.admit_per_minute, ""]);
     }
+    for (const [name, room] of event.phases ?? []) {
+      lines.push([`${name}: waiting`, room.waiting, ""], [`${name}: admitted`, room.admitted, ""]);
+    }
     updateChildren(counts, lines, ([label]) => label, ([label, , className]) => {
       const value = create("dd");
       const pair = create("div", {}, create("dt", { class: className }, label), value);

@@ -43,9 +43,10 @@ use self::words::{Clock, headline, numbers, waiting_room};
 use super::events::{Sold, state};
 use super::form_state::FormState;
 use super::limits::count;
+use super::phases::lines::PhaseLine;
 use super::rate::suggest;
-use super::sale;
-use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts};
+use super::{phases, sale};
+use crate::texts::{ArchiveTexts, LiveTexts, OrganizerTexts, TimelineTexts};
 
 /// Without scripts.
 const REFRESH_S: u32 = 10;
@@ -56,6 +57,7 @@ struct LivePage {
     frame: Frame,
     o: &'static OrganizerTexts,
     l: &'static LiveTexts,
+    t: &'static TimelineTexts,
     id: String,
     a: &'static ArchiveTexts,
     message: &'static str,
@@ -75,6 +77,8 @@ struct LivePage {
     hall: Option<String>,
     sold: Sold,
     numbers: Vec<(String, String)>,
+    /// The phases of the event's tour. `None` if they cannot be read at the moment.
+    phases: Option<Vec<PhaseLine>>,
     /// `None` without a waiting room.
     waiting_room: Option<String>,
     crowd: Option<Crowd>,
@@ -102,7 +106,9 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
         input.set("rate", queue.admit_per_minute.to_string());
     }
     input.set("crowd", query.crowd);
+    let phases = read_phases(visitor, &live).await?;
     let mut page = LivePage::new(visitor, id, live, input);
+    page.phases = phases;
     page.message = match &*query.done {
         "saved" => page.o.saved,
         "restored" => page.a.restored,
@@ -153,7 +159,28 @@ async fn read(visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
     }
 }
 
+/// Empty for a member who lacks access to a night. The route is shed under load.
+async fn read_phases(
+    visitor: &Visitor,
+    live: &LiveSale,
+) -> Result<Option<Vec<PhaseLine>>, Failure> {
+    let list = match live.tour {
+        Some(_) => phases::read(visitor.person()?, &live.event_id).await,
+        None => Ok(None),
+    };
+    let lines = |list| PhaseLine::all(visitor.language, live.time_zone.as_deref(), &list);
+    match list {
+        Ok(list) => Ok(Some(list.map_or(Vec::new(), lines))),
+        Err(refusal) if refusal.is_temporary() => Ok(None),
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
 impl LivePage {
+    fn has_phases(&self) -> bool {
+        self.phases.as_ref().is_none_or(|phases| !phases.is_empty())
+    }
+
     /// `input` has the forms of the waiting room.
     fn new(visitor: &Visitor, id: String, live: LiveSale, mut input: FormState) -> Self {
         let language = visitor.language;
@@ -176,8 +203,9 @@ impl LivePage {
         }
         let suggested = number(language, suggest(live.counts.capacity));
         let attention = live.attention.iter();
+        let sells_in_phases = live.tour.as_ref().is_some_and(|it| it.sells_in_phases);
         let buttons = match frame.may("sale") {
-            true => sale::buttons(o, live.sale()),
+            true => sale::buttons(o, live.sale(), sells_in_phases),
             false => Vec::new(),
         };
         Self {
@@ -185,11 +213,11 @@ impl LivePage {
             a: ArchiveTexts::of(language),
             message: "",
             summary: Summary::default(),
-            state: state(language, live.sale(), &live.opens_at),
+            state: state(language, live.sale(), &live.opens_at, sells_in_phases),
             clock: clock.show(now),
             headline: headline(&clock, &live),
             lead: match (live.sale(), &live.sold_out) {
-                (SaleState::Open, None) => l.sold_out_unknown,
+                (SaleState::Open, None) if !sells_in_phases => l.sold_out_unknown,
                 _ => "",
             },
             income: price(language, live.income, &live.currency),
@@ -202,6 +230,8 @@ impl LivePage {
                 .queue
                 .as_ref()
                 .map(|queue| waiting_room(&clock, queue, live.sold_out.as_ref())),
+            t: TimelineTexts::of(language),
+            phases: Some(Vec::new()),
             crowd,
             suggested_rate: fill(o.rate_suggested, &[&suggested]),
             input,

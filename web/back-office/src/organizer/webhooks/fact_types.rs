@@ -66,7 +66,7 @@ pub fn groups(language: Language, selected: &[&str]) -> Vec<TypeGroup> {
 
 fn group_title(w: &WebhookTexts, name: &str) -> &'static str {
     let begins = |prefixes: &[&str]| prefixes.iter().any(|prefix| name.starts_with(prefix));
-    if begins(&["event_"]) {
+    if begins(&["event_", "phase_"]) {
         w.group_events
     } else if begins(&["queue_"]) {
         w.group_queue
@@ -96,6 +96,9 @@ pub const GERMAN: &[(&str, &str)] = &[
     ("event_created", "Eine Veranstaltung wurde veröffentlicht."),
     ("event_changed", "Angaben, Preise, Aktionscodes, gesperrte Plätze oder der Verkaufsstatus wurden geändert."),
     ("event_deleted", "Die Veranstaltung wurde gelöscht."),
+    ("phase_created", "Eine Verkaufsphase wurde angelegt."),
+    ("phase_changed", "Eine Verkaufsphase oder ihre Listen wurden geändert."),
+    ("phase_deleted", "Die Verkaufsphase wurde gelöscht."),
     ("queue_joined", "Personen haben den Warteraum betreten."),
     ("queue_drawn", "Die Reihenfolge der Warteschlange wurde ausgelost."),
     ("queue_admitted", "Personen wurden aus dem Warteraum zum Kauf zugelassen."),

@@ -14,7 +14,7 @@ use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::orders::{OrderState, OrderView, TicketTypesRequest};
 use api_types::problem::Code;
-use api_types::queue::QueueState;
+use api_types::queue::{QueueState, QueueStatusAnswer};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
@@ -30,12 +30,12 @@ pub use self::wish::Wish;
 use super::LONGEST_PAGE;
 use super::code::Offer;
 use super::current_order::{self, CurrentOrder};
-use super::queue::cookie_name;
+use super::room::{self, PhaseAdmission};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect};
-use crate::texts::{CodeTexts, PageTexts};
+use crate::texts::{CodeTexts, PageTexts, TourTexts};
 
 pub async fn show(
     visitor: &Visitor,
@@ -62,7 +62,8 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
     let request = SeatsRequest::new(visitor, &id, &headers);
     let choice = Choice::of(&form);
     let caller = visitor.person_or_back_to(&choice.path(&id))?;
-    if let Some(changed) = request.changed(&form).await? {
+    let event = request.event().await?;
+    if let Some(changed) = request.changed(&form, &event).await? {
         return Ok(changed);
     }
     let earlier = request.held_order().await?;
@@ -93,7 +94,7 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
     };
     match request
-        .reserve(caller, &form, &wanted, earlier.as_ref())
+        .reserve(caller, &form, &event, &wanted, earlier.as_ref())
         .await
     {
         Ok(order) => Ok(request.continue_with(&order, found)),
@@ -138,9 +139,18 @@ struct SeatSearch {
 }
 
 /// The time in which the visitor can choose seats.
+#[derive(Default)]
 struct Turn {
     /// `None` if it has no end because the queue is empty.
     until: Option<Time>,
+    /// The page with the other nights that the turn is good for.
+    nights_path: Option<String>,
+}
+
+enum Admission {
+    Granted(Turn),
+    /// With the path of the waiting room.
+    Missing(String),
 }
 
 impl<'a> SeatsRequest<'a> {
@@ -152,9 +162,12 @@ impl<'a> SeatsRequest<'a> {
         }
     }
 
-    fn queue_token(&self) -> Option<&'a str> {
-        let cookies = self.visitor.shop.cookies();
-        cookies.read(self.headers, &cookie_name(self.event))
+    async fn queue_token(&self, event: &EventView) -> Result<Option<&'a str>, Refusal> {
+        if !event.sells_in_phases() {
+            return Ok(room::own_token(self.visitor, self.headers, self.event));
+        }
+        let admission = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
+        Ok(admission.turn.map(|(token, _)| token))
     }
 
     /// The visitor's order for this event that is not paid yet.
@@ -186,17 +199,19 @@ impl<'a> SeatsRequest<'a> {
         &self,
         caller: &Caller,
         form: &Form,
+        event: &EventView,
         wanted: &ReserveRequest,
         earlier: Option<&OrderView>,
     ) -> Result<ReserveAnswer, Refusal> {
         // A code that has ended is left out, so that the buyer does not lose the seats because of it.
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let code = offer.map(|offer| offer.code);
+        let queue_token = self.queue_token(event).await?;
         let request = async |earlier: Option<&OrderView>| {
             let key = request_key(form, wanted, earlier);
             let body = ReserveRequest {
                 event_id: self.event.to_owned(),
-                queue_token: self.queue_token().map(str::to_owned),
+                queue_token: queue_token.map(str::to_owned),
                 replaces: earlier.map(|order| order.order_id.clone()),
                 voucher: code.clone(),
                 ..wanted.clone()
@@ -269,16 +284,38 @@ impl<'a> SeatsRequest<'a> {
 
     /// Shows the page again and says why. Refusals that other pages explain lead there.
     async fn refused(&self, form: &Form, refusal: Refusal) -> PageResult {
-        match refusal.code() {
-            Some(Code::PASS_REQUIRED | Code::QUEUE_TOKEN_INVALID | Code::NOT_ADMITTED_YET) => {
-                return Ok(redirect(&format!("/e/{}/queue", self.event)));
-            }
-            _ if !refusal.is_final() => return Err(refusal.into()),
-            Some(Code::UNAUTHENTICATED | Code::EVENT_UNKNOWN) => return Err(refusal.into()),
-            _ => {}
+        if !refusal.is_final() || refusal.is_any(&[Code::UNAUTHENTICATED, Code::EVENT_UNKNOWN]) {
+            return Err(refusal.into());
         }
         let event = self.event().await?;
-        let message = self.explained(&refusal);
+        let not_admitted = [
+            Code::PASS_REQUIRED,
+            Code::QUEUE_TOKEN_INVALID,
+            Code::NOT_ADMITTED_YET,
+            Code::NOT_SELECTED,
+        ];
+        if refusal.is_any(&not_admitted) {
+            return Ok(redirect(&match event.sells_in_phases() {
+                true => {
+                    PhaseAdmission::of(self.visitor, self.headers, self.event)
+                        .await?
+                        .room_path
+                }
+                false => format!("/e/{}/queue", self.event),
+            }));
+        }
+        let mut message = self.explained(&refusal);
+        if refusal.is(Code::ALLOWANCE_EXCEEDED) && event.tour.is_some() {
+            let tour = self
+                .visitor
+                .caller()
+                .send(calls::tour_show(self.event))
+                .await?;
+            if tour.nights.len() > 1 {
+                let over_all = TourTexts::of(self.visitor.language).limit_counts;
+                message.explanation = format!("{} {over_all}", message.explanation).into();
+            }
+        }
         let instead = taken::instead(
             &self.visitor.shop,
             self.visitor.language,
@@ -345,8 +382,7 @@ impl<'a> SeatsRequest<'a> {
     }
 
     /// The page again if name, place or time of the event changed since the visitor opened it.
-    async fn changed(&self, form: &Form) -> Result<Option<Response>, Failure> {
-        let event = self.event().await?;
+    async fn changed(&self, form: &Form, event: &EventView) -> Result<Option<Response>, Failure> {
         let seen = form.get("notice");
         if seen.is_empty() || seen == event.notice.to_string() {
             return Ok(None);
@@ -371,23 +407,42 @@ impl<'a> SeatsRequest<'a> {
             .await
     }
 
-    /// `None` if it is not the visitor's turn.
-    async fn turn(&self) -> Result<Option<Turn>, Failure> {
-        let Some(token) = self.queue_token() else {
+    async fn admission(&self, event: &EventView) -> Result<Admission, Failure> {
+        let (status, nights_path, room_path) = match event.sells_in_phases() {
+            true => {
+                let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
+                let nights_path = phase.nights_path();
+                (
+                    phase.turn.map(|(_, status)| status),
+                    nights_path,
+                    phase.room_path,
+                )
+            }
+            false => (
+                self.own_status().await?,
+                None,
+                format!("/e/{}/queue", self.event),
+            ),
+        };
+        let Some(status) = status.filter(|it| it.state() == QueueState::Admitted) else {
+            return Ok(Admission::Missing(room_path));
+        };
+        let until = status.admitted_until.as_deref().and_then(text::parse_time);
+        Ok(Admission::Granted(Turn {
+            until: until.map(|at| Time::new(self.visitor.language, at, Show::Clock)),
+            nights_path,
+        }))
+    }
+
+    /// The visitor's status in the event's own waiting room.
+    async fn own_status(&self) -> Result<Option<QueueStatusAnswer>, Failure> {
+        let Some(token) = room::own_token(self.visitor, self.headers, self.event) else {
             return Ok(None);
         };
         let caller = self.visitor.person()?.with_token(token);
-        let status = caller.send(calls::queue_status()).await;
-        let position = match status {
-            Err(refusal) if refusal.is_temporary() => return Err(refusal.into()),
-            Err(_) => return Ok(None),
-            Ok(position) => position,
-        };
-        let until = position.admitted_until.as_deref();
-        let until = until.and_then(text::parse_time);
-        let turn = Turn {
-            until: until.map(|at| Time::new(self.visitor.language, at, Show::Clock)),
-        };
-        Ok(Some(turn).filter(|_| position.state() == QueueState::Admitted))
+        match caller.send(calls::queue_status()).await {
+            Err(refusal) if refusal.is_temporary() => Err(refusal.into()),
+            status => Ok(status.ok()),
+        }
     }
 }

@@ -7,12 +7,12 @@ use api_types::orders::OrderView;
 use askama::Template;
 use catalogue::text;
 
-use super::SeatsRequest;
 use super::choice::Choice;
 use super::list::{self, Content, SeatList, SectionLine};
 use super::promo::Promo;
 use super::taken::Instead;
 use super::wish::COUNT_MAX;
+use super::{Admission, SeatsRequest, Turn};
 use crate::shop::categories::{letter, zones};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
@@ -22,7 +22,7 @@ use crate::shop::places::names_of_order;
 use crate::shop::render::fresh_html;
 use crate::shop::texts::ProblemText;
 use crate::shop::{Frame, Language, PageResult, redirect};
-use crate::texts::{CodeTexts, PageTexts};
+use crate::texts::{CodeTexts, PageTexts, TourTexts};
 
 #[derive(Template)]
 #[template(path = "shop/seats.html")]
@@ -31,6 +31,8 @@ struct SeatsPage<'a> {
     event: &'a EventView,
     /// When the visitor's turn ends, at events with a waiting room.
     until: Option<Time>,
+    /// The path and the text of the link to the other nights of a phase.
+    other_night: Option<(String, &'static str)>,
     /// Seats that are reserved for the visitor.
     held: Option<Held>,
     /// Why the last choice was refused.
@@ -125,12 +127,11 @@ impl SeatsRequest<'_> {
         let mut event = self.event().await?;
         let mut offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
-        let until = match event.queue {
-            None => None,
-            Some(_) if offer.as_ref().is_some_and(is_early) => None,
-            Some(_) => match self.turn().await? {
-                Some(turn) => turn.until,
-                None => return Ok(redirect(&format!("/e/{}/queue", self.event))),
+        let turn = match event.needs_admission() && !offer.as_ref().is_some_and(is_early) {
+            false => Turn::default(),
+            true => match self.admission(&event).await? {
+                Admission::Granted(turn) => turn,
+                Admission::Missing(room) => return Ok(redirect(&room)),
             },
         };
         let order = self.held_order().await?;
@@ -171,7 +172,7 @@ impl SeatsRequest<'_> {
             offer.apply_to(&mut event);
         }
         let hall = shop.hall(&event);
-        let reserved = order.as_ref().filter(|_| event.queue.is_none());
+        let reserved = order.as_ref().filter(|_| !event.needs_admission());
         let reserved = reserved.map_or(0, OrderView::seat_count);
         let counts_max = counts_max(&event, own.len().max(reserved.into()));
         let floor = only_floor(&event);
@@ -202,7 +203,10 @@ impl SeatsRequest<'_> {
                 None if floor.is_some() => frame,
                 None => frame.with_script("seats.js"),
             },
-            until,
+            until: turn.until,
+            other_night: turn
+                .nights_path
+                .map(|path| (path, TourTexts::of(language).other_night)),
             when: EventFacts::of(language, &event).when,
             promo: offer.map(|offer| Promo::of(language, &offer, &event, order.as_ref())),
             held: order.map(|order| self.held(&order)),
@@ -242,7 +246,7 @@ impl SeatsRequest<'_> {
     /// Ids of the seats of the visitor's order that another order can contain too. With a waiting room, seats that are given back
     /// are free for others first.
     fn exchangeable(&self, event: &EventView, order: Option<&OrderView>) -> Vec<String> {
-        let order = order.filter(|_| event.queue.is_none());
+        let order = order.filter(|_| !event.needs_admission());
         let seats = order.into_iter().flat_map(|order| &order.seats);
         seats
             .filter_map(|seat| seat.seat_id().map(str::to_owned))

@@ -1,0 +1,244 @@
+//! The owner of a waiting room, which is an event or a sale phase, and the visitor's queue tokens.
+
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState};
+use api_types::problem::Code;
+use api_types::queue::{QueueState, QueueStatusAnswer};
+use api_types::tours::{BallotTerms, NightView, PhaseState, PhaseView, TourView};
+use axum::response::Response;
+use catalogue::text;
+use http::{HeaderMap, header};
+
+use super::phases::{available, main_phase, night_date, own_sale_at, room_path};
+use crate::shop::event_facts::EventFacts;
+use crate::shop::texts::fill;
+use crate::shop::visitor::session;
+use crate::shop::{Failure, Language, Refusal, Shop, Visitor};
+use crate::texts::TourTexts;
+
+/// Longer than any sale with a waiting room.
+const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
+/// Of more nights, a heading names the first and the last.
+const NAMED_NIGHTS_MAX: usize = 4;
+
+pub(super) struct Room {
+    /// Of the event or the phase.
+    pub id: String,
+    /// For a phase, the first night that has not been closed or cancelled.
+    pub event: EventView,
+    pub phase: Option<(TourView, PhaseView)>,
+    /// RFC 3339. `None` for the own room of a night whose phases last until it begins.
+    pub opens_at: Option<String>,
+}
+
+impl Room {
+    pub async fn load(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let caller = visitor.caller();
+        if !is_phase(&visitor.shop, id) {
+            let event = caller.send(calls::event_show(id)).await?;
+            let opens_at = match event.sells_in_phases() {
+                true => own_sale_at(&event, &caller.send(calls::tour_show(id)).await?)
+                    .map(str::to_owned),
+                false => Some(event.opens_at.clone()),
+            };
+            return Ok(Self {
+                id: id.to_owned(),
+                event,
+                phase: None,
+                opens_at,
+            });
+        }
+        let tour = caller.send(calls::tour_show(id)).await?;
+        let phase = tour.phases.iter().find(|it| it.phase_id == id);
+        let phase = phase.ok_or(Failure::NotFound)?.clone();
+        let is_over =
+            |it: &&NightView| matches!(it.sale(), SaleState::Closed | SaleState::Cancelled);
+        let night = tour
+            .nights
+            .iter()
+            .min_by_key(is_over)
+            .ok_or(Failure::NotFound)?;
+        Ok(Self {
+            id: id.to_owned(),
+            event: caller.send(calls::event_show(&night.event_id)).await?,
+            opens_at: Some(phase.opens_at.clone()),
+            phase: Some((tour, phase)),
+        })
+    }
+
+    pub fn phase(&self) -> Option<&PhaseView> {
+        self.phase.as_ref().map(|(_, phase)| phase)
+    }
+
+    pub fn ballot(&self) -> Option<&BallotTerms> {
+        self.phase()?.ballot.as_ref()
+    }
+
+    pub fn has_ended(&self) -> bool {
+        self.phase().is_some_and(|it| it.state == PhaseState::Ended)
+    }
+
+    pub fn verifies_at_turn(&self) -> bool {
+        match self.phase() {
+            Some(phase) => phase.verify_at_turn,
+            None => self
+                .event
+                .queue
+                .as_ref()
+                .is_some_and(|it| it.verify_at_turn),
+        }
+    }
+
+    /// The event's name, followed by that of the phase.
+    pub fn name(&self) -> String {
+        match self.phase() {
+            Some(phase) => format!("{} · {}", self.event.name, phase.name),
+            None => self.event.name.clone(),
+        }
+    }
+
+    /// For a phase, with its name and the dates of all nights.
+    pub fn facts(&self, language: Language) -> EventFacts {
+        let facts = EventFacts::of(language, &self.event);
+        let Some((tour, _)) = &self.phase else {
+            return facts;
+        };
+        let nights = tour
+            .nights
+            .iter()
+            .filter(|it| it.sale() != SaleState::Cancelled);
+        let dates: Vec<String> = nights.filter_map(|it| night_date(language, it)).collect();
+        let when = match &dates[..] {
+            [first, .., last] if dates.len() > NAMED_NIGHTS_MAX => {
+                fill(TourTexts::of(language).many_nights, &[first, last])
+            }
+            _ => dates.join(" · "),
+        };
+        EventFacts {
+            name: self.name(),
+            when,
+            ..facts
+        }
+    }
+
+    /// `None` if the turn leads straight to the seats. The winner of a ballot sees the result first, also for one night.
+    pub fn choice_of_nights(&self) -> Option<&(TourView, PhaseView)> {
+        let phase = self.phase.as_ref();
+        phase.filter(|(tour, phase)| tour.nights.len() > 1 || phase.ballot.is_some())
+    }
+
+    pub fn turn_path(&self) -> String {
+        match self.choice_of_nights() {
+            Some((_, phase)) => room_path(phase),
+            None => format!("/e/{}/seats", self.event.event_id),
+        }
+    }
+
+    pub fn token<'a>(&self, visitor: &Visitor, headers: &'a HeaderMap) -> Option<&'a str> {
+        read_token(visitor, headers, &self.id, self.phase.is_some())
+    }
+}
+
+/// Reads the node's own record, because a front would have to forward each request for an event with the id of a phase.
+fn is_phase(shop: &Shop, id: &str) -> bool {
+    let record = text::parse_event(id).and_then(|id| shop.state.backend.event(id));
+    record.is_some_and(|it| it.plan.is_phase())
+}
+
+/// The cookie of a phase is that of one person, so that people who share a browser each see their own result of a ballot.
+fn cookie_name(visitor: &Visitor, room: &str, is_phase: bool) -> String {
+    match visitor.caller().token.as_deref().filter(|_| is_phase) {
+        Some(token) => format!("queue-{room}-{}", session::person(token)),
+        None => format!("queue-{room}"),
+    }
+}
+
+fn read_token<'a>(
+    visitor: &Visitor,
+    headers: &'a HeaderMap,
+    room: &str,
+    is_phase: bool,
+) -> Option<&'a str> {
+    let cookies = visitor.shop.cookies();
+    cookies.read(headers, &cookie_name(visitor, room, is_phase))
+}
+
+/// The token of an event's own waiting room.
+pub(super) fn own_token<'a>(
+    visitor: &Visitor,
+    headers: &'a HeaderMap,
+    event: &str,
+) -> Option<&'a str> {
+    read_token(visitor, headers, event, false)
+}
+
+pub(super) fn write_token(visitor: &Visitor, room: &str, token: &str, response: &mut Response) {
+    let name = cookie_name(visitor, room, is_phase(&visitor.shop, room));
+    let cookie = visitor.shop.cookies().write(&name, token, TOKEN_LIFETIME_S);
+    let headers = response.headers_mut();
+    headers.extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
+}
+
+/// `None` if the token is invalid: then the visitor joins again.
+pub(super) async fn position(
+    visitor: &Visitor,
+    token: &str,
+) -> Result<Option<QueueStatusAnswer>, Refusal> {
+    let caller = visitor.caller().with_token(token);
+    match caller.send(calls::queue_status()).await {
+        Err(refusal) if refusal.is_any(&[Code::UNAUTHENTICATED, Code::QUEUE_TOKEN_INVALID]) => {
+            Ok(None)
+        }
+        position => position.map(Some),
+    }
+}
+
+/// The visitor's admission to a night that sells in phases.
+pub(super) struct PhaseAdmission<'a> {
+    /// The waiting room in which the visitor has their turn or waits, or else the one to join.
+    pub room_path: String,
+    /// During the turn: the queue token and its status.
+    pub turn: Option<(&'a str, QueueStatusAnswer)>,
+    pub has_other_nights: bool,
+}
+
+impl<'a> PhaseAdmission<'a> {
+    /// Of two phases that have admitted the visitor, the one counts that is not paused and has more seats of the night.
+    pub async fn of(
+        visitor: &Visitor,
+        headers: &'a HeaderMap,
+        night: &str,
+    ) -> Result<Self, Refusal> {
+        let tour = visitor.caller().send(calls::tour_show(night)).await?;
+        let mut joined = Vec::new();
+        for phase in &tour.phases {
+            if let Some(token) = read_token(visitor, headers, &phase.phase_id, true)
+                && let Some(status) = position(visitor, token).await?
+                && matches!(
+                    status.state(),
+                    QueueState::Admitted | QueueState::Waiting | QueueState::Expired
+                )
+            {
+                joined.push((phase, token, status));
+            }
+        }
+        let best = joined.into_iter().max_by_key(|(phase, _, status)| {
+            let is_open = phase.state == PhaseState::Open;
+            let states = [QueueState::Admitted, QueueState::Waiting].map(|it| status.state() == it);
+            (states, is_open, available(phase, night))
+        });
+        let phase = best.as_ref().map(|(phase, ..)| *phase);
+        let phase = phase.or_else(|| main_phase(&tour, visitor.shop.now()));
+        let turn = best.map(|(_, token, status)| (token, status));
+        Ok(Self {
+            room_path: phase.map_or_else(|| format!("/e/{night}"), room_path),
+            turn: turn.filter(|(_, status)| status.state() == QueueState::Admitted),
+            has_other_nights: tour.nights.len() > 1,
+        })
+    }
+
+    /// The page on which the visitor can choose another night in the same turn.
+    pub fn nights_path(&self) -> Option<String> {
+        (self.turn.is_some() && self.has_other_nights).then(|| self.room_path.clone())
+    }
+}

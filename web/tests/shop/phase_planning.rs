@@ -1,0 +1,119 @@
+//! An organizer sets up a tour on the pages: a further night, a presale with a list, and a ballot.
+
+use catalogue::text;
+use ledger::Timestamp;
+use serde_json::json;
+
+use crate::organizer::organizer;
+use crate::support::TestServer;
+
+const DAY_S: u64 = 86_400;
+
+#[tokio::test]
+async fn a_tour_is_planned_on_its_timeline() {
+    let server = TestServer::start().await;
+    let start_s = server.now_s();
+    let day = |days: u64| text::time(Timestamp((start_s + days * DAY_S) * 1_000));
+    let field = |days| day(days)[.."2027-01-01T10:00".len()].to_owned();
+    let about = json!({"starts_at": day(30), "time_zone": "UTC"});
+    let event = server.event(|it| it["about"] = about).await;
+    let mut olga = organizer(&server, "olga").await;
+    let own = format!("/organizer/events/{event}");
+    let timeline = olga.open(&format!("{own}/phases")).await;
+    timeline.has("Adding a phase stops that sale at once");
+    let dates = olga.open(&format!("{own}/production?night=true")).await;
+    let timeline = olga
+        .press(&dates, "Publish all", &[("date-0", &field(31))])
+        .await;
+    assert_eq!(
+        timeline
+            .html
+            .matches("<h3><a href=\"/organizer/events/")
+            .count(),
+        2
+    );
+
+    let (opens, ends) = (field(2), field(3));
+    let presale = [
+        ("name", "Fan presale"),
+        ("opens_at", &ends),
+        ("ends_at", &opens),
+        ("share_percent", "70 %"),
+        ("access", "member_numbers"),
+    ];
+    let refused = olga.enter(&timeline, &presale).await;
+    refused.has("The sale has to end after it starts.");
+    let list = olga
+        .enter(&refused, &[("opens_at", &opens), ("ends_at", &ends)])
+        .await;
+    let repeated = olga
+        .upload(&list, &[], ("fans.csv", b"Member no.\n17\n017\n"))
+        .await;
+    repeated.has("Line 3: The entry is the same as in line 2.");
+    let unclear = olga
+        .upload(
+            &list,
+            &[],
+            ("fans.csv", b"Name,Phone,Card\nAda,555,17\nBen,556,18\n"),
+        )
+        .await;
+    unclear.has("Choose the column that has the entries.");
+    let preview = olga
+        .press(&unclear, "Update preview", &[("column-3", "column:3:code")])
+        .await;
+    let timeline = olga.press(&preview, "Add to the list", &[]).await;
+    timeline.has("Access: Uploaded member numbers (2). Sells 70% of the seats.");
+
+    let closes = field(1);
+    let ballot = [
+        ("name", "Ballot"),
+        ("opens_at", &opens),
+        ("share_percent", "40"),
+        ("ballot", "1"),
+        ("closes_at", &closes),
+        ("winners", "1"),
+    ];
+    let refused = olga.enter(&timeline, &ballot).await;
+    refused.has("30% is left.");
+    let timeline = olga.enter(&refused, &[("share_percent", "30")]).await;
+    timeline.has("It overlaps with “Fan presale”.");
+    let phase = timeline
+        .values("phase")
+        .into_iter()
+        .rfind(|it| !it.is_empty())
+        .expect("the ballot");
+    let form = olga.open(&format!("{own}/phases?phase={phase}")).await;
+    let timeline = olga.press(&form, "Save", &[("opens_at", &ends)]).await;
+    timeline.has_not("It overlaps");
+    olga.open(&format!("{own}/phases/preview"))
+        .await
+        .has("Fan presale");
+
+    for name in ["ada", "ben"] {
+        let buyer = server.sign_in(&format!("{name}@example.org")).await;
+        let join = format!("/api/v1/queue/join?event_id={phase}");
+        server.post(&join, &buyer, json!(null)).await.expect(200);
+    }
+    server.backend.advance(DAY_S * 1_000);
+    let mut olga = organizer(&server, "olga").await;
+    let live = olga.open(&format!("{own}/live")).await;
+    live.has("Sells in phases");
+    live.has("2 Registered");
+    // The figures are cached for a moment.
+    server.backend.advance(1_000);
+    olga.press(&live, "Pause the sale", &[])
+        .await
+        .has("Resume the sale");
+    let timeline = olga.open(&format!("{own}/phases")).await;
+    for _ in 0..2 {
+        let admitted = olga
+            .press(&timeline, "Admit further people", &[("further-2", "1")])
+            .await;
+        admitted.has("Winners: 2.");
+    }
+    let timeline = olga.press(&timeline, "Delete the phase", &[]).await;
+    timeline.has("It is the last phase, so each night goes on sale to everyone");
+    olga.press(&timeline, "Close the phase", &[])
+        .await
+        .has("Ended.");
+}

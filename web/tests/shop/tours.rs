@@ -1,0 +1,190 @@
+//! The sale phases of a tour, in a browser without scripts.
+
+use base::config::ChallengeMode;
+use catalogue::text;
+use ledger::Timestamp;
+use serde_json::{Value, json};
+
+use crate::browser::{Browser, Page};
+use crate::signin::code;
+use crate::support::TestServer;
+use crate::{shop, signed_in};
+
+const JOIN: &str = "Join the waiting room";
+const MINUTE_MS: u64 = 60_000;
+
+async fn server() -> TestServer {
+    TestServer::with_config(|config| config.challenge = ChallengeMode::Off).await
+}
+
+fn in_minutes(server: &TestServer, minutes: u64) -> String {
+    text::time(Timestamp(server.now_s() * 1_000 + minutes * MINUTE_MS))
+}
+
+/// A night with 20 seats and a limit of 3, whose own sale would be open.
+async fn night(server: &TestServer, day: u8, night_of: Option<&str>) -> String {
+    let change = |event: &mut Value| {
+        let starts_at = format!("2040-07-0{day}T19:00:00Z");
+        event["about"] = json!({"starts_at": starts_at, "time_zone": "Europe/London"});
+        event["sections"] =
+            json!([{"name": "Stalls", "rows": 2, "seats_per_row": 10, "price": 5000, "tier": 0}]);
+        (event["max_per_buyer"], event["max_per_order"]) = (json!(3), json!(3));
+        event["night_of"] = json!(night_of);
+    };
+    server.event(change).await
+}
+
+/// Returns the path of its waiting room.
+async fn phase(server: &TestServer, night: &str, mut phase: Value) -> String {
+    let olga = server.token("olga", "organizer").await;
+    phase["admit_per_minute"] = json!(600);
+    let (path, key) = (
+        format!("/api/v1/events/{night}/phases"),
+        phase["name"].to_string(),
+    );
+    let created = server
+        .keyed(&path, &olga, key.trim_matches('"'), phase)
+        .await
+        .expect(201);
+    format!("/e/{}/queue", created["phase_id"].as_str().expect("an id"))
+}
+
+/// Lets time pass until the page `fits`.
+async fn wait(server: &TestServer, browser: &mut Browser, path: &str, fits: &str) -> Page {
+    for _ in 0..200 {
+        let page = browser.open(path).await;
+        if page.text().contains(fits) {
+            return page;
+        }
+        server.backend.advance(1_000);
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    }
+    panic!("never {fits:?}: {}", browser.open(path).await.text());
+}
+
+#[tokio::test]
+async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_limit() {
+    let server = server().await;
+    let first = night(&server, 1, None).await;
+    let second = night(&server, 2, Some(&first)).await;
+    let presale = |name, code, opens| {
+        json!({"name": name, "access": "shared_code", "code": code, "share_percent": 10,
+            "opens_at": in_minutes(&server, opens), "ends_at": in_minutes(&server, opens + 60)})
+    };
+    let fans = phase(&server, &first, presale("Fans", "FANCLUB", 1)).await;
+    phase(&server, &first, presale("Sponsor", "BANK2040", 120)).await;
+    server.backend.advance(2_000);
+
+    let mut ann = Browser::new(shop(&server, None));
+    ann.open("/").await.has("See sale dates");
+    let event = ann.open(&format!("/e/{second}")).await;
+    for text in [
+        "You need the access code.",
+        "General sale",
+        "Sun 1 Jul 2040, 20:00",
+        "over all nights",
+    ] {
+        event.has(text);
+    }
+    event.has_not("Choose seats");
+    let calendar = ann.click(&event, "Add the sale to your calendar").await;
+    assert!(calendar.html.contains("Tickets on sale: Gala · Fans"));
+    let form = ann.open(&format!("/e/{second}/seats")).await;
+    assert_eq!(form.path, fans);
+
+    // The code survives the sign-in and its refusal.
+    let sign_in = ann.press(&form, JOIN, &[("code", "bank2040")]).await;
+    let sent = ann.enter(&sign_in, &[("email", "ann@example.org")]).await;
+    let resume = ann.enter(&sent, &[("code", &code(&server).await)]).await;
+    let refused = ann.press(&resume, "Continue", &[]).await;
+    refused.has("This code is for another sale.");
+    let other = ann.click(&refused, "Continue to Sponsor").await;
+    let waiting = ann.press(&other, JOIN, &[]).await;
+    waiting.has("You are in the waiting room");
+    let wrong = ann.press(&refused, JOIN, &[("code", "FANCLOB")]).await;
+    wrong.has("This access code is not valid.");
+    ann.press(&wrong, JOIN, &[("code", "fan-club")]).await;
+
+    // A browser without the queue's cookies finds the position without the code.
+    ann.cookies.retain(|name, _| !name.contains("queue"));
+    server.backend.advance(MINUTE_MS);
+    let nights = wait(&server, &mut ann, &fans, "Choose a night").await;
+    let seats = ann.open(&format!("/e/{first}/seats")).await;
+    nights.has("2 seats left");
+    let beyond_share = ann
+        .press(&seats, "Find best seats", &[("count", "3")])
+        .await;
+    beyond_share.has("These seats are not available in this sale.");
+    let checkout = ann.find(&seats, &[("count", "2")]).await;
+    let tickets = ann.press(&checkout, "Pay €100", &[]).await;
+    server.backend.advance(2_000);
+    let nights = ann.click(&tickets, "Buy another night").await;
+    nights.has("Sun 1 Jul 2040, 20:00 No tickets in this sale right now");
+    let seats = ann.click(&nights, "Mon 2 Jul 2040, 20:00</span>").await;
+    let too_many = ann
+        .press(&seats, "Find best seats", &[("count", "2")])
+        .await;
+    too_many.has("The limit counts over all nights.");
+    let checkout = ann.find(&too_many, &[("count", "1")]).await;
+    let tickets = ann.press(&checkout, "Pay €50", &[]).await;
+    tickets.has("Your tickets are confirmed");
+
+    server.backend.advance(60 * MINUTE_MS);
+    let next_phase = ann.open(&format!("/e/{second}/seats")).await;
+    next_phase.has("Sponsor");
+}
+
+#[tokio::test]
+async fn people_register_for_a_ballot_and_see_their_own_result_in_any_browser() {
+    let server = server().await;
+    let event = night(&server, 1, None).await;
+    let ballot = json!({"name": "Ballot", "opens_at": in_minutes(&server, 10), "ends_at": in_minutes(&server, 20),
+        "ballot": {"closes_at": in_minutes(&server, 1), "winners": 1}});
+    let room = phase(&server, &event, ballot).await;
+    for person in ["ann", "bob"] {
+        let mut browser = signed_in(&server, person).await;
+        let page = browser.open(&format!("/e/{event}")).await;
+        page.has("A public draw selects 1 person");
+        let deadline = browser.click(&page, "Add the deadline").await;
+        assert!(deadline.html.contains("Ballot registration closes"));
+        let form = browser.click(&page, "Register for the ballot").await;
+        let registered = browser.press(&form, "Register for the ballot", &[]).await;
+        registered.has("You are registered");
+    }
+
+    server.backend.advance(MINUTE_MS);
+    // All of them use one other browser.
+    let mut browser = Browser::new(shop(&server, None));
+    let switch_to = async |browser: &mut Browser, person| {
+        let token = server.token(person, "buyer").await;
+        browser.cookies.insert("usher_session".to_owned(), token);
+    };
+    let mut results = Vec::new();
+    for person in ["ann", "bob"] {
+        switch_to(&mut browser, person).await;
+        let result = wait(&server, &mut browser, &room, "Your drawn position").await;
+        let proof = browser.click(&result, "Check the draw").await;
+        proof.has("Check my place");
+        results.push((result.text().contains("You were not selected"), person));
+    }
+    results.sort_unstable();
+    let [(false, winner), (true, loser)] = results[..] else {
+        panic!("one of them wins: {results:?}");
+    };
+    switch_to(&mut browser, "late").await;
+    browser
+        .open(&room)
+        .await
+        .has("This account is not registered");
+
+    server.backend.advance(9 * MINUTE_MS);
+    switch_to(&mut browser, winner).await;
+    let turn = wait(&server, &mut browser, &room, "Your turn.").await;
+    let seats = browser.click(&turn, "Sun 1 Jul 2040, 20:00</span>").await;
+    browser.find(&seats, &[]).await.has("Reserved until");
+
+    server.backend.advance(10 * MINUTE_MS);
+    let ended = signed_in(&server, loser).await.open(&room).await;
+    ended.has("You were not selected");
+    ended.has("Your drawn position is 2.");
+}

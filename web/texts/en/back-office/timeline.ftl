@@ -1,0 +1,131 @@
+### Back-office pages for the sale phases and nights of a tour.
+
+title = Sale phases
+lead = A phase is a presale, a ballot or a general sale with one waiting room for all nights of a tour.
+needs-all-nights = Phases apply to every night of a tour, and you do not have access to all of them.
+in-phases = Sells in phases
+figures-missing = These figures are not available at the moment.
+manage = Manage phases
+preview = Preview for buyers
+preview-more = This is what buyers see now.
+back = Back to the sale phases
+
+## Phases
+
+from = From { $time }
+# Variables: $start, $end
+from-until = From { $start } until { $end }
+scheduled = Scheduled
+registering = Registration is open
+registration-closed = Registration has closed
+open = On sale
+paused = Paused
+ended = Ended
+access-is = Access: { $access }.
+# Variables: $time, $winners
+ballot-is = Ballot with registration until { $time }. Winners: { $winners }.
+emails-due = Result emails still to be sent: { $count }.
+all-seats = Sells all available seats.
+share-is = Sells { $share }% of the seats.
+# Variables: $share, $total
+share-and-rest = Sells { $share }% of the seats and what earlier phases leave, up to { $total }% in total.
+rate-is = Admissions per minute: { $count }.
+registered = Registered
+waiting = Waiting
+admitted = Admitted
+night = Night
+sold = Sold
+available = Available
+overlaps = It overlaps with “{ $name }”. The phase that opens later can sell the other one's share.
+no-seats = This phase may have no seats: none are left within its share, or an earlier phase can sell all of them.
+no-list = No list has been uploaded, so no one can join.
+delays-own-sale = The nights' own sale waits for the end of this phase, which is later than its planned start.
+change = Change
+pause = Pause
+resume = Resume
+close = Close the phase
+close-question = Close “{ $name }” permanently? People in its waiting room can no longer buy in this phase.
+delete = Delete the phase
+delete-question = Delete “{ $name }”? Its codes and lists are deleted too.
+starts-own-sale = It is the last phase, so each night goes on sale to everyone: at once if its own sale start has passed, otherwise at that time.
+in-use = The phase was not deleted, because people have joined it. You can close it instead.
+download = Download codes
+further = Further people
+further-more = They follow in the drawn order and get an email. This cannot be undone.
+admit = Admit further people
+
+## Nights
+
+nights = Nights and their own sale
+no-phases = There are no phases, so each night sells by its own settings.
+own-sale-more = Until the last phase has ended or is closed, tickets are sold online only in phases. Then each night goes on sale to everyone by its own settings.
+own-sale-from = Own sale from { $time }
+no-own-sale = No own sale, because a phase has no end
+limit = Tickets per person, for all nights together: { $count }.
+change-limit = Change the limit
+limit-of-tour = For all nights of the tour together
+add-night = Add a night
+as-nights = Add as nights of a tour with this date
+as-night = Publish as a night of the tour
+as-night-more = The nights of a tour share their sale phases, the queue of each phase, and one limit per person. This cannot be changed after publishing.
+joins-phases = It sells in the phases of its tour first.
+
+## Form
+
+add = Add a phase
+add-now = Add the phase
+change-phase = Change the phase
+cancel = Cancel
+stops-own-sale = Tickets are on sale now. Adding a phase stops that sale at once, until the last phase has ended.
+too-many = A tour is limited to 8 phases.
+name = Name
+name-more = Shown to buyers, for example “Fan presale”
+name-invalid = Enter a name of up to 100 characters.
+opens = Sale starts
+ends = Sale ends
+zone = Time zone: { $zone }.
+times-more = Buyers see the phase and can join as soon as you add it.
+share = Share of the seats in %
+share-more = Of each section. Unsold seats go to the next phase. Default: all seats
+share-invalid = Enter a whole number from 1 to 100.
+access = Who can join?
+is-final = This cannot be changed later.
+everybody = Everyone
+shared-code = One shared code
+generated-codes = Generated single-use codes
+listed-codes = Uploaded single-use codes
+member-numbers = Uploaded member numbers
+email-addresses = Uploaded email addresses
+code = Access code
+code-more = Case, spaces and hyphens do not matter
+code-invalid = Enter 4 to 64 letters or digits.
+codes = Number of codes
+codes-more = You can add more later
+only-more = This number can only be increased. It is { $count } now.
+ballot = Hold a ballot
+ballot-more = People register, a public draw picks the winners, and everyone gets the result by email.
+no-email = This shop sends no email, so it cannot tell people the result.
+closes = Registration closes
+winners = Number of winners
+verify-at-turn = Verify email addresses at the turn
+verify-at-turn-more = For very large crowds: people join without signing in, and get a sign-in code when their turn is near.
+cannot-verify-at-turn = This shop cannot verify addresses at the turn.
+
+## Access lists
+
+upload = Upload a list
+codes-lead = Each code admits one person, and needs at least 8 letters and digits. Codes of digits only need at least 12.
+members-lead = Each member number admits one person: the first to enter it. Consecutive numbers are easy to guess, so email addresses are safer.
+addresses-lead = People can join after signing in with an email address on the list.
+list-limits = A file can have 500,000 entries, and a phase 2,000,000 in up to 20 files. You see a preview first.
+list-file = List (XLSX, XLS, ODS or CSV, up to 16 MB)
+member-number = Member number
+entries = Entries: { $count }
+check-first = Nothing has been added yet. Check the column below. Every line counts, whatever its other columns say. The entries cannot be viewed or downloaded later.
+add-file = Add to the list
+is-known = The phase has this file already.
+listed = The file was added to the list.
+# Variables: $count, $time
+file = Entries: { $count }, uploaded { $time }
+remove-file = Remove the file
+remove-file-question = Remove this file? Its entries no longer let people join. Those who have joined keep their positions.
