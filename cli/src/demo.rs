@@ -46,6 +46,10 @@ pub struct Args {
     /// Concurrent buyers. A buyer who has finished is replaced by a new one. A debug build takes 200 instead of the default.
     #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=50_000))]
     pub buyers: u32,
+    /// Sell a tour: three nights, each with a third of the seats, in a ballot, a presale with single codes, and a general sale. Also
+    /// verifies the limit per person over all nights, and the shares of the phases.
+    #[arg(long, conflicts_with_all = ["upgrade_from", "panic", "lose_shard"])]
+    pub tour: bool,
     /// Kill leaders with SIGKILL during the sale, and finally all nodes at once.
     #[arg(long)]
     pub chaos: bool,
@@ -136,6 +140,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         },
         shards: args.shards,
         seats: args.seats,
+        is_tour: args.tour,
         buyers: args.buyers as usize,
         kills: if args.chaos { args.kills } else { 0 },
         provider_faults: match args.provider_faults {

@@ -130,3 +130,16 @@ async fn a_sale_is_verified_while_it_runs_and_from_damaged_logs_afterwards() {
     let lost = offline::verify(&dirs, None).await.unwrap();
     assert_eq!(lost.verdicts.verdict(Promise::P3), Verdict::Broken);
 }
+
+/// The demo audits the tour from outside, and exits with 0 only if it has sold out.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_demo_of_a_tour_keeps_its_limit_and_shares_and_its_log_is_verified() {
+    let root = tempfile::tempdir().unwrap();
+    let dir = root.path().to_str().unwrap();
+    let demo = "demo --tour --nodes 1 --shards 2 --seats 150 --buyers 12 --hold-seconds 5 --dir";
+    let demo: Vec<&str> = demo.split(' ').chain([dir]).collect();
+    for command in [&demo[..], &["verify", &format!("{dir}/node-1")]] {
+        let (code, text) = usher(command).await;
+        assert!(code == 0 && text.contains("P7 held"), "{text}");
+    }
+}

@@ -31,8 +31,8 @@ pub struct Mailbox {
     transfers: Mutex<BTreeMap<String, String>>,
     /// The texts of the mails with tickets, by address.
     with_tickets: Mutex<BTreeMap<String, Vec<String>>>,
-    /// The `Message-ID` of every mail that has arrived.
-    ids: Mutex<Vec<String>>,
+    /// The `Message-ID` and the address of every mail that has arrived.
+    ids: Mutex<Vec<(String, String)>>,
     has_faults: AtomicBool,
     locked_until: Mutex<Option<Instant>>,
     random: Stream,
@@ -75,7 +75,14 @@ impl Mailbox {
     pub fn count_about(&self, order: OrderId) -> usize {
         let order = catalogue::text::id(order.0);
         let ids = self.ids.lock().expect("no holder of the lock panics");
-        ids.iter().filter(|id| id.contains(&order)).count()
+        ids.iter().filter(|(id, _)| id.contains(&order)).count()
+    }
+
+    /// Whether a mail has arrived at an address, with this name in its `Message-ID`.
+    pub fn has_mail(&self, address: &str, name: &str) -> bool {
+        let ids = self.ids.lock().expect("no holder of the lock panics");
+        ids.iter()
+            .any(|(id, to)| to == address && id.contains(name))
     }
 
     /// Ends all faults.
@@ -167,7 +174,7 @@ impl Mailbox {
             self.ids
                 .lock()
                 .expect("no holder of the lock panics")
-                .push(id.to_owned());
+                .push((id.to_owned(), message.to.clone()));
             tokio::time::sleep(Duration::from_millis(self.random.below(ANSWER_MS_MAX))).await;
             match self.is_faulty() {
                 true => later(Obstacle::Connection, "simulated: the answer was lost"),

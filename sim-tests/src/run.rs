@@ -35,6 +35,7 @@ use crate::steps::cross_shard_buyers::{self, UnassignedSeats};
 use crate::workload::subscriber::Subscriber;
 use crate::workload::{self, EventOnSale, Person, consumer};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
+use crate::world::phases::{self, TourSale};
 use crate::world::scale_out::ScaleOut;
 use crate::world::{
     RunningNode, World, accounts, archivist, backups, corrupted_state, drills, fronts, lost_shard,
@@ -125,6 +126,7 @@ pub async fn run(plan: Plan) -> Verdict {
     let group =
         workload::groups::Group::create(world.clone(), history.clone(), &event, &world.scenario)
             .await;
+    let tour_sale = TourSale::create(&world, &history, &event).await;
     let rush = unverified::create_event(&world, &history, &event).await;
     let past_event = archivist::create_event(&world, &history, &event).await;
     let archivist = tokio::spawn(archivist::work(world.clone(), past_event));
@@ -157,6 +159,7 @@ pub async fn run(plan: Plan) -> Verdict {
     ]);
     tasks.extend(rush.map(|it| tokio::spawn(unverified::work(world.clone(), it, history.clone()))));
     tasks.extend(tour.map(|tour| tokio::spawn(tour.play())));
+    tasks.extend(tour_sale.map(|sale| tokio::spawn(sale.play())));
     tasks.extend(group.map(|group| tokio::spawn(group.play())));
     let sale = async {
         for task in tasks {
@@ -586,6 +589,11 @@ fn settled_view(
     if ledger.read(|ledger, _, _| ledger.orders().iter().any(is_mail_due)) {
         return Err(format!("shard {shard} has to send mails"));
     }
+    if ledger.read(|ledger, _, _| phases::has_unfinished_ballot(ledger)) {
+        return Err(format!(
+            "shard {shard} has to draw a ballot or mail its results"
+        ));
+    }
     let settled: &[&str] = match world.scenario.cross_shard_orders {
         0 => &["paid", "held", "refunded"],
         _ if is_cancelled => &["refunded"],
@@ -666,6 +674,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
             let ids = declined.map(|order| catalogue::text::id(order.id.0));
             evidence.declined.extend(ids);
             evidence.add_money(ledger);
+            evidence.add_cancelled_events(ledger);
         });
         evidence.shards.insert(shard.0, view);
     }

@@ -301,6 +301,9 @@ pub struct Scenario {
     pub move_crash_percent: u64,
     /// Whether a further event is sold at which every feature crosses shards (`workload/tour.rs`).
     pub tour: bool,
+    /// Whether a tour is sold in phases (`world/phases.rs`). Reveals limits that hold only per night, and passes, shares and codes that
+    /// depend on rules which a shard has not installed yet.
+    pub phases: bool,
     /// Percentage of the entries of claims and transactions at which a leader is killed. Reveals steps that are lost or made twice.
     pub transaction_crash_percent: u64,
     /// Front nodes, which get most requests, and are killed and disconnected. Reveals views that understate their age, and
@@ -373,6 +376,7 @@ impl Default for Scenario {
             scales_out_early: false,
             move_crash_percent: 0,
             tour: false,
+            phases: false,
             transaction_crash_percent: 0,
             fronts: 0,
         }
@@ -519,6 +523,11 @@ impl Scenario {
             ..Self::default()
         };
         scenario.draw_roles(without_faults);
+        scenario.phases = !scenario.tour && Stream::new(seed, "phases").percent(70);
+        if scenario.phases {
+            // The tour's fans take their place, so that the run takes no longer.
+            scenario.buyers -= (scenario.buyers / 2).min(12);
+        }
         // Below cluster version 3 a secret decides the draw, which the simulated people cannot check.
         scenario.queue &= scenario.first_version() >= version::DRAW_BY_BEACON;
         // Shards keep an account of it from cluster version 4 on.

@@ -22,6 +22,7 @@ mod move_crashes;
 pub mod operator;
 mod passing_on;
 mod passkeys;
+pub mod phases;
 mod repeated_mails;
 pub mod rolling_upgrade;
 pub mod route_calls;
@@ -43,7 +44,7 @@ use catalogue::version::ROLES;
 use futures::future::{BoxFuture, join_all};
 use http::Request;
 use http_body_util::{BodyExt, Full};
-use ledger::{Command, OrderId};
+use ledger::{BuyerId, Command, OrderId};
 use madsim::runtime::Handle;
 use raft_node::Node;
 use raft_node::platform::Clock;
@@ -137,7 +138,9 @@ pub struct World {
     pub ticket_holders: Mutex<Vec<(String, OrderId)>>,
     /// How many mails about an order there must be at least, after its buyer has asked for another one.
     pub mails_promised: Mutex<BTreeMap<OrderId, usize>>,
-    /// Orders of the event that is archived during the run.
+    /// The addresses of the people who may have registered for a ballot.
+    ballot_entrants: Mutex<BTreeMap<BuyerId, String>>,
+    /// Orders of the events that are archived during the run.
     archivable_orders: Mutex<BTreeSet<OrderId>>,
     /// Injects crashes between the steps of orders.
     pub injector: Arc<CrashInjector>,
@@ -217,6 +220,7 @@ impl World {
             receiver,
             ticket_holders: Mutex::default(),
             mails_promised: Mutex::default(),
+            ballot_entrants: Mutex::default(),
             archivable_orders: Mutex::default(),
             injector,
             fault_counts,

@@ -1,6 +1,6 @@
 //! P7: purchase limits apply to all orders and sections of a person, at every log index. The ledger's count
 //! equals the sum of the person's orders, no order exceeds the order limit, and all orders in all shards
-//! together stay within the person's limit. The box office may sell somebody more.
+//! and at all nights of a tour together stay within the person's limit. The box office may sell somebody more.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,16 @@ use ledger::{BuyerId, EventId, ShardId};
 use super::RunRecord;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
-    let mut seat_counts: BTreeMap<(EventId, BuyerId), BTreeMap<ShardId, u32>> = BTreeMap::new();
+    let mut seat_counts: BTreeMap<(EventId, BuyerId), BTreeMap<(ShardId, EventId), u32>> =
+        BTreeMap::new();
     let mut wrong = Vec::new();
     for entry in record.by_time() {
         for person in &entry.buyers {
-            let shards = seat_counts.entry((person.event, person.buyer)).or_default();
-            shards.insert(entry.shard, person.of_orders - person.by_office);
+            let shards = seat_counts.entry((person.tour, person.buyer)).or_default();
+            shards.insert(
+                (entry.shard, person.event),
+                person.of_orders - person.by_office,
+            );
             let all: u32 = shards.values().sum();
             let agrees = person.ledger_count == person.of_orders;
             if !agrees || person.largest > person.order_max || all > person.max {
@@ -38,6 +42,7 @@ mod tests {
         let mut entry = entry(shard, index, index * 10, Vec::new());
         entry.buyers.push(BuyerCount {
             event: EventId(1),
+            tour: EventId(1),
             buyer: BuyerId(2),
             ledger_count,
             of_orders,
@@ -45,7 +50,7 @@ mod tests {
             max: 8,
             largest,
             order_max: 6,
-            session: None,
+            sessions: Vec::new(),
         });
         entry
     }
@@ -65,6 +70,18 @@ mod tests {
             1,
             "it leaks"
         );
+    }
+
+    #[test]
+    fn the_nights_of_a_tour_share_the_limit() {
+        for (tour, violations) in [(9, 0), (1, 1)] {
+            let mut other = count(1, 2, 4, 4, 4);
+            (other.buyers[0].event, other.buyers[0].tour) = (EventId(9), EventId(tour));
+            assert_eq!(
+                check(&with(vec![count(1, 1, 5, 5, 5), other])).len(),
+                violations
+            );
+        }
     }
 
     #[test]

@@ -215,6 +215,8 @@ mod tests {
         RoomView {
             verified: Vec::new(),
             event: EventId(1),
+            phase: 0,
+            nights: vec![EventId(1)],
             shard: ShardId(1),
             roster,
             pseudonym_key,

@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use ledger::change::{Change, OrderRef, SeatChange};
-use ledger::command::{OfficeRefund, RefundScope};
+use ledger::command::{LegWant, OfficeRefund, OpenOrder, Pass, RefundScope, Want};
+use ledger::events::{Ballot, Layout, Phase, Sale, Tour};
 use ledger::journal::{Account, Posting, PostingKind};
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::{
     Acceptance, BuyerId, Command, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
-    Timestamp,
+    Timestamp, examples,
 };
 use serde_json::Value;
 
@@ -28,16 +29,94 @@ pub fn entry(shard: u16, index: u64, ms: u64, changes: Vec<Change>) -> Entry {
         clock: Timestamp(ms),
         proposed_at: Some(Duration::from_millis(ms)),
         applied_at: Duration::from_millis(ms),
-        commands: vec![AppliedCommand {
-            command: Command::Tick,
-            outcome: Ok(Acceptance::Ticked { swept: 0 }),
-            changes,
-            holds: Vec::new(),
-            pins: Vec::new(),
-        }],
+        commands: vec![caused(Command::Tick, changes)],
         sections: Vec::new(),
         buyers: Vec::new(),
     }
+}
+
+/// An accepted command with these changes.
+pub fn caused(command: Command, changes: Vec<Change>) -> AppliedCommand {
+    AppliedCommand {
+        command,
+        outcome: Ok(Acceptance::Ticked { swept: 0 }),
+        changes,
+        holds: Vec::new(),
+        pins: Vec::new(),
+    }
+}
+
+/// The opening of an order for places of section 0, with the pass of a phase unless that is 0.
+pub fn opening(order: OrderRef, phase: u8, count: u16) -> AppliedCommand {
+    let want = Want::Standing {
+        section: SectionNo(0),
+        count: count as u8,
+    };
+    let open = OpenOrder {
+        order: order.order,
+        event: order.event,
+        buyer: order.buyer,
+        pass: (phase > 0).then_some(Pass {
+            index: Pass::index_in(phase, 0),
+            until: Timestamp(u64::MAX),
+            nobody_waits: false,
+        }),
+        legs: vec![LegWant {
+            shard: ShardId(1),
+            want,
+        }],
+        instead_of: None,
+        voucher: None,
+        office: None,
+    };
+    caused(
+        Command::OpenOrder(Box::new(open)),
+        vec![Change::OrderOpened { order }],
+    )
+}
+
+pub const PHASE: EventId = EventId(2);
+
+/// A history with these commands at `ms`. Event 1 has 8 places, and [`PHASE`] sells a quarter from 2 s to 3 s. It is a ballot with
+/// one winner that closes at 1 s.
+pub fn tour_with(ms: u64, commands: Vec<AppliedCommand>) -> RunRecord {
+    let section = examples::section(ShardId(1), Layout::Standing { capacity: 8 }, 100);
+    let (mut night, mut phase) = (
+        examples::event(EventId(1), vec![section]),
+        examples::event(PHASE, Vec::new()),
+    );
+    let (tour, ends_at) = (Tour::beginning_with(&night), Timestamp(3_000));
+    let terms = Phase {
+        number: 1,
+        ends_at,
+        share_percent: Some(25),
+        ceiling_percent: 25,
+        ballot: Some(Ballot {
+            closes_at: Timestamp(1_000),
+            winners: 1,
+        }),
+    };
+    night.rules.tour = Some(Tour {
+        phases_until: ends_at,
+        ..tour.clone()
+    });
+    phase.rules.tour = Some(Tour {
+        phase: Some(terms),
+        ..tour
+    });
+    (phase.rules.sale, phase.rules.opens_at) = (Sale::Scheduled, Timestamp(2_000));
+    let installs = [night, phase].map(|plan| {
+        let installed = Change::EventInstalled {
+            event: plan.event,
+            version: 1,
+        };
+        caused(Command::InstallEvent(Box::new(plan)), vec![installed])
+    });
+    let commands = installs.into_iter().chain(commands).collect();
+    with(vec![Entry {
+        commands,
+        ..entry(1, 1, ms, Vec::new())
+    }])
 }
 
 /// A history with these entries. Its wall clock started at 0.
@@ -123,6 +202,8 @@ pub fn swapped(shard: u16, roster: [BuyerId; 2]) -> RoomView {
     RoomView {
         verified: Vec::new(),
         event: EventId(1),
+        phase: 0,
+        nights: vec![EventId(1)],
         shard: ShardId(shard),
         roster: roster.into(),
         pseudonym_key: [0; 32],

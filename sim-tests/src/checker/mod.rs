@@ -13,6 +13,7 @@ mod at_most_one_capture;
 mod books_never_change;
 mod capacity_at_every_index;
 mod capacity_is_conserved;
+mod cards_are_limited;
 mod clock_keeps_pace;
 mod credit_is_conserved;
 mod draw_is_fair;
@@ -38,6 +39,7 @@ mod pages_follow_the_log;
 mod pass_spent_once;
 mod pauses_last;
 mod payouts_need_a_clerk;
+mod phases_are_kept;
 mod pins_last;
 mod postings_balance;
 mod provider_account_agrees;
@@ -64,10 +66,11 @@ pub mod wgl;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use credit_is_conserved::Credits;
+use ledger::events::Sale;
 use ledger::exchanges::CarriedLoss;
 use ledger::journal::{Account, Totals};
 use ledger::payments::AttemptState;
-use ledger::{Ledger, OrderId};
+use ledger::{EventId, Ledger, OrderId};
 pub use operators_are_in_audit_log::Line;
 pub use run_record::RunRecord;
 use server::verification_view::{OrderView, SoldView, VerificationView};
@@ -110,7 +113,7 @@ pub struct Evidence {
     pub may_be_cancelled: BTreeSet<String>,
     /// Whether the organizer has cancelled the event, which refunds every order.
     pub cancelled: bool,
-    /// The orders of cancelled events, in runs with many sales.
+    /// The orders of cancelled events.
     pub of_cancelled_events: BTreeSet<String>,
     /// Final states of orders across shards.
     pub final_states: Vec<(OrderId, FinalState)>,
@@ -159,6 +162,17 @@ impl Evidence {
                 *sum -= losses.sum::<u64>();
             }
         }
+    }
+
+    /// Adds the orders of the cancelled events of a shard.
+    pub fn add_cancelled_events(&mut self, ledger: &Ledger) {
+        let open = ledger.orders().into_iter().map(|it| (it.id, it.event));
+        let closed = ledger.closed_orders().map(|it| (it.id, it.event));
+        let cancelled = open
+            .chain(closed)
+            .filter(|(_, event)| is_cancelled(ledger, *event));
+        let cancelled = cancelled.map(|(order, _)| catalogue::text::id(order.0));
+        self.of_cancelled_events.extend(cancelled);
     }
 
     /// The provider's payments for an order.
@@ -212,6 +226,11 @@ impl Evidence {
     }
 }
 
+fn is_cancelled(ledger: &Ledger, event: EventId) -> bool {
+    let event = ledger.event(event);
+    event.is_some_and(|event| event.plan.rules.sale == Sale::Cancelled)
+}
+
 /// A violated promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
@@ -247,7 +266,7 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 35] = [
+const RUN_CHECKS: [(&str, RunCheck); 37] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -267,6 +286,8 @@ const RUN_CHECKS: [(&str, RunCheck); 35] = [
     ("clock_keeps_pace", clock_keeps_pace::check),
     ("stamps_follow_majority", stamps_follow_majority::check),
     ("allowance_kept", allowance_kept::check),
+    ("cards_are_limited", cards_are_limited::check),
+    ("phases_are_kept", phases_are_kept::check),
     ("pass_spent_once", pass_spent_once::check),
     ("pauses_last", pauses_last::check),
     ("turns_end", turns_end::check),

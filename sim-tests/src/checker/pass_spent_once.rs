@@ -1,4 +1,4 @@
-//! P7: a pass admits one session. A buyer of an event with a waiting room reserves with their own position,
+//! P7: a pass admits one session. A buyer of an event with a waiting room, or in a phase, reserves with their own position,
 //! after it was admitted, before the pass expired, and never with a second pass.
 
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ use ledger::limits::PASS_DURATION_MS;
 use ledger::{BuyerId, Command, EventId, Timestamp};
 
 use super::RunRecord;
-use super::run_record::{Entry, RoomView};
+use super::run_record::{AppliedCommand, Entry, RoomView};
 
 /// For each event, the admission cursor after each change, with the time and the stamp.
 type Admissions = BTreeMap<EventId, Vec<(u64, Duration, Timestamp)>>;
@@ -20,11 +20,7 @@ type EarlyVouchers = BTreeMap<(EventId, u16), Timestamp>;
 
 fn early_vouchers(record: &RunRecord) -> EarlyVouchers {
     let commands = record.entries.iter().flat_map(|entry| &entry.commands);
-    let rules = commands.filter_map(|applied| match &applied.command {
-        Command::InstallEvent(plan) => Some((plan.event, &plan.rules)),
-        Command::SetRules { event, rules, .. } => Some((*event, &**rules)),
-        _ => None,
-    });
+    let rules = commands.filter_map(AppliedCommand::rules);
     let vouchers = rules.flat_map(|(event, rules)| {
         let vouchers = rules.vouchers.iter();
         vouchers.filter_map(move |voucher| Some(((event, voucher.number), voucher.opens_at?)))
@@ -49,7 +45,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 continue;
             };
             let opened = |change: &Change| matches!(change, Change::OrderOpened { .. });
-            let room = record.rooms.iter().find(|room| room.event == open.event);
+            let room = record.room_of(open);
             let Some(room) = room.filter(|_| applied.changes.iter().any(opened)) else {
                 continue;
             };
@@ -64,7 +60,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 wrong.push(format!("{} was opened without a pass", open.order));
                 continue;
             };
-            let first = *used.entry((open.event, open.buyer)).or_insert(pass.index);
+            let first = *used.entry((room.event, open.buyer)).or_insert(pass.index);
             if first != pass.index {
                 wrong.push(format!(
                     "{}: pass {} after pass {first}",
@@ -77,8 +73,8 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let person = entry
                 .buyers
                 .iter()
-                .find(|person| person.buyer == open.buyer);
-            if person.is_some_and(|person| person.session != Some(first)) {
+                .find(|person| (person.event, person.buyer) == (open.event, open.buyer));
+            if person.is_some_and(|person| !person.sessions.contains(&first)) {
                 wrong.push(format!("{}: pass {first} was not spent", open.order));
             }
             if entry.at >= pass.until {
@@ -96,10 +92,11 @@ fn misused(
     buyer: BuyerId,
     pass: Pass,
 ) -> Option<String> {
-    if room.roster.get(pass.index as usize) != Some(&buyer) {
+    let (_, index) = Pass::phase_and_index(pass.index);
+    if room.roster.get(index as usize) != Some(&buyer) {
         return Some("it belongs to another buyer".to_owned());
     }
-    let Some(position) = room.position(pass.index) else {
+    let Some(position) = room.position(index) else {
         return Some("it was used before the draw".to_owned());
     };
     let known = admissions.get(&room.event).map_or(&[][..], Vec::as_slice);

@@ -1,4 +1,5 @@
-//! P7: a person who has to pause because of unpaid orders gets no order before the pause has ended, whoever leads the shard.
+//! P7: a person who has to pause because of unpaid orders gets no order before the pause has ended, whoever leads the shard, and
+//! at no night of the same tour.
 
 use std::collections::BTreeMap;
 
@@ -8,6 +9,7 @@ use ledger::{BuyerId, Command, EventId, Rejection, Timestamp};
 use super::RunRecord;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
+    let tours = record.tours();
     let mut paused: BTreeMap<(EventId, BuyerId), Timestamp> = BTreeMap::new();
     let mut wrong = Vec::new();
     for entry in &record.entries {
@@ -15,7 +17,10 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let Command::OpenOrder(open) = &applied.command else {
                 continue;
             };
-            let person = (open.event, open.buyer);
+            let person = (
+                tours.get(&open.event).map_or(open.event, |(tour, _)| *tour),
+                open.buyer,
+            );
             if let Err(Rejection::UnpaidOrdersMax { until }) = applied.outcome {
                 let known = paused.entry(person).or_default();
                 *known = until.max(*known);

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use base::config::OWN_ISSUER;
 use ledger::change::Change;
-use ledger::queue::Entry;
+use ledger::queue::{CODE_USED, Entry};
 use ledger::{Acceptance, BuyerId, Command, EventId};
 
 use super::RunRecord;
@@ -36,7 +36,8 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         let Reply::Answered(200, body) = &op.reply else {
             continue;
         };
-        if let Some(event) = op.path.strip_prefix("/api/v1/queue/join?event_id=") {
+        if let Some(query) = op.path.strip_prefix("/api/v1/queue/join?event_id=") {
+            let event = query.split_once('&').map_or(query, |(event, _)| event);
             let Some(event) = event.parse::<uuid::Uuid>().ok() else {
                 continue;
             };
@@ -130,8 +131,9 @@ fn cursors(record: &RunRecord) -> Vec<String> {
                 cursor.rate = cursor.rate.max(rate);
             }
             if let Ok(Acceptance::QueueJoined { indexes }) = &applied.outcome
-                && let Command::JoinQueue { event, .. } | Command::JoinUnverified { event, .. } =
-                    &applied.command
+                && let Command::JoinQueue { event, .. }
+                | Command::JoinWithCodes { event, .. }
+                | Command::JoinUnverified { event, .. } = &applied.command
                 && let Some(room) = record.rooms.iter().find(|room| room.event == *event)
             {
                 let cursor = cursors.entry(*event).or_default();
@@ -172,14 +174,25 @@ fn cursors(record: &RunRecord) -> Vec<String> {
 
 impl Cursor {
     fn join(&mut self, room: &RoomView, command: &Command, numbers: &[u64]) -> Option<String> {
-        let Command::JoinQueue { buyers, .. } = command else {
+        let buyers = match command {
+            Command::JoinQueue { buyers, .. } => Some(buyers.clone()),
+            Command::JoinWithCodes { joins, .. } => {
+                Some(joins.iter().map(|(buyer, _)| *buyer).collect())
+            }
+            _ => None,
+        };
+        let Some(buyers) = buyers else {
             let is_verified = |index: &&u64| self.verified.values().any(|it| it.index == **index);
             let new = numbers.iter().filter(|index| !is_verified(index));
             self.unverified
                 .extend(new.filter_map(|index| room.position(*index)));
             return None;
         };
-        for (buyer, number) in buyers.iter().zip(numbers) {
+        for (buyer, number) in buyers
+            .iter()
+            .zip(numbers)
+            .filter(|(_, it)| **it != CODE_USED)
+        {
             let entry = Entry::from_number(*number);
             let position = room.position(entry.index);
             let is_right = match self.verified.insert(*buyer, entry) {

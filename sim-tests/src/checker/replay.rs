@@ -309,7 +309,9 @@ impl Replayer<'_> {
         }
         let orders = self.ledger.orders();
         let count = |(event, buyer): (EventId, ledger::BuyerId)| {
-            let rules = &self.ledger.event(event)?.plan.rules;
+            let plan = &self.ledger.event(event)?.plan;
+            let (rules, rooms) = (&plan.rules, self.ledger.phases(event).chain([plan]));
+            let sessions = rooms.filter_map(|it| self.ledger.buyer(it.event, buyer).session);
             let own = orders.iter().filter(|order| {
                 let refunded =
                     matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded);
@@ -323,6 +325,7 @@ impl Replayer<'_> {
             };
             Some(BuyerCount {
                 event,
+                tour: plan.tour_id(),
                 buyer,
                 ledger_count: self.ledger.buyer(event, buyer).seats.into(),
                 of_orders: seats(false).chain(seats(true)).sum(),
@@ -330,11 +333,7 @@ impl Replayer<'_> {
                 max: rules.buyer_seats_max.into(),
                 largest: seats(false).max().unwrap_or(0),
                 order_max: rules.order_seats_max.into(),
-                session: self
-                    .ledger
-                    .buyer(event, buyer)
-                    .session
-                    .map(|pass| pass.index),
+                sessions: sessions.map(|session| session.index).collect(),
             })
         };
         touched.into_iter().filter_map(count).collect()
@@ -379,6 +378,15 @@ impl Replayer<'_> {
             });
             self.into.rooms.push(RoomView {
                 event: event.plan.event,
+                phase: rules.phase().map_or(0, |phase| phase.number),
+                nights: match rules.phase() {
+                    Some(_) => self
+                        .ledger
+                        .other_nights(event.plan.event)
+                        .map(|it| it.event)
+                        .collect(),
+                    None => vec![event.plan.event],
+                },
                 shard: self.shard,
                 roster: room.roster().to_vec(),
                 verified: (0..)
@@ -447,7 +455,7 @@ impl Replayer<'_> {
                         probes::reached(Mark::RepeatedAfterFailover);
                     }
                 }
-                Command::JoinQueue { .. } => {
+                Command::JoinQueue { .. } | Command::JoinWithCodes { .. } => {
                     self.first_join.get_or_insert(self.term);
                 }
                 _ => {}

@@ -7,6 +7,8 @@ use std::time::Duration;
 use catalogue::feed::FeedLine;
 use catalogue::text::parse_order;
 use ledger::change::Change;
+use ledger::command::{OpenOrder, Pass};
+use ledger::events::EventRules;
 use ledger::queue::ClosedRoster;
 use ledger::seats::Counts;
 use ledger::{
@@ -96,6 +98,23 @@ impl RunRecord {
         orders.filter(|order| !opened.insert(*order)).collect()
     }
 
+    /// The tour of each night and phase, with the rules of that member.
+    pub fn tours(&self) -> BTreeMap<EventId, (EventId, &EventRules)> {
+        let commands = self.entries.iter().flat_map(|entry| &entry.commands);
+        let rules = commands.filter_map(AppliedCommand::rules);
+        rules
+            .filter_map(|(event, rules)| Some((event, (rules.tour.as_ref()?.id, rules))))
+            .collect()
+    }
+
+    /// The waiting room that the pass of an order names, or else that of its event.
+    pub fn room_of(&self, open: &OpenOrder) -> Option<&RoomView> {
+        let phase = Pass::phase_of(open.pass);
+        self.rooms
+            .iter()
+            .find(|room| room.phase == phase && room.nights.contains(&open.event))
+    }
+
     /// The facts of a group according to the log.
     pub fn facts_of(&self, group: ShardId) -> &[FeedLine] {
         self.facts.get(&group).map_or(&[], Vec::as_slice)
@@ -173,13 +192,18 @@ pub struct AppliedCommand {
 }
 
 impl AppliedCommand {
+    /// The event whose rules the command sets, and these rules.
+    pub fn rules(&self) -> Option<(EventId, &EventRules)> {
+        match &self.command {
+            Command::InstallEvent(plan) => Some((plan.event, &plan.rules)),
+            Command::SetRules { event, rules, .. } => Some((*event, rules)),
+            _ => None,
+        }
+    }
+
     /// The event whose rules the command sets, the shard that keeps its waiting room, and the people that it admits per minute.
     pub fn admission_rate(&self) -> Option<(EventId, ShardId, u64)> {
-        let (event, rules) = match &self.command {
-            Command::InstallEvent(plan) => (plan.event, &plan.rules),
-            Command::SetRules { event, rules, .. } => (*event, &**rules),
-            _ => return None,
-        };
+        let (event, rules) = self.rules()?;
         let queue = rules.queue.as_ref();
         Some((
             event,
@@ -209,6 +233,8 @@ pub struct SectionCount {
 #[derive(Clone, Debug)]
 pub struct BuyerCount {
     pub event: EventId,
+    /// The event's own id if it is in no tour.
+    pub tour: EventId,
     pub buyer: BuyerId,
     /// The ledger's count of the buyer's seats.
     pub ledger_count: u32,
@@ -222,14 +248,18 @@ pub struct BuyerCount {
     pub largest: u32,
     /// The event's limit per order.
     pub order_max: u32,
-    /// Index of the pass with which the buyer's session was opened.
-    pub session: Option<u64>,
+    /// Indexes of the passes with which the buyer's sessions at the event and in its phases were opened.
+    pub sessions: Vec<u64>,
 }
 
 /// A waiting room.
 #[derive(Clone, Debug)]
 pub struct RoomView {
     pub event: EventId,
+    /// The number of the phase; 0 for the own waiting room of an event.
+    pub phase: u8,
+    /// The events to which it admits.
+    pub nights: Vec<EventId>,
     pub shard: ShardId,
     /// All people in the order of arrival.
     pub roster: Vec<BuyerId>,

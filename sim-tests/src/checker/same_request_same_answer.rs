@@ -56,7 +56,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 /// The order that one of `ops` was granted after an equal request had been refused because of taken seats.
 fn refused_then_held(record: &RunRecord, ops: &[&Op]) -> Option<String> {
-    let seats_taken = |op: &&&Op| ["SEAT_TAKEN", "NOT_ENOUGH_SEATS"].contains(&&*op.reply.code());
+    let seats_taken = |op: &&&Op| {
+        ["SEAT_TAKEN", "NOT_ENOUGH_SEATS", "PHASE_SHARE_SOLD"].contains(&&*op.reply.code())
+    };
     let refused = ops.iter().filter(seats_taken).collect::<Vec<_>>();
     ops.iter().find_map(|op| {
         let after = |refused: &&&Op| refused.body == op.body && refused.returned < op.invoked;

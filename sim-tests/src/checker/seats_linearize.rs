@@ -84,6 +84,7 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
     let mut seats: BTreeMap<String, Vec<Operation>> = BTreeMap::new();
     let mut numbers: BTreeMap<OrderId, usize> = BTreeMap::new();
     let mut of_order: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
+    let mut events: BTreeMap<usize, &str> = BTreeMap::new();
     let mut unanswered = usize::MAX;
     for ops in record
         .requests(|op| op.path == "/api/v1/seats/reserve")
@@ -111,6 +112,10 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
                 (unanswered, 0, named(&request.first.body))
             }
         };
+        events.insert(
+            order,
+            request.first.body["event_id"].as_str().unwrap_or_default(),
+        );
         for seat in names {
             of_order.entry(order).or_default().insert(seat.clone());
             let kind = OperationKind::Hold(order, until);
@@ -207,13 +212,17 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
         }
     }
     let cancels = |op: &&Op| op.path.ends_with("/sale") && op.body["action"] == "cancel";
-    let cancelled = record.ops.iter().filter(cancels).map(|op| op.invoked).min();
-    if let Some(from) = cancelled.map(|invoked| record.wall_ms(invoked)) {
-        // Every order of a cancelled event is closed or refunded at some time.
-        for (order, seat) in of_order
+    // Every order of a cancelled event is closed or refunded at some time.
+    for (order, event) in events {
+        let cancelled = record
+            .ops
             .iter()
-            .flat_map(|(order, of_order)| of_order.iter().map(|seat| (*order, seat)))
-        {
+            .filter(cancels)
+            .filter(|op| op.path.contains(event));
+        let Some(from) = cancelled.map(|op| record.wall_ms(op.invoked)).min() else {
+            continue;
+        };
+        for seat in of_order.get(&order).into_iter().flatten() {
             let kind = OperationKind::Free(order);
             let refunded = Operation {
                 kind,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use ledger::change::Change;
+use ledger::command::Pass;
 use ledger::{Command, EventId};
 
 use super::RunRecord;
@@ -22,6 +23,8 @@ struct Room {
     moments: Vec<Moment>,
     /// The highest rate of the run, in people per minute.
     rate_max: u64,
+    /// Of a ballot, only winners wait.
+    first_winners: Option<u64>,
 }
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
@@ -35,17 +38,19 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let Some(pass) = open.pass.filter(|pass| pass.nobody_waits) else {
                 continue;
             };
-            let view = record.rooms.iter().find(|room| room.event == open.event);
-            let position = view.and_then(|room| room.position(pass.index));
-            let nobody_waited = rooms
-                .get(&open.event)
+            let view = record.room_of(open);
+            let position = view.and_then(|room| room.position(Pass::phase_and_index(pass.index).1));
+            let nobody_waited = view
+                .and_then(|room| rooms.get(&room.event))
                 .zip(position)
                 .is_some_and(|(room, at)| {
                     let until_now = |moment: &&Moment| moment.applied_at <= entry.applied_at;
                     let mut moments = room.moments.iter().filter(until_now);
                     // Those who are admitted within a second do not count as waiting.
                     moments.any(|moment| {
-                        moment.cursor > at && moment.joined - moment.cursor <= room.rate_max / 60
+                        let admissible = moment.joined.min(room.first_winners.unwrap_or(u64::MAX));
+                        moment.cursor > at
+                            && admissible.saturating_sub(moment.cursor) <= room.rate_max / 60
                     })
                 });
             if !nobody_waited {
@@ -63,6 +68,8 @@ fn rooms(record: &RunRecord) -> BTreeMap<EventId, Room> {
             if let Some((event, _, rate)) = applied.admission_rate() {
                 let room = rooms.entry(event).or_default();
                 room.rate_max = room.rate_max.max(rate);
+                let ballot = applied.rules().and_then(|(_, rules)| rules.ballot());
+                room.first_winners = room.first_winners.or(ballot.map(|it| it.winners.into()));
             }
             for change in &applied.changes {
                 let (event, joined, cursor) = match change {
@@ -85,7 +92,7 @@ fn rooms(record: &RunRecord) -> BTreeMap<EventId, Room> {
 
 #[cfg(test)]
 mod tests {
-    use ledger::command::{OpenOrder, Pass};
+    use ledger::command::OpenOrder;
     use ledger::{BuyerId, Timestamp};
 
     use super::*;

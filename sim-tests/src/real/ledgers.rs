@@ -6,8 +6,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 
 use catalogue::text;
-use ledger::events::Sale;
-use ledger::{EventId, Ledger, ShardId};
+use ledger::{Ledger, ShardId};
 use ops::backup::chain::Chain;
 use ops::backup::create::create;
 
@@ -60,18 +59,7 @@ impl Ledgers {
             evidence
                 .declined
                 .extend(declined.map(|it| text::id(it.id.0)));
-            let open = ledger.orders().into_iter().map(|it| (it.id, it.event));
-            let closed = ledger.closed_orders().map(|it| (it.id, it.event));
-            let cancelled = open
-                .chain(closed)
-                .filter(|(_, event)| is_cancelled(ledger, *event));
-            let cancelled = cancelled.map(|(order, _)| text::id(order.0));
-            evidence.of_cancelled_events.extend(cancelled);
+            evidence.add_cancelled_events(ledger);
         }
     }
-}
-
-fn is_cancelled(ledger: &Ledger, event: EventId) -> bool {
-    let event = ledger.event(event);
-    event.is_some_and(|event| event.plan.rules.sale == Sale::Cancelled)
 }

@@ -1,4 +1,4 @@
-//! The entries of claims, reports and transactions (ADR 0105, ADR 0106), as steps at which a leader can be killed.
+//! The entries of claims, reports and transactions (ADR 0105, ADR 0106) and of sale phases, as steps at which a leader can be killed.
 
 use std::collections::BTreeMap;
 
@@ -29,6 +29,8 @@ impl MessageSteps {
                 .iter()
                 .map(|(_, home)| (Step::Message("Home", "Claim"), *home))
                 .collect(),
+            Command::JoinWithCodes { .. } => vec![(Step::Message("Code", "Bind"), shard)],
+            Command::RecordBallotMails { .. } => vec![(Step::Message("Ballot", "Mails"), shard)],
             Command::Acknowledge { to, through } => {
                 let has_any = self
                     .latest
@@ -72,6 +74,7 @@ impl MessageSteps {
             Message::Prepared { transaction, .. } => ((to, *transaction, from), "Decide"),
             Message::Finish { transaction, .. } => ((from, *transaction, to), "Finish"),
             Message::Count { .. } => return vec![Step::Message("Count", "Report")],
+            Message::ReportStock { .. } => return vec![Step::Message("Stock", "Request")],
             Message::LegListed { .. } => return vec![Step::Message("Listing", "Report")],
             Message::EndListing { .. } => return vec![Step::Message("Listing", "End")],
             _ => return Vec::new(),

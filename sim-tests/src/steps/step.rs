@@ -100,6 +100,7 @@ impl MessageKind {
             Message::Release { leg } => (leg.order, Self::Release),
             Message::Extend { leg, .. } => (leg.order, Self::Extend),
             Message::Stock { .. }
+            | Message::ReportStock { .. }
             | Message::ReturnSeats { .. }
             | Message::Credit { .. }
             | Message::Prepare { .. }

@@ -19,6 +19,7 @@
 //! | `money.rs` | refunds of amounts, fees, payouts, other recipients of invoices |
 //! | `standby.rs` | one place, and people who wait until it is free again |
 //! | `tour.rs` | codes, cards, the counter and resale across shards |
+//! | `phases.rs` | the nights and sale phases of a tour, and its fans |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
 //! | `archive.rs` | a past event that is archived and restored |
@@ -49,6 +50,7 @@ pub mod map_watcher;
 mod money;
 mod other_actions;
 mod person;
+pub mod phases;
 mod phones;
 mod review;
 mod standby;

@@ -160,6 +160,7 @@ fn holds(ledger: &Ledger) -> Vec<Command> {
                 accessible: false,
             },
             until: Timestamp(world_now_ms() + 3_600_000),
+            phase: 0,
         }))
     };
     (0xbad..).zip(sections).map(hold).collect()

@@ -281,7 +281,8 @@ impl Case {
             examples::section(lost, examples::seated(1, SEATS_PER_SECTION), 0),
         ];
         let catalogue = &self.core.replicas.catalogue;
-        let example = catalogue.read(|it, _, _| it.events().next().cloned());
+        let example =
+            catalogue.read(|it, _, _| it.events().find(|it| !it.plan.is_phase()).cloned());
         let example = example.ok_or("no event")?;
         for (event, sections) in [
             (EVENT, sections),

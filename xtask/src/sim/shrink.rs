@@ -15,7 +15,7 @@ use crate::run::{root, target};
 /// Entropies tried for each candidate, including the plan's own.
 const ENTROPIES: u64 = 4;
 /// Scenario settings and their values without faults, the most informative ones first.
-const WITHOUT_FAULTS: [(&str, Neutral); 44] = [
+const WITHOUT_FAULTS: [(&str, Neutral); 45] = [
     ("nodes", Neutral::Number(3)),
     ("shards", Neutral::Number(1)),
     ("fronts", Neutral::Number(0)),
@@ -25,6 +25,7 @@ const WITHOUT_FAULTS: [(&str, Neutral); 44] = [
     ("move_crash_percent", Neutral::Number(0)),
     ("transaction_crash_percent", Neutral::Number(0)),
     ("tour", Neutral::False),
+    ("phases", Neutral::False),
     ("step_crash_percent", Neutral::Number(0)),
     ("frame_fault_percent", Neutral::Number(0)),
     ("lost_reply_percent", Neutral::Number(0)),

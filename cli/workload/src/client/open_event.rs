@@ -152,7 +152,7 @@ pub async fn token(client: &ClusterClient, subject: &str, role: &str) -> Result<
 }
 
 /// Sends a call that must be answered with status `expected`.
-async fn send<T, Q>(
+pub(crate) async fn send<T, Q>(
     client: &ClusterClient,
     call: &Call<T, Q>,
     headers: &str,

@@ -1,15 +1,17 @@
 //! A simulated buyer: obtains a token, joins the waiting room, waits for admission and reserves seats. The
 //! rest of the order is in [`super::payment`].
 //!
-//! An admission is valid for one order (promise P7), so each new visit uses another identity.
+//! Each visit of a waiting room uses another identity, because of the limit per buyer (P7). The same people return in each phase of a
+//! tour, and order for up to three nights without regard to the limit.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use api_types::auth::TokenRequest;
 use api_types::client::{Call, Refusal, calls};
+use api_types::events::SectionSeats;
 use api_types::orders::SeatView;
-use api_types::queue::{JoinAnswer, JoinQuery, QueueState};
+use api_types::queue::{JoinAnswer, JoinQuery, QueueDocument, QueueState};
 use api_types::reserve::ReserveAnswer;
 use http_client::bearer;
 use ops::verify::online::client_record::OrderSeats;
@@ -27,13 +29,23 @@ pub(super) const WRITE_TIMEOUTS: Timeouts = Timeouts {
 };
 const RESERVE_ATTEMPTS_MAX: usize = 6;
 
+/// Buyers who send their orders for several nights at the same moment.
+const AT_ONCE_PERCENT: u8 = 20;
+/// Buyers whose single code another buyer has too.
+const RESOLD_CODE_PERCENT: u8 = 3;
+
 /// One visit of a buyer.
+#[derive(Clone)]
 pub(super) struct Session<'a> {
     pub(super) sale: &'a Sale,
     pub(super) rng: Rng,
     /// Index of the node that gets the first attempt of every request.
     pub(super) first_node: usize,
     subject: String,
+    /// Indexes in [`Sale::rooms`] and [`Sale::nights`].
+    room: usize,
+    night: usize,
+    code: Option<String>,
     /// The `Authorization` header line.
     pub(super) headers: String,
     queue_token: String,
@@ -43,37 +55,83 @@ pub(super) struct Session<'a> {
 
 /// Visits the sale repeatedly until it is over.
 pub async fn run(sale: Arc<Sale>, number: usize, seed: u64) {
+    for room in 0..sale.rooms.len() {
+        sale.wait_until(|pages| pages.room >= room).await;
+        visit_room(&sale, number, room, seed ^ (room as u64) << 60).await;
+        if let Some(tour) = &sale.tour {
+            tour.count_finished(room);
+        }
+    }
+}
+
+async fn visit_room(sale: &Sale, number: usize, room: usize, seed: u64) {
     for visit in 0.. {
-        if sale.is_over() {
+        if sale.has_left(room) {
             return;
         }
         let mut rng = Rng::from_seed(seed ^ (number as u64) << 32 ^ visit);
+        let code = match &sale.tour {
+            Some(tour) => tour.code_for(room, visit, rng.percent(RESOLD_CODE_PERCENT)),
+            None => Some(None),
+        };
+        let Some(code) = code else { return };
         if visit > 0 {
             sale.wait_until(|pages| pages.counts.available > 0).await;
             pause(&mut rng, 10, 100).await;
         }
         let mut session = Session {
-            sale: &sale,
+            sale,
             rng,
             first_node: number % sale.client.node_count(),
             subject: format!("buyer-{number}-{visit}"),
+            room,
+            night: 0,
+            code,
             headers: String::new(),
             queue_token: String::new(),
             queue_position: None,
         };
         if session.join().await.is_none() {
             pause(&mut session.rng, 200, 600).await;
-            continue;
-        }
-        if session.await_admission().await.is_some()
-            && let Some(entry) = session.reserve().await
-        {
-            session.complete_order(entry).await;
+        } else if session.await_admission().await.is_some() {
+            session.buy_nights().await;
         }
     }
 }
 
 impl Session<'_> {
+    /// Orders for some of the nights that have seats.
+    async fn buy_nights(&mut self) {
+        let maps = self.sale.pages().seat_maps.clone();
+        let (first, wanted) = (self.rng.index(maps.len()), 1 + self.rng.index(maps.len()));
+        let mut nights: Vec<usize> = (0..maps.len()).collect();
+        nights.rotate_left(first);
+        let has_seats = |it: &SectionSeats| it.available > 0 || it.states.contains('A');
+        nights.sort_by_key(|night| !maps[*night].sections.iter().any(has_seats));
+        let is_at_once = self.rng.percent(AT_ONCE_PERCENT);
+        let orders = nights.into_iter().take(wanted).map(|night| {
+            let rng = Rng::from_seed(self.rng.next_u64());
+            let mut session = Self {
+                rng,
+                night,
+                ..self.clone()
+            };
+            async move {
+                if let Some(entry) = session.reserve().await {
+                    session.complete_order(entry).await;
+                }
+            }
+        });
+        let orders: Vec<_> = orders.collect();
+        if is_at_once {
+            futures::future::join_all(orders).await;
+        } else {
+            for order in orders {
+                order.await;
+            }
+        }
+    }
+
     /// Obtains a token and joins the waiting room.
     async fn join(&mut self) -> Option<()> {
         let call = calls::dev_token(&TokenRequest {
@@ -83,9 +141,9 @@ impl Session<'_> {
         let token = self.call("token", &call, "", WRITE_TIMEOUTS).await?;
         self.headers = bearer(&token.token);
         let joined = self.request_join().await?;
-        self.sale.record().add_join();
+        self.sale.record().add_join(self.code.as_deref());
         if let Some(position) = joined.queue_position {
-            self.sale.record().add_queue_position(position);
+            self.sale.record().add_queue_position(self.room, position);
         }
         (self.queue_token, self.queue_position) = (joined.queue_token, joined.queue_position);
         // A few buyers join twice, which must not give them a second position.
@@ -105,9 +163,12 @@ impl Session<'_> {
     }
 
     async fn request_join(&self) -> Option<JoinAnswer> {
-        let event_id = self.sale.event_id.clone();
-        let call = calls::queue_join().query(&JoinQuery { event_id });
-        let headers = format!("{}Idempotency-Key: join-{}\r\n", self.headers, self.subject);
+        let call = calls::queue_join().query(&JoinQuery {
+            event_id: self.sale.rooms[self.room].clone(),
+            code: self.code.clone(),
+        });
+        let (subject, room) = (&self.subject, self.room);
+        let headers = format!("{}Idempotency-Key: join-{subject}-{room}\r\n", self.headers);
         self.call("join", &call, &headers, WRITE_TIMEOUTS).await
     }
 
@@ -118,14 +179,17 @@ impl Session<'_> {
         loop {
             let position = self.queue_position;
             let reached = |pages: &Pages| match (&pages.waiting_room, position) {
+                _ if pages.room != self.room => true,
                 (None, _) => false,
                 (Some(room), None) => !["lobby", "drawing"].contains(&&*room.state),
                 (Some(room), Some(position)) => {
-                    room.admitted >= position || pages.counts.available == 0
+                    room.admitted >= position
+                        || pages.counts.available == 0
+                        || has_lost(room, position)
                 }
             };
             self.sale.wait_until(reached).await;
-            if self.sale.is_over() {
+            if self.sale.has_left(self.room) {
                 return None;
             }
             let status = self
@@ -133,13 +197,16 @@ impl Session<'_> {
                 .await?;
             if let Some(now) = status.queue_position {
                 match self.queue_position {
-                    None => self.sale.record().add_queue_position(now),
+                    None => self.sale.record().add_queue_position(self.room, now),
                     Some(before) => self.sale.record().check_queue_position(before, now),
                 }
                 self.queue_position = Some(now);
             }
             match status.state() {
-                QueueState::Admitted => return Some(()),
+                QueueState::Admitted => {
+                    self.check_has_not_lost();
+                    return Some(());
+                }
                 // The position was just drawn. The public pages show when it is reached.
                 QueueState::Waiting if position.is_none() && self.queue_position.is_some() => {}
                 // The public pages came from a node that is ahead of the one that answered this request.
@@ -155,16 +222,26 @@ impl Session<'_> {
         }
     }
 
+    fn check_has_not_lost(&self) {
+        let room = self.sale.pages().waiting_room.clone();
+        if let Some((room, position)) = room.zip(self.queue_position)
+            && has_lost(&room, position)
+        {
+            let what = format!("position {position} has lost the ballot, and was admitted");
+            self.sale.record().findings.add_violation(Promise::P7, what);
+        }
+    }
+
     /// Tries to reserve seats. Returns the index of the order in the clients' record.
     async fn reserve(&mut self) -> Option<usize> {
         let mut alternatives = Vec::new();
         for attempt in 0..RESERVE_ATTEMPTS_MAX {
             self.sale.rate_limiter.acquire().await;
-            if self.sale.is_over() {
+            if self.sale.has_left(self.room) {
                 return None;
             }
             let seats = choose_alternatives(&mut alternatives, &mut self.rng).or_else(|| {
-                let seat_map = self.sale.pages().seat_map.clone();
+                let seat_map = self.sale.pages().seat_maps[self.night].clone();
                 choose_seats(&seat_map, &mut self.rng)
             });
             let Some(seats) = seats else {
@@ -206,10 +283,10 @@ impl Session<'_> {
         seats: &SeatRequest,
         attempt: usize,
     ) -> Result<TimedAnswer, NoAnswer> {
-        let call = calls::reserve(&seats.body(&self.sale.event_id, &self.queue_token));
+        let call = calls::reserve(&seats.body(&self.sale.nights[self.night], &self.queue_token));
         let headers = format!(
-            "{}Idempotency-Key: {}-{attempt}\r\n",
-            self.headers, self.subject
+            "{}Idempotency-Key: {}-{}-{}-{attempt}\r\n",
+            self.headers, self.subject, self.room, self.night
         );
         let request = adapter::request(&call, &headers);
         let client = &self.sale.client;
@@ -239,12 +316,14 @@ impl Session<'_> {
         let entry = Entry {
             claim: ClientOrder {
                 order: reservation.order_id,
-                event: self.sale.event_id.clone(),
+                event: self.sale.nights[self.night].clone(),
                 seats: places,
                 amount: reservation.price.amount,
                 currency: reservation.price.currency,
                 outcome: OrderOutcome::Held,
             },
+            person: self.subject.clone(),
+            room: self.room,
             headers: self.headers.clone(),
             held_until_ms: held_until.map_or(answered_ms, |until| until.as_millisecond()),
         };
@@ -268,6 +347,10 @@ impl Session<'_> {
             None
         })
     }
+}
+
+fn has_lost(room: &QueueDocument, position: u64) -> bool {
+    room.winners.is_some_and(|it| position > it.into())
 }
 
 /// Half of the buyers choose among the alternatives that the last rejection offered.

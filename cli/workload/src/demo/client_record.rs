@@ -14,6 +14,10 @@ use ops::verify::online::{ClientOrder, OrderOutcome, Promise, VerificationReport
 pub struct Entry {
     /// The order and its last known outcome.
     pub claim: ClientOrder,
+    /// The subject of the buyer's token.
+    pub person: String,
+    /// Index of the waiting room that has admitted the buyer.
+    pub room: usize,
     /// The buyer's `Authorization` header line.
     pub headers: String,
     /// The deadline of the hold, in milliseconds since the Unix epoch.
@@ -37,9 +41,11 @@ pub struct ClientRecord {
     forgotten: HashSet<usize>,
     /// Orders for other events than the sale's.
     pub other_orders: Vec<ClientOrder>,
-    /// By seat id.
+    /// By [`ClientOrder::seat_keys`].
     seats: HashMap<String, SeatGrant>,
-    queue_positions: HashSet<u64>,
+    /// With the index of the waiting room.
+    queue_positions: HashSet<(usize, u64)>,
+    used_codes: HashSet<String>,
     /// Broken promises that buyers detected themselves.
     pub findings: VerificationReport,
     pub tickets_verified: u64,
@@ -71,6 +77,7 @@ impl Default for ClientRecord {
             other_orders: Vec::new(),
             seats: HashMap::new(),
             queue_positions: HashSet::new(),
+            used_codes: HashSet::new(),
             findings,
             tickets_verified: 0,
             paid_after_step: 0,
@@ -86,13 +93,18 @@ impl Default for ClientRecord {
 }
 
 impl ClientRecord {
-    pub fn add_join(&mut self) {
+    /// Records the join of a new buyer. Two buyers with the same single code break P6.
+    pub fn add_join(&mut self, code: Option<&str>) {
         self.joins.push(Instant::now());
+        if let Some(code) = code.filter(|code| !self.used_codes.insert((*code).to_owned())) {
+            let what = format!("two buyers have joined with the code {code}");
+            self.findings.add_violation(Promise::P6, what);
+        }
     }
 
     /// Records a buyer's queue position after the draw. Two buyers with the same one break P6.
-    pub fn add_queue_position(&mut self, position: u64) {
-        if !self.queue_positions.insert(position) {
+    pub fn add_queue_position(&mut self, room: usize, position: u64) {
+        if !self.queue_positions.insert((room, position)) {
             let what = format!("two buyers have queue position {position}");
             self.findings.add_violation(Promise::P6, what);
         }
@@ -119,7 +131,7 @@ impl ClientRecord {
     /// breaks P5.
     pub fn add_grant(&mut self, entry: Entry, answered_ms: i64) -> usize {
         let index = self.entries.len();
-        for seat in &entry.claim.seats.numbered {
+        for seat in entry.claim.seat_keys() {
             let grant = SeatGrant {
                 entry: index,
                 held_until_ms: entry.held_until_ms,
@@ -131,12 +143,11 @@ impl ClientRecord {
             };
             let other = &self.entries[before.entry].claim.order;
             if before.paid {
-                let what = format!("seat {seat} of paid order {other} was granted again");
+                let what = format!("{seat}, paid by {other}, was granted again");
                 self.findings.add_violation(Promise::P1, what);
             } else if !before.may_be_released && answered_ms < before.held_until_ms {
                 let early = before.held_until_ms - answered_ms;
-                let what =
-                    format!("seat {seat}, held for {other}, was granted {early} ms too early");
+                let what = format!("{seat}, held for {other}, was granted {early} ms too early");
                 self.findings.add_violation(Promise::P5, what);
             }
         }
@@ -193,8 +204,8 @@ impl ClientRecord {
 
     /// Updates those seats of an order that were not granted to another one since.
     fn update_seats(&mut self, entry: usize, update: impl Fn(&mut SeatGrant)) {
-        for seat in &self.entries[entry].claim.seats.numbered {
-            if let Some(grant) = self.seats.get_mut(seat)
+        for seat in self.entries[entry].claim.seat_keys() {
+            if let Some(grant) = self.seats.get_mut(&seat)
                 && grant.entry == entry
             {
                 update(grant);
@@ -222,6 +233,8 @@ mod tests {
                 currency: "EUR".to_owned(),
                 outcome: OrderOutcome::Held,
             },
+            person: String::new(),
+            room: 0,
             headers: String::new(),
             held_until_ms,
         }
@@ -255,11 +268,11 @@ mod tests {
     #[test]
     fn queue_positions_are_unique_and_never_get_worse() {
         let mut record = ClientRecord::default();
-        record.add_queue_position(4);
+        record.add_queue_position(0, 4);
         record.check_queue_position(4, 4);
         record.check_queue_position(4, 3);
         assert!(record.findings.held(Promise::P6));
-        record.add_queue_position(4);
+        record.add_queue_position(0, 4);
         record.check_queue_position(3, 4);
         assert_eq!(record.findings.violations(Promise::P6).len(), 2);
     }

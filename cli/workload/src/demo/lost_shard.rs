@@ -126,7 +126,7 @@ pub async fn destroy_and_repair(
             format!("{lost} orders were lost with the newest log entries"),
         );
         if findings.iter().any(|it| it.starts_with("paused")) {
-            let path = format!("/admin/events/{}/sale", sale.event_id);
+            let path = format!("/admin/events/{}/sale", sale.nights[0]);
             cluster
                 .admin_request("PATCH", &path, &json!({"action": "resume"}))
                 .await?;

@@ -1,6 +1,6 @@
 //! `usher demo`: sells out a stadium on a real cluster, and verifies afterwards that every promise held.
 //!
-//! Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
+//! It can also sell a [tour]. Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
 //! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale), its program
 //! [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic) or [lost](lost_shard). In the end the record is [compared](verify) with every replica and with the payment
 //! provider's ledger. Only the public and the admin API are used, so the result does not depend on the
@@ -23,6 +23,8 @@ mod scale;
 mod seat_choice;
 pub mod stadium;
 mod steps;
+mod tour;
+mod tour_audit;
 mod upgrade;
 mod verify;
 
@@ -30,19 +32,23 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use api_types::client::calls;
 use futures::future::BoxFuture;
 use last_seats::{LastSeats, Look};
 use maintenance::MaintenanceLog;
 use node_kills::NodeKill;
-use ops::verify::online::fetch;
+use ops::verify::online::{VerificationReport, fetch};
 use planted_panic::Plant;
 use rate_limiter::{Disturbances, RateLimiter};
 use report::{Processes, Report, SaleSummary};
 use sale::Sale;
 use server::config::Role;
 use stadium::Stadium;
+use tour::Tour;
+use tour_audit::TourReport;
 
-use crate::client::{ClusterClient, open_event};
+use crate::client::ClusterClient;
+use crate::client::open_event::{self, OpenedEvent};
 use crate::local_cluster::node_monitor::NodeMonitor;
 use crate::local_cluster::{self, Cluster, Plan, Roles};
 use crate::progress::{Progress, SaleStatus};
@@ -56,8 +62,9 @@ pub struct Options {
     /// They are added before the sale, or during it after an upgrade. With kills, they also change during the sale.
     pub roles: Roles,
     pub shards: u16,
-    /// Capacity of the stadium.
+    /// Capacity of the stadium, or of all nights of a tour together.
     pub seats: u32,
+    pub is_tour: bool,
     /// Number of concurrent buyers.
     pub buyers: usize,
     /// Number of leaders to kill before all nodes are killed at once. 0 for a sale without kills.
@@ -79,6 +86,12 @@ pub struct Options {
     pub dir: PathBuf,
     /// The file for the report. It lists the cluster's processes as soon as they are ready.
     pub json: Option<PathBuf>,
+}
+
+impl Options {
+    fn seats_per_night(&self) -> u32 {
+        self.seats / if self.is_tour { tour::NIGHTS } else { 1 }
+    }
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -159,15 +172,7 @@ pub fn run<'a>(
             true => Some(lost_shard::prepare(&cluster).await?),
             false => None,
         };
-        let addresses = cluster.http_addresses();
-        let event = open_event::submit(&addresses, &stadium::demo_event(options)).await?;
-        progress.print(&format!(
-            "event {} with {} seats; its waiting room accepts joins",
-            event.id, options.seats
-        ));
-        for line in leaders::describe(&cluster, &Stadium::with_seats(options.seats)).await? {
-            progress.print(&line);
-        }
+        let (tour, event) = create_events(&cluster, options, progress).await?;
         let fault = match options.plants_panic {
             true => Some(Fault::Panic(
                 planted_panic::plant(&mut cluster, &event.id).await?,
@@ -183,10 +188,11 @@ pub fn run<'a>(
         } else {
             RateLimiter::disabled()
         };
-        let client = ClusterClient::new(&addresses, CONNECTIONS_PER_NODE);
+        let client = ClusterClient::new(&cluster.http_addresses(), CONNECTIONS_PER_NODE);
         let sale = Arc::new(Sale::new(
             client,
             event.id,
+            tour,
             rate_limiter,
             event.ticket_keys,
             options.provider_faults.decline_percent > 0,
@@ -197,8 +203,9 @@ pub fn run<'a>(
         let (kills, maintenance, last_seats) =
             sell(&sale, &monitor, &mut cluster, fault, options, progress).await?;
         let duration = start.elapsed();
-        let seats = u64::from(options.seats);
-        let (findings, counts) = verify::verify_sale(&sale, &cluster, seats, progress).await?;
+        let seats = u64::from(options.seats_per_night());
+        let (mut findings, counts) = verify::verify_sale(&sale, &cluster, seats, progress).await?;
+        let tour = audit_tour(&sale, options, &mut findings).await?;
         let record = sale.record();
         let end = record.grants.last().copied().unwrap_or(start);
         let summary = SaleSummary {
@@ -207,6 +214,7 @@ pub fn run<'a>(
             duration,
             buyers: options.buyers,
             last_seats,
+            tour,
         };
         let processes = Processes::of(&cluster);
         let report = Report::new(counts, &findings, &record, summary, processes);
@@ -216,6 +224,52 @@ pub fn run<'a>(
         }
         Ok((report, cluster))
     })
+}
+
+/// Creates the event, or the tour with its first night.
+async fn create_events(
+    cluster: &Cluster,
+    options: &Options,
+    progress: &Progress,
+) -> Result<(Option<Tour>, OpenedEvent), Error> {
+    let (addresses, seats) = (cluster.http_addresses(), options.seats_per_night());
+    if options.is_tour {
+        let (tour, first) = Tour::create(&addresses, options).await?;
+        progress.print(&format!(
+            "tour {} with {} nights of {seats} seats; ballot {} accepts registrations",
+            first.id,
+            tour::NIGHTS,
+            tour.phases[tour::BALLOT]
+        ));
+        return Ok((Some(tour), first));
+    }
+    let event = open_event::submit(&addresses, &stadium::demo_event(options)).await?;
+    progress.print(&format!(
+        "event {} with {seats} seats; its waiting room accepts joins",
+        event.id
+    ));
+    for line in leaders::describe(cluster, &Stadium::with_seats(seats)).await? {
+        progress.print(&line);
+    }
+    Ok((None, event))
+}
+
+async fn audit_tour(
+    sale: &Sale,
+    options: &Options,
+    findings: &mut VerificationReport,
+) -> Result<Option<TourReport>, Error> {
+    let Some(tour) = &sale.tour else {
+        return Ok(None);
+    };
+    let call = calls::phases_list(&tour.nights[0]);
+    let figures = open_event::send(&sale.client, &call, &tour.organizer, 200, "the phases").await?;
+    let (record, stadium) = (
+        sale.record(),
+        Stadium::with_seats(options.seats_per_night()),
+    );
+    let report = tour_audit::audit(record.entries(), &tour.nights, &stadium, &figures, findings);
+    Ok(Some(report))
 }
 
 /// Runs the sale with all its buyers, and kills nodes or does maintenance meanwhile.
@@ -295,7 +349,13 @@ async fn sell(
         Ok::<_, Error>((kills, maintenance))
     };
     let watch = async { Ok(watch(sale, monitor, options, progress).await) };
-    let ((kills, maintenance), last_seats) = tokio::try_join!(disturb, watch)?;
+    let organize = async {
+        if let Some(tour) = &sale.tour {
+            tour.run_phases(sale, progress).await;
+        }
+        Ok(())
+    };
+    let ((kills, maintenance), last_seats, ()) = tokio::try_join!(disturb, watch, organize)?;
     progress.print("the sale is over; buyers complete their last orders");
     buyers.finish(BUYERS_TIMEOUT).await;
     background.finish(Duration::from_secs(1)).await;
@@ -328,9 +388,10 @@ async fn watch(
             at: Instant::now(),
             counts,
             granted,
-            has_queue: waiting_room
-                .as_ref()
-                .is_some_and(|room| room.state == "open" && room.admitted < room.joined),
+            has_queue: waiting_room.as_ref().is_some_and(|room| {
+                let winners = room.winners.map_or(u64::MAX, u64::from);
+                room.state == "open" && room.admitted < room.joined.min(winners)
+            }),
         });
         progress.show(&SaleStatus {
             phase: waiting_room

@@ -189,8 +189,9 @@ pub(super) async fn verify_tickets(
     tickets: &[String],
 ) {
     let (order, headers) = order_and_headers(sale, entry);
+    let event = sale.record().entries()[entry].claim.event.clone();
     for ticket in tickets {
-        let verified = verify_ticket(sale, first_node, ticket, &order, &headers).await;
+        let verified = verify_ticket(sale, first_node, ticket, (&order, &event), &headers).await;
         let mut record = sale.record();
         match verified {
             Ok(()) => record.tickets_verified += 1,
@@ -206,7 +207,7 @@ async fn verify_ticket(
     sale: &Sale,
     first_node: usize,
     ticket: &str,
-    order: &str,
+    (order, event): (&str, &str),
     headers: &str,
 ) -> Result<(), String> {
     let call = calls::ticket_show(ticket);
@@ -217,7 +218,7 @@ async fn verify_ticket(
             Ok(answered) if answered.answer.status == 200 => {
                 let ticket: TicketView =
                     answered.answer.json().map_err(|error| error.to_string())?;
-                let verified = sale.ticket_keys.verify(&ticket, order, &sale.event_id);
+                let verified = sale.ticket_keys.verify(&ticket, order, event);
                 return verified.map_err(|invalid| invalid.to_string());
             }
             Ok(answered) => {

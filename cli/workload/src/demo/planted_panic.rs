@@ -47,7 +47,10 @@ pub async fn plant(cluster: &mut Cluster, event: &str) -> Result<Plant, Error> {
 async fn join_waiting_room(cluster: &Cluster, event: &str) -> Result<(), Error> {
     let mut buyer = Buyer::sign_in(&cluster.http_addresses(), "first-to-wait", event).await?;
     let event_id = event.to_owned();
-    let join = calls::queue_join().query(&JoinQuery { event_id });
+    let join = calls::queue_join().query(&JoinQuery {
+        event_id,
+        code: None,
+    });
     let status = buyer.call(&join).await.status;
     let start = Instant::now();
     while status == 200 && start.elapsed() < TIMEOUT {

@@ -12,6 +12,7 @@ use super::client_record::ClientRecord;
 use super::last_seats::LastSeats;
 use super::maintenance::MaintenanceReport;
 use super::node_kills::KillReport;
+use super::tour_audit::TourReport;
 use crate::local_cluster::{Cluster, NodeInfo};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -86,6 +87,8 @@ pub struct Report {
     pub kills: Vec<KillReport>,
     /// The effect of scaling or upgrading the cluster during the sale.
     pub scaling: Option<MaintenanceReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tour: Option<TourReport>,
     /// Duration of the sale.
     pub seconds: f64,
     /// The longest time in which people waited, seats were free, and nobody reserved one.
@@ -113,6 +116,7 @@ pub struct SaleSummary {
     /// Number of buyers who joined before the event opened.
     pub buyers: usize,
     pub last_seats: LastSeats,
+    pub tour: Option<TourReport>,
 }
 
 /// Rounds to two digits, because the report is also for reading.
@@ -183,6 +187,7 @@ impl Report {
             restart_pause_ms: of_all.map(|kill| kill.pause_ms).max(),
             kills,
             scaling: summary.maintenance,
+            tour: summary.tour,
             seconds: round(summary.duration.as_secs_f64()),
             idle_seats_s: round(summary.last_seats.longest_idle.as_secs_f64()),
             last_seats_s: summary
@@ -251,6 +256,7 @@ impl Report {
             ));
         }
         lines.extend(self.scaling.iter().flat_map(MaintenanceReport::lines));
+        lines.extend(self.tour.iter().flat_map(TourReport::lines));
         let refusals = self.refusals.iter();
         let refusals: Vec<_> = refusals
             .map(|(what, count)| format!("{what}: {count}"))

@@ -14,6 +14,7 @@ use tokio::sync::Notify;
 use super::client_record::ClientRecord;
 use super::rate_limiter::RateLimiter;
 use super::steps::Steps;
+use super::tour::Tour;
 use crate::client::tickets::TicketKeys;
 use crate::client::{ClusterClient, NoAnswer, Timeouts, adapter};
 
@@ -28,7 +29,11 @@ const ROUNDS_PER_SEAT_MAP: usize = 4;
 
 pub struct Sale {
     pub client: ClusterClient,
-    pub event_id: String,
+    /// Ids of the events: only one, except in a tour.
+    pub nights: Vec<String>,
+    /// Ids of the events or phases whose waiting rooms admit buyers, one after the other.
+    pub rooms: Vec<String>,
+    pub tour: Option<Tour>,
     /// Limits the reservations of all buyers together.
     pub rate_limiter: RateLimiter,
     pub ticket_keys: TicketKeys,
@@ -41,32 +46,47 @@ pub struct Sale {
     pages_updated: Notify,
 }
 
-/// The event's public pages as last read.
+/// The public pages as last read.
 #[derive(Clone, Default)]
 pub struct Pages {
+    /// Of all nights together.
     pub counts: CountsView,
+    /// Index of the present waiting room.
+    pub room: usize,
     /// `None` until it was read for the first time.
     pub waiting_room: Option<QueueDocument>,
-    pub seat_map: Arc<SeatMap>,
+    /// By night.
+    pub seat_maps: Vec<Arc<SeatMap>>,
 }
 
 impl Sale {
     pub fn new(
         client: ClusterClient,
         event_id: String,
+        tour: Option<Tour>,
         rate_limiter: RateLimiter,
         ticket_keys: TicketKeys,
         may_decline: bool,
     ) -> Self {
+        let (nights, rooms) = match &tour {
+            Some(tour) => (tour.nights.clone(), tour.phases.clone()),
+            None => (vec![event_id.clone()], vec![event_id]),
+        };
+        let pages = Pages {
+            seat_maps: vec![Arc::default(); nights.len()],
+            ..Pages::default()
+        };
         Self {
             client,
-            event_id,
+            nights,
+            rooms,
+            tour,
             rate_limiter,
             ticket_keys,
             may_decline,
             steps: Steps::default(),
             record: Mutex::default(),
-            pages: Mutex::default(),
+            pages: Mutex::new(pages),
             over: AtomicBool::new(false),
             pages_updated: Notify::new(),
         }
@@ -96,6 +116,16 @@ impl Sale {
         self.pages_updated.notify_waiters();
     }
 
+    /// Whether buyers must begin nothing new in this waiting room.
+    pub fn has_left(&self, room: usize) -> bool {
+        self.is_over() || self.pages().room != room
+    }
+
+    pub fn enter_next_room(&self) {
+        let mut pages = self.pages();
+        (pages.room, pages.waiting_room) = (pages.room + 1, None);
+    }
+
     /// Waits until the public pages meet a condition or the sale is over.
     pub async fn wait_until(&self, condition: impl Fn(&Pages) -> bool) {
         loop {
@@ -115,14 +145,19 @@ impl Sale {
             }
             let start = Instant::now();
             self.read_counts().await;
-            let call = calls::queue_document(&self.event_id);
-            if let Some(waiting_room) = self.get(round, &call).await {
+            let room = self.pages().room;
+            let call = calls::queue_document(&self.rooms[room]);
+            if let Some(waiting_room) = self.get(round, &call).await
+                && !self.has_left(room)
+            {
                 self.pages().waiting_room = Some(waiting_room);
             }
             if round % ROUNDS_PER_SEAT_MAP == 0 {
-                let call = calls::seats(&self.event_id).answered_with::<SeatMap>();
-                if let Some(seat_map) = self.get(round, &call).await {
-                    self.pages().seat_map = Arc::new(seat_map);
+                for (night, id) in self.nights.iter().enumerate() {
+                    let call = calls::seats(id).answered_with::<SeatMap>();
+                    if let Some(seat_map) = self.get(round, &call).await {
+                        self.pages().seat_maps[night] = Arc::new(seat_map);
+                    }
                 }
             }
             self.pages_updated.notify_waiters();
@@ -130,11 +165,14 @@ impl Sale {
         }
     }
 
-    /// Reads the seat counts once.
-    pub async fn read_counts(&self) -> Option<CountsView> {
-        let event = self.get(0, &calls::event_show(&self.event_id)).await?;
-        self.pages().counts = event.counts;
-        Some(event.counts)
+    /// Reads the seat counts of each night once.
+    pub async fn read_counts(&self) -> Option<Vec<CountsView>> {
+        let mut counts = Vec::new();
+        for night in &self.nights {
+            counts.push(self.get(0, &calls::event_show(night)).await?.counts);
+        }
+        self.pages().counts = CountsView::total(&counts);
+        Some(counts)
     }
 
     async fn get<T, Q>(&self, first_node: usize, call: &Call<T, Q>) -> Option<T> {

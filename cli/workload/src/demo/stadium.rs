@@ -9,7 +9,7 @@ use crate::client::open_event::rfc3339;
 use crate::client::{now_ms, requests};
 
 /// High enough that the cluster, and not the waiting room, limits the rate of the sale.
-const ADMIT_PER_MINUTE: u32 = 300_000;
+pub(super) const ADMIT_PER_MINUTE: u32 = 300_000;
 const SEATS_PER_ORDER_MAX: u16 = 4;
 /// Seats of cancelled orders return within this time. With the default of 20 s, the last seats would take as long as all others,
 /// because some of the returned ones are cancelled again.
@@ -51,7 +51,7 @@ pub fn demo_event(options: &Options) -> CreateRequest {
     let opens_at = now_ms() + LOBBY_MS + buyers / JOINS_PER_MS;
     let hold_seconds = u32::try_from(options.hold_seconds).unwrap_or(u32::MAX);
     let limits = (SEATS_PER_ORDER_MAX, SEATS_PER_ORDER_MAX);
-    let sections = Stadium::with_seats(options.seats).section_requests();
+    let sections = Stadium::with_seats(options.seats_per_night()).section_requests();
     CreateRequest {
         opens_at: rfc3339(opens_at),
         queue: Some(requests::waiting_room(ADMIT_PER_MINUTE)),

@@ -22,7 +22,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// A hold ends up to this long after its deadline (P5), and the public pages may lag a little.
 const HOLD_GRACE: Duration = Duration::from_secs(5);
 
-/// Returns the findings and the final seat counts. `seats` is the number of seats that the event was created
+/// Returns the findings and the final seat counts. `seats` is the number of seats that each night was created
 /// with.
 pub async fn verify_sale(
     sale: &Sale,
@@ -61,12 +61,17 @@ pub async fn verify_sale(
         settled: true,
     };
     check(&evidence, &mut findings);
-    findings.not_judged(Promise::P7, NEEDS_LOG);
+    if sale.tour.is_none() {
+        findings.not_judged(Promise::P7, NEEDS_LOG);
+    }
     findings.not_judged(Promise::P11, "nobody has come yet");
-    let counts = sale.read_counts().await.unwrap_or_default();
-    check_seat_counts((&sale.event_id, counts), &replicas, seats, &mut findings);
+    let counts = sale.read_counts().await;
+    let counts = counts.unwrap_or_else(|| vec![CountsView::default(); sale.nights.len()]);
+    for (night, counts) in sale.nights.iter().zip(&counts) {
+        check_seat_counts((night, *counts), &replicas, seats, &mut findings);
+    }
     check_ticket_count(sale, &claims, &mut findings);
-    Ok((findings, counts))
+    Ok((findings, CountsView::total(&counts)))
 }
 
 /// Waits until the last hold has expired.
@@ -82,7 +87,7 @@ async fn await_no_holds(sale: &Sale) {
     let start = Instant::now();
     while start.elapsed() < timeout {
         let counts = sale.read_counts().await;
-        if counts.is_some_and(|counts| counts.held == 0) {
+        if counts.is_some_and(|counts| CountsView::total(&counts).held == 0) {
             return;
         }
         tokio::time::sleep(POLL_INTERVAL).await;

@@ -181,6 +181,7 @@ impl Shared {
                     buyer,
                     want,
                     until,
+                    phase: 0,
                 };
                 let Acceptance::LegHeld(held) = self
                     .propose(shard, Command::HoldLeg(Box::new(hold)))

@@ -1,0 +1,274 @@
+//! The rules of sale phases hold at every log index, as the shard knows them by then (ADR 0136).
+//!
+//! - The pass of a phase opens an order only while that phase runs.
+//! - While a night sells in phases, only the box office and holders of promo codes order without such a pass.
+//! - No hold of a phase takes a section above the phase's ceiling.
+//! - A ballot takes no joins after its closing, and admits only its winners, from its opening on.
+//! - A single code admits one person.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use ledger::change::Change;
+use ledger::command::{OpenOrder, Pass};
+use ledger::events::{ALL_PERCENT, EventRules, Phase, Sale};
+use ledger::queue::CODE_USED;
+use ledger::{
+    Acceptance, BuyerId, Command, EventId, OrderId, SectionKey, SectionNo, ShardId, Timestamp,
+};
+
+use super::RunRecord;
+use super::run_record::AppliedCommand;
+
+/// An independent account of one shard.
+#[derive(Default)]
+struct Shard<'a> {
+    rules: BTreeMap<EventId, &'a EventRules>,
+    capacities: BTreeMap<SectionKey, u32>,
+    /// Held, pinned and sold seats.
+    taken: BTreeMap<SectionKey, i64>,
+    /// The seats that each order has been given.
+    held: BTreeMap<(OrderId, SectionKey), i64>,
+    joined: BTreeSet<(EventId, BuyerId)>,
+    codes: BTreeSet<(EventId, u64)>,
+}
+
+pub(super) fn check(record: &RunRecord) -> Vec<String> {
+    let commands = record.entries.iter().flat_map(|entry| &entry.commands);
+    let orders = commands.filter_map(|applied| match &applied.command {
+        Command::OpenOrder(open) => Some((open.order, &**open)),
+        _ => None,
+    });
+    let orders: BTreeMap<OrderId, &OpenOrder> = orders.collect();
+    let mut shards: BTreeMap<ShardId, Shard<'_>> = BTreeMap::new();
+    let mut wrong = Vec::new();
+    for entry in &record.entries {
+        let shard = shards.entry(entry.shard).or_default();
+        for applied in &entry.commands {
+            shard.install(applied);
+            let changes = applied.changes.iter();
+            let mut found: Vec<_> = changes
+                .filter_map(|it| shard.judge(&applied.command, it, entry.clock))
+                .collect();
+            found.extend(shard.count_seats(applied, &orders));
+            found.extend(shard.bind_codes(applied));
+            let at = |why| format!("shard {} entry {}: {why}", entry.shard, entry.index);
+            wrong.extend(found.into_iter().map(at));
+        }
+    }
+    wrong
+}
+
+impl<'a> Shard<'a> {
+    fn install(&mut self, applied: &'a AppliedCommand) {
+        let is_news = |it: &Change| {
+            matches!(
+                it,
+                Change::EventInstalled { .. } | Change::RulesChanged { .. }
+            )
+        };
+        if !applied.changes.iter().any(is_news) {
+            return;
+        }
+        self.rules.extend(applied.rules());
+        if let Command::InstallEvent(plan) = &applied.command {
+            for (number, it) in (0..).zip(&plan.sections) {
+                let (event, section) = (plan.event, SectionNo(number));
+                self.capacities
+                    .insert(SectionKey { event, section }, it.layout.capacity());
+            }
+        }
+    }
+
+    /// A deleted phase is closed, and leaves its number to a later one.
+    fn phase(&self, night: EventId, number: u8) -> Option<(&EventRules, &Phase)> {
+        let tour = self.rules.get(&night)?.tour.as_ref()?.id;
+        let members = self
+            .rules
+            .values()
+            .filter(|it| it.tour.as_ref().is_some_and(|it| it.id == tour));
+        let phases = members.filter_map(|it| Some((*it, it.phase()?)));
+        phases
+            .filter(|(_, it)| it.number == number)
+            .min_by_key(|(it, _)| it.sale == Sale::Closed)
+    }
+
+    fn judge(&self, command: &Command, change: &Change, now: Timestamp) -> Option<String> {
+        match (command, change) {
+            (Command::OpenOrder(open), Change::OrderOpened { .. }) => self.judge_order(open, now),
+            (_, Change::QueueJoined { event, .. }) => {
+                let is_late = now >= self.rules.get(event)?.ballot()?.closes_at;
+                is_late.then(|| "a person joined a ballot that was closed".to_owned())
+            }
+            (_, Change::QueueAdmitted { event, cursor }) => {
+                let rules = self.rules.get(event)?;
+                let winners = rules.ballot()?.winners;
+                let is_wrong = *cursor > winners.into() || now < rules.opens_at;
+                is_wrong.then(|| {
+                    format!("a ballot with {winners} winners admitted {cursor} at {now:?}")
+                })
+            }
+            _ => None,
+        }
+    }
+
+    fn judge_order(&self, open: &OpenOrder, now: Timestamp) -> Option<String> {
+        let (order, number) = (open.order, Pass::phase_of(open.pass));
+        if number == 0 {
+            let is_exempt = open.office.is_some() || open.voucher.is_some();
+            let is_wrong = !is_exempt && now < self.rules.get(&open.event)?.phases_until();
+            return is_wrong.then(|| format!("{order} was opened without the pass of a phase"));
+        }
+        let runs = self
+            .phase(open.event, number)
+            .is_some_and(|(rules, phase)| {
+                rules.sale == Sale::Scheduled && (rules.opens_at..phase.ends_at).contains(&now)
+            });
+        (!runs).then(|| format!("{order} was opened while its phase {number} did not run"))
+    }
+
+    /// A buyer may replace their seats in a section that is above the ceiling, so only an increase counts.
+    fn count_seats(
+        &mut self,
+        applied: &AppliedCommand,
+        orders: &BTreeMap<OrderId, &OpenOrder>,
+    ) -> Vec<String> {
+        // The increase, and the highest ceiling among the new holds.
+        let mut sections: BTreeMap<SectionKey, (i64, Option<u8>)> = BTreeMap::new();
+        for change in &applied.changes {
+            let Some(moved) = change.seat_change() else {
+                continue;
+            };
+            let (added, ceiling) = sections.entry(moved.section).or_default();
+            match change {
+                Change::SeatsHeld(_) => {
+                    let (order, key) = (moved.leg.order, moved.section);
+                    let held = self.held.entry((order, key)).or_default();
+                    *held += i64::from(moved.seats.count());
+                    let (held, open) = (*held, orders.get(&order));
+                    let replaced = open.and_then(|it| self.held.get(&(it.instead_of?, key)));
+                    let open = open.filter(|_| replaced < Some(&held));
+                    let phase = open.and_then(|it| self.phase(key.event, Pass::phase_of(it.pass)));
+                    *ceiling =
+                        Some(phase.map_or(ALL_PERCENT, |(_, it)| it.ceiling_percent)).max(*ceiling);
+                    *added += i64::from(moved.seats.count());
+                }
+                Change::SeatsFreed(_) | Change::SaleRevoked(_) | Change::SeatReturned { .. } => {
+                    *added -= i64::from(moved.seats.count());
+                }
+                _ => {}
+            }
+        }
+        let exceeded = sections.into_iter().filter_map(|(key, (added, ceiling))| {
+            let taken = self.taken.entry(key).or_default();
+            *taken += added;
+            let (percent, capacity) = (
+                ceiling.filter(|it| *it < ALL_PERCENT)?,
+                self.capacities.get(&key)?,
+            );
+            let is_above = added > 0 && *taken > i64::from(capacity * u32::from(percent) / 100);
+            is_above.then(|| {
+                format!(
+                    "{taken} of {capacity} seats of {key:?} are taken at a ceiling of {percent} %"
+                )
+            })
+        });
+        exceeded.collect()
+    }
+
+    fn bind_codes(&mut self, applied: &AppliedCommand) -> Vec<String> {
+        let (Command::JoinWithCodes { event, joins }, Ok(Acceptance::QueueJoined { indexes })) =
+            (&applied.command, &applied.outcome)
+        else {
+            return Vec::new();
+        };
+        let granted = joins
+            .iter()
+            .zip(indexes)
+            .filter(|(_, number)| **number != CODE_USED);
+        let twice = granted.filter(|((buyer, code), _)| {
+            self.joined.insert((*event, *buyer)) && !self.codes.insert((*event, *code))
+        });
+        twice
+            .map(|((_, code), _)| format!("the code {code} admitted a second person"))
+            .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checker::example::{PHASE, caused, opening, order, seat, tour_with};
+
+    fn violations(ms: u64, commands: Vec<AppliedCommand>) -> usize {
+        check(&tour_with(ms, commands)).len()
+    }
+
+    #[test]
+    fn a_night_sells_with_the_pass_of_a_running_phase_until_the_phases_are_over() {
+        let opened = |ms, phase| violations(ms, vec![opening(order(1, 1), phase, 1)]);
+        assert_eq!(
+            [1_999, 2_000, 2_999, 3_000].map(|ms| opened(ms, 1)),
+            [1, 0, 0, 1]
+        );
+        assert_eq!([2_999, 3_000].map(|ms| opened(ms, 0)), [1, 0]);
+    }
+
+    #[test]
+    fn a_phase_holds_seats_up_to_its_ceiling() {
+        let held = |count| {
+            let mut applied = opening(order(1, 1), 1, count);
+            applied
+                .changes
+                .extend((0..count).map(|it| Change::SeatsHeld(seat(order(1, 1), it))));
+            violations(2_000, vec![applied])
+        };
+        assert_eq!([2, 3].map(held), [0, 1]);
+    }
+
+    #[test]
+    fn a_ballot_closes_and_admits_only_its_winners() {
+        let changed = |ms, change| violations(ms, vec![caused(Command::Tick, vec![change])]);
+        let joined = |ms| {
+            changed(
+                ms,
+                Change::QueueJoined {
+                    event: PHASE,
+                    joined: 1,
+                },
+            )
+        };
+        let admitted = |(ms, cursor)| {
+            changed(
+                ms,
+                Change::QueueAdmitted {
+                    event: PHASE,
+                    cursor,
+                },
+            )
+        };
+        assert_eq!([999, 1_000].map(joined), [0, 1]);
+        assert_eq!(
+            [(2_000, 1), (2_000, 2), (1_999, 1)].map(admitted),
+            [0, 1, 1]
+        );
+    }
+
+    #[test]
+    fn a_single_code_admits_one_person() {
+        let joined = |(second, number)| {
+            let joins = vec![(BuyerId(1), 7), (BuyerId(second), 7)];
+            let mut applied = caused(
+                Command::JoinWithCodes {
+                    event: PHASE,
+                    joins,
+                },
+                Vec::new(),
+            );
+            applied.outcome = Ok(Acceptance::QueueJoined {
+                indexes: vec![0, number],
+            });
+            violations(0, vec![applied])
+        };
+        assert_eq!([(1, 0), (2, CODE_USED), (2, 1)].map(joined), [0, 0, 1]);
+    }
+}
