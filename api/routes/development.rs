@@ -9,6 +9,6 @@ routes! {
     /// The emails in the outbox. Development only.
     dev_mails(): GET "/dev/mails" -> 200 accounts::MailList {
         access: DevelopmentOnly, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::sale::mails::dev_mails::list(),
+        response: handlers::development::dev_mails(),
     }
 }

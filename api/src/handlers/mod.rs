@@ -6,6 +6,7 @@ pub mod after_sale;
 pub mod archive;
 pub mod batches;
 pub mod debts;
+pub mod development;
 pub mod events;
 pub mod feed;
 pub mod gate;

@@ -76,6 +76,13 @@ async fn the_draw_picks_the_winners_and_further_ones_follow_in_its_order() {
         drawn.insert(position, (name, pass));
     }
     assert_eq!(tour.timeline().await["phases"][0]["emails_due"], 4);
+    let outbox = tour
+        .server
+        .get("/dev/mails", "")
+        .await
+        .expect(200)
+        .to_string();
+    assert!(outbox.contains("You were not selected in the ballot"));
     let sent = send_results(&tour).await;
     for (position, (name, _)) in &drawn {
         let text = &sent[&format!("{name}@example.org")];

@@ -205,6 +205,16 @@ async fn a_share_counts_also_after_a_phase_without_one() {
 }
 
 #[tokio::test]
+async fn a_turn_ends_with_its_phase() {
+    let tour = Tour::new().await;
+    let ends_at = catalogue::text::time(ledger::Timestamp((tour.server.now_s() + 300) * 1_000));
+    let phase = tour.phase(json!({"ends_at": ends_at})).await;
+    let ann = tour.admitted(&phase, "ann", "").await;
+    let status = tour.server.get("/api/v1/queue/status", &ann.pass).await;
+    assert_eq!(status.expect(200)["admitted_until"], ends_at);
+}
+
+#[tokio::test]
 async fn a_night_that_was_paused_in_a_presale_keeps_its_own_start_of_sale() {
     let tour = Tour::new().await;
     tour.phase(json!({})).await;

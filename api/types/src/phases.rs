@@ -105,9 +105,6 @@ pub struct PhaseDetails {
     /// Null if it sells all seats.
     #[schema(minimum = 1, maximum = 100)]
     pub share_percent: Option<u8>,
-    /// It sells a section until this part is taken: its share and those of the phases that open no later.
-    #[schema(minimum = 0, maximum = 100)]
-    pub ceiling_percent: u8,
     #[schema(minimum = 0, maximum = 10000000)]
     pub admit_per_minute: u32,
     /// The shared code. Null without the right `sale`.

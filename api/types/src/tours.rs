@@ -59,6 +59,9 @@ pub struct PhaseView {
     pub ballot: Option<BallotTerms>,
     /// Whether people can join with an unverified email address.
     pub verify_at_turn: bool,
+    /// It sells a section until this part is taken: its share and those of the phases that open no later.
+    #[schema(minimum = 0, maximum = 100)]
+    pub ceiling_percent: u8,
     /// The seats of each night that the phase can sell now, in the order of `nights`.
     pub available: Vec<NightCount>,
 }

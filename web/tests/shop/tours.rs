@@ -111,12 +111,13 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
     let nights = wait(&server, &mut ann, &fans, "Choose a night").await;
     let seats = ann.open(&format!("/e/{first}/seats")).await;
     nights.has("2 seats left");
-    let beyond_share = ann
-        .press(&seats, "Find best seats", &[("count", "3")])
-        .await;
-    beyond_share.has("These seats are not available in this sale.");
+    seats.has("Stalls 2 left");
     let checkout = ann.find(&seats, &[("count", "2")]).await;
     let tickets = ann.press(&checkout, "Pay €100", &[]).await;
+    let beyond_share = ann
+        .press(&seats, "Find best seats", &[("count", "1")])
+        .await;
+    beyond_share.has("These seats are not available in this sale.");
     server.backend.advance(2_000);
     let nights = ann.click(&tickets, "Buy another night").await;
     nights.has("Sun 1 Jul 2040, 20:00 No tickets in this sale right now");
@@ -130,6 +131,8 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
     tickets.has("Your tickets are confirmed");
 
     server.backend.advance(60 * MINUTE_MS);
+    let too_late = ann.press(&seats, "Find best seats", &[]).await;
+    too_late.has("This sale has ended");
     let next_phase = ann.open(&format!("/e/{second}/seats")).await;
     next_phase.has("Sponsor");
 }

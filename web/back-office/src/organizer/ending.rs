@@ -54,7 +54,12 @@ impl EndingPage {
             o: OrganizerTexts::of(language),
             a: ArchiveTexts::of(language),
             title,
-            state: events::state(language, event.sale(), &event.opens_at, event.sells_in_phases()),
+            state: events::state(
+                language,
+                event.sale(),
+                &event.opens_at,
+                event.sells_in_phases(),
+            ),
             can_close: may_sell
                 && !matches!(event.sale(), SaleState::Closed | SaleState::Cancelled),
             can_archive: may_sell && has_archive && is_finished && is_live,

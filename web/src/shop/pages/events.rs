@@ -233,6 +233,7 @@ impl Listed {
     fn sign(&self) -> Option<Sign> {
         match self.event.sale() {
             SaleState::Open | SaleState::Paused => Some(Sign::Tickets),
+            SaleState::Scheduled if self.event.sells_in_phases => Some(Sign::Tickets),
             SaleState::Scheduled => Some(Sign::Later),
             SaleState::SoldOut => Some(Sign::Gone),
             SaleState::Closed | SaleState::Cancelled => None,

@@ -214,13 +214,22 @@ pub(super) fn available(phase: &PhaseView, night: &str) -> u64 {
 pub(super) fn choices(language: Language, tour: &TourView, phase: &PhaseView) -> Vec<NightLine> {
     let (t, r) = (PageTexts::of(language), TourTexts::of(language));
     let line = |night: &NightView| {
-        let seats = available(phase, &night.event_id);
+        let is_paused = phase.state == PhaseState::Paused;
+        let seats = if is_paused {
+            0
+        } else {
+            available(phase, &night.event_id)
+        };
         NightLine {
             path: (seats > 0).then(|| format!("/e/{}/seats", night.event_id)),
             label: night_label(language, tour, night),
             state: match seats {
                 0 => why_not_on_sale(t, night)
-                    .unwrap_or(r.none_available)
+                    .unwrap_or(if is_paused {
+                        t.paused
+                    } else {
+                        r.none_available
+                    })
                     .to_owned(),
                 few if few < FEW => fill(t.few_left, &[&few.to_string()]),
                 _ => r.available.to_owned(),

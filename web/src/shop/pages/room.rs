@@ -8,6 +8,7 @@ use api_types::tours::{BallotTerms, NightView, PhaseState, PhaseView, TourView};
 use axum::response::Response;
 use catalogue::text;
 use http::{HeaderMap, header};
+use ledger::events::ALL_PERCENT;
 
 use super::phases::{available, main_phase, night_date, own_sale_at, room_path};
 use crate::shop::event_facts::EventFacts;
@@ -199,6 +200,10 @@ pub(super) struct PhaseAdmission<'a> {
     pub room_path: String,
     /// During the turn: the queue token and its status.
     pub turn: Option<(&'a str, QueueStatusAnswer)>,
+    /// The room of the phase that the visitor has joined, if all that they have joined have ended.
+    pub ended_room_path: Option<String>,
+    /// Of the phase of `room_path`.
+    pub ceiling_percent: u8,
     pub has_other_nights: bool,
 }
 
@@ -210,16 +215,18 @@ impl<'a> PhaseAdmission<'a> {
         night: &str,
     ) -> Result<Self, Refusal> {
         let tour = visitor.caller().send(calls::tour_show(night)).await?;
-        let mut joined = Vec::new();
+        let (mut joined, mut ended) = (Vec::new(), None);
         for phase in &tour.phases {
             if let Some(token) = read_token(visitor, headers, &phase.phase_id, true)
                 && let Some(status) = position(visitor, token).await?
-                && matches!(
-                    status.state(),
-                    QueueState::Admitted | QueueState::Waiting | QueueState::Expired
-                )
             {
-                joined.push((phase, token, status));
+                match status.state() {
+                    QueueState::Admitted | QueueState::Waiting | QueueState::Expired => {
+                        joined.push((phase, token, status))
+                    }
+                    QueueState::Closed => ended = Some(phase),
+                    _ => {}
+                }
             }
         }
         let best = joined.into_iter().max_by_key(|(phase, _, status)| {
@@ -229,10 +236,13 @@ impl<'a> PhaseAdmission<'a> {
         });
         let phase = best.as_ref().map(|(phase, ..)| *phase);
         let phase = phase.or_else(|| main_phase(&tour, visitor.shop.now()));
+        let ended_room_path = ended.filter(|_| best.is_none()).map(room_path);
         let turn = best.map(|(_, token, status)| (token, status));
         Ok(Self {
             room_path: phase.map_or_else(|| format!("/e/{night}"), room_path),
             turn: turn.filter(|(_, status)| status.state() == QueueState::Admitted),
+            ended_room_path,
+            ceiling_percent: phase.map_or(ALL_PERCENT, |it| it.ceiling_percent),
             has_other_nights: tour.nights.len() > 1,
         })
     }

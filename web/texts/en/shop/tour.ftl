@@ -43,7 +43,7 @@ result-here = You can close this page, and come back with the same account to se
 selected = You were selected
 selected-more = The sale opens on { $time }. Come back to this page then: winners are admitted in the drawn order, and can buy while tickets last.
 not-selected = You were not selected
-not-selected-more = The organizer may admit more people in the drawn order. If your position is reached, this page will show it.
+not-selected-more = The organizer may admit more people in the drawn order. If your position is reached, you will get an email.
 # Variables: $position, $winners
 drawn-position = Your drawn position is { $position }. Positions up to { $winners } are selected.
 not-registered = Registration has closed

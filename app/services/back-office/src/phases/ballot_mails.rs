@@ -34,6 +34,24 @@ pub struct BallotResult {
 }
 
 impl BallotMails {
+    /// Up to `max` due emails of each shard that can be written now: what a development node shows.
+    pub fn due_messages(context: &Context, max: usize) -> Vec<Message> {
+        let shards = context
+            .backend
+            .router()
+            .into_iter()
+            .flat_map(|it| it.shards());
+        let messages = shards.flat_map(|shard| {
+            let source = Self {
+                context: context.clone(),
+                shard,
+            };
+            let due = source.due(max, &|_| true).ids.into_iter();
+            due.filter_map(move |result| source.write(result).ok())
+        });
+        messages.collect()
+    }
+
     fn write(&self, result: BallotResult) -> Result<Message, NoMessage> {
         let context = &self.context;
         let not_now = |problem: Problem| NoMessage::NotNow(problem.code().error.to_owned());

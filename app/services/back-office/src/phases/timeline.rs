@@ -57,11 +57,14 @@ pub async fn list(
                 .await?
         }
     };
-    let phases = members.terms().zip(view.phases).map(|((record, terms), view)| {
-        let mut details = details(&context, &members, (record, terms), view, &sold)?;
-        details.code.take_if(|_| !shows_code);
-        Ok(details)
-    });
+    let phases = members
+        .terms()
+        .zip(view.phases)
+        .map(|((record, terms), view)| {
+            let mut details = details(&context, &members, (record, terms), view, &sold)?;
+            details.code.take_if(|_| !shows_code);
+            Ok(details)
+        });
     Ok(PhaseList {
         tour_id: view.tour_id,
         max_per_buyer: view.max_per_buyer,
@@ -135,7 +138,6 @@ fn details(
         warnings: warnings(members, (record, terms), &phase, now),
         phase,
         share_percent: terms.share_percent,
-        ceiling_percent: terms.ceiling_percent,
         admit_per_minute: rules.queue.as_ref().map_or(0, |it| it.admit_per_minute),
         code,
         entries,

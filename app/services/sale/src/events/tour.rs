@@ -90,7 +90,8 @@ pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
     Members::of(context, &record).view(context, &record)
 }
 
-pub(crate) fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
+/// The available seats of a section that a phase with this ceiling can sell.
+pub fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
     let counts = Counts {
         available: section.available as u32,
         sold: (section.held + section.sold) as u32,
@@ -150,6 +151,7 @@ fn phase_view(
             winners: ballot.winners,
         }),
         verify_at_turn: rules.verifies_at_turn(),
+        ceiling_percent: phase.ceiling_percent,
         available,
     }
 }

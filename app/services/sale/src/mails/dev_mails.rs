@@ -10,10 +10,11 @@ use super::due::due_messages;
 use super::passed_on::message as holder_message;
 use crate::accounts::code_mail;
 
-const MAILS_MAX: usize = 200;
+/// Of each kind.
+pub const MAILS_MAX: usize = 200;
 
-/// The mails in the outbox.
-pub async fn list(context: &Context) -> Result<MailList, Problem> {
+/// The mails in the outbox, followed by those of other services.
+pub fn list(context: &Context, others: Vec<Message>) -> Result<MailList, Problem> {
     let now = context.backend.now();
     let sealed = read_people(&*context.backend, |people, _| {
         let mails = people.mails().filter(|(_, mail)| mail.until > now);
@@ -32,7 +33,7 @@ pub async fn list(context: &Context) -> Result<MailList, Problem> {
             }
         }
     });
-    let mails = mails.chain(due_messages(context, MAILS_MAX)?);
+    let mails = mails.chain(due_messages(context, MAILS_MAX)?).chain(others);
     let view = |message: Message| MailView {
         files: message
             .attachments

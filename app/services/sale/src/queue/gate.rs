@@ -36,7 +36,11 @@ pub(crate) fn check_pass(
         return Ok(None);
     }
     let token = token.ok_or_else(|| {
-        Problem::new(Code::PASS_REQUIRED, "this event has a waiting room").at("queue_token")
+        let detail = match now < record.plan.rules.phases_until() {
+            true => "this event sells in phases; join one of them",
+            false => "this event has a waiting room",
+        };
+        Problem::new(Code::PASS_REQUIRED, detail).at("queue_token")
     })?;
     let invalid =
         |why: &'static str| Problem::new(Code::QUEUE_TOKEN_INVALID, why).at("queue_token");

@@ -6,6 +6,7 @@ use base::SaleContext;
 use base::keys::queue_token::QueueTicket;
 use catalogue::{EventRecord, Lookup, text};
 use ledger::Timestamp;
+use ledger::events::NEVER;
 use ledger::queue::beacon::Beacon;
 use ledger::queue::{RoomView, WaitingRoomState};
 
@@ -27,9 +28,12 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
         return Ok(before_draw());
     };
     let now = context.backend.now();
+    let position = within_session(context, &record, &ticket, position).await?;
+    let phase_end = rules.phase().map_or(NEVER, |it| it.ends_at);
     let position = Position {
         state: shown_state(&record, position.state, now),
-        ..within_session(context, &record, &ticket, position).await?
+        admitted_until: position.admitted_until.map(|it| it.min(phase_end)),
+        ..position
     };
     let beacon = rules
         .public_draw()

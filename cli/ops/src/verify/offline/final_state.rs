@@ -119,7 +119,11 @@ fn check_purchase_limits(ledgers: &[&Ledger], report: &mut VerificationReport) {
     // The seats and their limit.
     let mut bought: BTreeMap<(Limited, BuyerId), (u32, u16)> = BTreeMap::new();
     for ledger in ledgers {
-        for order in ledger.orders().into_iter().filter(|order| !order.is_by_office()) {
+        for order in ledger
+            .orders()
+            .into_iter()
+            .filter(|order| !order.is_by_office())
+        {
             if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
                 continue;
             }

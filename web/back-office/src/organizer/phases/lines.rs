@@ -176,10 +176,10 @@ fn terms(language: Language, zone: Option<&str>, details: &PhaseDetails) -> Vec<
     }
     terms.push(match details.share_percent {
         None => t.all_seats.to_owned(),
-        Some(share) if share == details.ceiling_percent => fill(t.share_is, &[&share.to_string()]),
+        Some(share) if share == phase.ceiling_percent => fill(t.share_is, &[&share.to_string()]),
         Some(share) => fill(
             t.share_and_rest,
-            &[&share.to_string(), &details.ceiling_percent.to_string()],
+            &[&share.to_string(), &phase.ceiling_percent.to_string()],
         ),
     });
     terms.push(fill(t.rate_is, &[&count(details.admit_per_minute)]));

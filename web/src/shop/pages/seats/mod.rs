@@ -145,6 +145,8 @@ struct Turn {
     until: Option<Time>,
     /// The page with the other nights that the turn is good for.
     nights_path: Option<String>,
+    /// In a phase: the part of each section that it may sell.
+    ceiling_percent: Option<u8>,
 }
 
 enum Admission {
@@ -297,9 +299,8 @@ impl<'a> SeatsRequest<'a> {
         if refusal.is_any(&not_admitted) {
             return Ok(redirect(&match event.sells_in_phases() {
                 true => {
-                    PhaseAdmission::of(self.visitor, self.headers, self.event)
-                        .await?
-                        .room_path
+                    let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
+                    phase.ended_room_path.unwrap_or(phase.room_path)
                 }
                 false => format!("/e/{}/queue", self.event),
             }));
@@ -408,19 +409,19 @@ impl<'a> SeatsRequest<'a> {
     }
 
     async fn admission(&self, event: &EventView) -> Result<Admission, Failure> {
-        let (status, nights_path, room_path) = match event.sells_in_phases() {
+        let (status, turn, room_path) = match event.sells_in_phases() {
             true => {
                 let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
-                let nights_path = phase.nights_path();
-                (
-                    phase.turn.map(|(_, status)| status),
-                    nights_path,
-                    phase.room_path,
-                )
+                let turn = Turn {
+                    until: None,
+                    nights_path: phase.nights_path(),
+                    ceiling_percent: Some(phase.ceiling_percent),
+                };
+                (phase.turn.map(|(_, status)| status), turn, phase.room_path)
             }
             false => (
                 self.own_status().await?,
-                None,
+                Turn::default(),
                 format!("/e/{}/queue", self.event),
             ),
         };
@@ -430,7 +431,7 @@ impl<'a> SeatsRequest<'a> {
         let until = status.admitted_until.as_deref().and_then(text::parse_time);
         Ok(Admission::Granted(Turn {
             until: until.map(|at| Time::new(self.visitor.language, at, Show::Clock)),
-            nights_path,
+            ..turn
         }))
     }
 

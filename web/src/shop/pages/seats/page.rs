@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use api_types::events::{EventView, SectionView};
-use api_types::orders::OrderView;
+use api_types::events::{EventView, SeatMap, SectionView};
+use api_types::orders::{OrderView, SeatView};
 use askama::Template;
 use catalogue::text;
+use sale::events::tour::available_below;
 
 use super::choice::Choice;
 use super::list::{self, Content, SeatList, SectionLine};
@@ -148,6 +149,9 @@ impl SeatsRequest<'_> {
         let section = about.section.as_deref();
         let mut map = list::seat_map(self.visitor.caller(), &event, section).await?;
         map.set_free(&own);
+        if let Some(percent) = turn.ceiling_percent.filter(|_| own.is_empty()) {
+            limit_to_share(&mut event, &mut map, percent, order.as_ref());
+        }
         // The limits filter by ordinary prices, whose order only a discount on all categories preserves.
         let general = offer
             .as_ref()
@@ -275,6 +279,29 @@ impl SeatsRequest<'_> {
                 until.unwrap_or_default(),
                 Show::Clock,
             ),
+        }
+    }
+}
+
+/// Leaves only what a phase with this ceiling can sell. The visitor can replace the seats of their `order` within their sections.
+fn limit_to_share(
+    event: &mut EventView,
+    map: &mut SeatMap,
+    percent: u8,
+    order: Option<&OrderView>,
+) {
+    for section in &mut event.sections {
+        let own = order.into_iter().flat_map(|it| &it.seats);
+        let own = own
+            .filter(|it| it.section() == section.name)
+            .map(|it| match it {
+                SeatView::Numbered(_) => 1,
+                SeatView::Standing(places) => u64::from(places.count),
+            });
+        let left = available_below(&section.counts, percent).max(own.sum());
+        section.counts.available = section.counts.available.min(left);
+        if left == 0 {
+            map.sections.retain(|it| it.name != section.name);
         }
     }
 }
