@@ -458,12 +458,12 @@ async fn a_restored_tour_keeps_its_list_its_used_codes_and_its_limit() {
         &organizer.change(("POST", &phases), &presale).await,
         "phase_id",
     );
-    let list = b"code\nFAN-1001\nFAN-1002\nFAN-1003\n";
+    let list = b"code\nFANS-1001\nFANS-1002\nFANS-1003\n";
     organizer
         .send(("POST", &format!("{phases}/1/lists")), "text/csv", list)
         .await;
     // Their homes differ, so one of them is not the shard of the waiting room.
-    for (name, code, seat) in [("ann", "FAN-1001", "A-1-1"), ("ben", "FAN-1002", "B-1-1")] {
+    for (name, code, seat) in [("ann", "FANS-1001", "A-1-1"), ("ben", "FANS-1002", "B-1-1")] {
         let buyer = User::named(config.http, name, "buyer").await;
         let pass = buyer.admitted(&phase, code).await;
         for night in &nights {
@@ -490,9 +490,9 @@ async fn a_restored_tour_keeps_its_list_its_used_codes_and_its_limit() {
     let (http, new) = (new[0].http, TestCluster::start(new).await);
     new.await_ready().await;
     let cleo = User::named(http, "cleo", "buyer").await;
-    let join = format!("/api/v1/queue/join?event_id={phase}&code=FAN-1001");
+    let join = format!("/api/v1/queue/join?event_id={phase}&code=FANS-1001");
     assert_eq!(cleo.refusal(&join, b"").await, "PHASE_CODE_USED");
-    cleo.admitted(&phase, "FAN-1003").await;
+    cleo.admitted(&phase, "FANS-1003").await;
     let ann = User::named(http, "ann", "buyer").await;
     let pass = ann.admitted(&phase, "").await;
     let third = json!({"event_id": nights[1], "seat_ids": ["B-1-9"], "queue_token": pass});

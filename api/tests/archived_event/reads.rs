@@ -57,7 +57,8 @@ impl Subjects {
         let event = &self.event;
         let with = |id: &str| path.replace("{id}", id.rsplit('/').next().unwrap_or(id));
         match route.name {
-            "event_archive_show" => Vec::new(),
+            // They report which events are archived.
+            "event_archive_show" | "tour_show" | "phases_list" => Vec::new(),
             "gate_search" => vec![format!("{path}?event_id={event}&text=ann")],
             name if BY_QUERY.contains(&name) => vec![format!("{path}?event_id={event}")],
             _ if route.access == Access::QueueToken => vec![path.clone()],

@@ -77,6 +77,8 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
         assert_eq!(faults(&tour, 1, list).await, expected, "{list}");
     }
     assert_eq!(entries().await, 2);
+    let feed = server.get("/api/v1/feed", &tour.olga).await.expect(200);
+    assert!(feed.to_string().contains("phase_changed"));
     upload(&tour, 1, "columns=2:code", "NEW-1111-A,NEW-2222-B\n")
         .await
         .expect(201);

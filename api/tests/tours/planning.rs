@@ -265,12 +265,8 @@ async fn an_operator_pauses_a_phase_and_sets_its_rate() {
         action: action.to_owned(),
         about,
     };
-    let changed = back_office::events::sale::change_by_operator(
-        &tour.server.context,
-        &phase,
-        &request,
-        entry,
-    );
+    let changed =
+        back_office::phases::operator::change_sale(&tour.server.context, &phase, &request, entry);
     assert_eq!(changed.await.expect("a phase").sale, "paused");
     assert_eq!(tour.timeline().await["phases"][0]["admit_per_minute"], 7);
     let by_organizer = format!("/api/v1/events/{phase}/sale");

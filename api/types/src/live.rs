@@ -59,7 +59,7 @@ pub struct LiveSale {
     pub sale: Cow<'static, str>,
     /// Absent unless the event is a night of a tour or has sale phases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub tour: Option<crate::tours::TourMembership>,
+    pub tour: Option<crate::events::TourMembership>,
     /// ISO 4217.
     pub currency: String,
     /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative.

@@ -5,15 +5,6 @@ use serde::{Deserialize, Serialize};
 use crate::events::SaleState;
 use crate::schema::ToSchema;
 
-/// The tour of an event.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct TourMembership {
-    /// Shared by the nights of the tour. `GET /api/v1/events/{id}/tour` lists them and the phases.
-    pub tour_id: String,
-    /// Whether the event sells only to people whom a phase has admitted. Its own sale and waiting room open afterwards.
-    pub sells_in_phases: bool,
-}
-
 /// The nights that share a purchase limit, and their sale phases. An event without a tour has itself as the only night.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct TourView {

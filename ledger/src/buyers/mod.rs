@@ -3,6 +3,7 @@
 //! A buyer opens all orders for an event in their home shard, so a reservation needs no other shard to check the limit. Tickets and
 //! orders that reach them in other shards are reported there (`quotas/`).
 
+mod cooldown;
 mod unpaid;
 
 use std::collections::BTreeMap;

@@ -1,9 +1,9 @@
 //! Limits for people who hold seats and do not pay them (P7, ADR 0031).
 //!
 //! Without them, one person could keep seats from all others by reserving them again and again. Each person has a budget
-//! of unpaid orders and of seat-time for an event, or for all nights of a tour. A buyer who has used it up pauses for twice the length of a hold before the
-//! next order, and each further pause takes three times as long. A family that takes all seats that it may have and runs out of time
-//! can take them once more. If the event has a waiting room, the pause also ends the
+//! of unpaid orders and of seat-time for an event, or for all nights of a tour. A buyer who has used it up pauses for twice the
+//! length of a hold before the next order, and each further pause takes three times as long. A family that takes all seats that
+//! it may have and runs out of time can take them once more. If the event has a waiting room, the pause also ends the
 //! person's turn, and everyone who waits comes first. Changing one's mind costs little: seats that are returned after
 //! seconds use up seconds.
 //!
@@ -18,8 +18,6 @@ use crate::clock::Rewind;
 use crate::events::EventRules;
 use crate::ids::{BuyerId, EventId, Timestamp};
 use crate::limits::{HOLD_MS_MAX, UNPAID_FULL_HOLDS_MAX, UNPAID_ORDERS_MAX};
-use crate::outcome::Rejection;
-use crate::state::Ledger;
 use crate::version;
 
 /// What one person has held at an event without paying.
@@ -92,46 +90,11 @@ impl Unpaid {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct UnpaidOrders(BTreeMap<BuyerKey, Unpaid>);
 
-impl Ledger {
-    /// What a person has held without paying at an event and at the other nights of its tour. Each night has what was true after its
-    /// latest unpaid order, and the figures only grow.
-    pub(crate) fn unpaid_in_tour(&self, key: BuyerKey) -> Option<Unpaid> {
-        let own = self.unpaid.0.get(&key).copied();
-        let progress = |it: &Unpaid| (it.pauses, it.orders, it.has_unconfirmed);
-        self.other_nights(key.event).fold(own, |latest, night| {
-            let event = night.event;
-            let other = self.unpaid.0.get(&BuyerKey { event, ..key }).copied();
-            other.into_iter().chain(latest).max_by_key(progress)
-        })
-    }
-
-    /// Until when a buyer cannot open orders for an event because of unpaid ones. Only the buyer's home shard knows it.
-    pub fn paused_until(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
-        let until = self.unpaid_in_tour(BuyerKey { event, buyer })?.paused_until;
-        (self.clock.now < until).then_some(until)
-    }
-
-    pub(crate) fn check_cooldown(&self, key: BuyerKey) -> Result<(), Rejection> {
-        match self.paused_until(key.event, key.buyer) {
-            Some(until) => {
-                probes::reached(probes::Mark::PausedAfterUnpaidOrders);
-                Err(Rejection::UnpaidOrdersMax { until })
-            }
-            None => Ok(()),
-        }
-    }
-
-    /// Ends a buyer's turns at an event and in the phases of its tour.
-    pub(crate) fn end_turns(&mut self, key: BuyerKey, now: Timestamp) {
-        let phases = self.phases(key.event).map(|it| it.event);
-        let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();
-        for event in phases.into_iter().chain([key.event]) {
-            self.buyers.end_session(BuyerKey { event, ..key }, now);
-        }
-    }
-}
-
 impl UnpaidOrders {
+    pub(super) fn get(&self, key: BuyerKey) -> Option<Unpaid> {
+        self.0.get(&key).copied()
+    }
+
     /// Counts an order that ended unpaid after it had held `seats` for `held_ms`. `true` if a pause begins.
     ///
     /// `version`: the cluster version by which the shard decides.

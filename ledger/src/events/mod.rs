@@ -2,6 +2,7 @@
 
 mod correct;
 mod install;
+mod members;
 mod phase_stock;
 mod plan;
 mod remove;

@@ -7,8 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{EventPlan, EventRules};
 use crate::ids::{EventId, ShardId, Timestamp};
-use crate::outcome::Rejection;
-use crate::state::Ledger;
 
 /// The end of a phase that has none.
 pub const NEVER: Timestamp = Timestamp(u64::MAX);
@@ -113,9 +111,13 @@ impl EventPlan {
 
 /// The installed members of each tour, without its first night. It follows from their plans.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tours(BTreeMap<EventId, BTreeSet<EventId>>);
+pub(crate) struct Tours(pub(super) BTreeMap<EventId, BTreeSet<EventId>>);
 
 impl Tours {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     pub(crate) fn add(&mut self, plan: &EventPlan) {
         if plan.tour_id() != plan.event {
             self.0.entry(plan.tour_id()).or_default().insert(plan.event);
@@ -127,51 +129,5 @@ impl Tours {
             members.remove(&event);
             !members.is_empty()
         });
-    }
-}
-
-impl Ledger {
-    /// The installed nights and phases of an event's tour. Empty if no other event has joined it.
-    fn members(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
-        let tours = Some(&self.tours.0).filter(|tours| !tours.is_empty());
-        let tour = tours.and_then(|it| it.get_key_value(&self.events.get(&event)?.plan.tour_id()));
-        tour.into_iter()
-            .flat_map(|(first, others)| std::iter::once(first).chain(others))
-            .filter_map(|member| Some(&self.events.get(member)?.plan))
-    }
-
-    /// The nights of the tour of a night or a phase, without `event` itself.
-    pub fn other_nights(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
-        self.members(event)
-            .filter(move |it| it.event != event && !it.is_phase())
-    }
-
-    /// The phases of the tour of a night or a phase.
-    pub fn phases(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
-        self.members(event).filter(|it| it.is_phase())
-    }
-
-    /// The phases of all tours.
-    pub fn all_phases(&self) -> impl Iterator<Item = &EventPlan> {
-        self.tours.0.values().flatten().filter_map(|member| {
-            let plan = &self.events.get(member)?.plan;
-            plan.is_phase().then_some(plan)
-        })
-    }
-
-    /// A deleted phase is closed, and can stay in a shard for a moment after another one has got its number.
-    pub fn phase(&self, night: EventId, number: u8) -> Option<&EventPlan> {
-        self.phases(night)
-            .filter(|it| it.rules.phase().is_some_and(|it| it.number == number))
-            .min_by_key(|it| it.rules.sale.is_over())
-    }
-
-    /// [`Phase::ceiling_percent`] of the phase with this number, or no ceiling for 0.
-    pub(crate) fn ceiling(&self, night: EventId, number: u8) -> Result<u8, Rejection> {
-        if number == 0 || probes::planted!(ShareExceeded) {
-            return Ok(ALL_PERCENT);
-        }
-        let phase = self.phase(night, number).and_then(|it| it.rules.phase());
-        Ok(phase.ok_or(Rejection::EventUnknown)?.ceiling_percent)
     }
 }

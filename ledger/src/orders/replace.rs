@@ -16,6 +16,7 @@ use crate::version;
 impl OpenOrder {
     /// The number of the phase whose share limits a leg; 0 for none. Named seats need no share if the replaced order has as many in
     /// their section.
+    #[inline]
     pub(super) fn limiting_phase(&self, want: &Want, replaced: Option<&Order>) -> u8 {
         let phase = Pass::phase_of(self.pass);
         let Some((order, (section, _))) = replaced

@@ -20,7 +20,7 @@ impl Codes {
         &self.all
     }
 
-    pub(super) fn is_used(&self, code: u64) -> bool {
+    pub(super) fn is_bound(&self, code: u64) -> bool {
         let is_match = |at: u32| self.all[at as usize] == code;
         self.index.find(hash_of(&code), is_match).is_some()
     }

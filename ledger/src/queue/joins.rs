@@ -51,7 +51,7 @@ impl WaitingRoom {
         self.check_joins(rules, joins.len(), new.count(), max, now)?;
         let join = |&(buyer, code): &(BuyerId, u64)| match self.entry_of(buyer) {
             Some(entry) => entry.to_number(),
-            None if self.codes.is_used(code) && !planted!(CodeJoinsTwice) => CODE_USED,
+            None if self.codes.is_bound(code) && !planted!(CodeJoinsTwice) => CODE_USED,
             None => {
                 let entry = self.join_one(buyer, now);
                 self.codes.bind(entry.index, code);

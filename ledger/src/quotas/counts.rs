@@ -22,6 +22,9 @@ impl Ledger {
     }
 
     fn count_at_other_nights(&self, event: EventId, claimant: Claimant) -> u32 {
+        if self.tours.is_empty() {
+            return 0;
+        }
         self.other_nights(event)
             .map(|night| self.count_at(night.event, Counter::Of(claimant)))
             .fold(0, u32::saturating_add)

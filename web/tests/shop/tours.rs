@@ -130,7 +130,13 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
     let tickets = ann.press(&checkout, "Pay €50", &[]).await;
     tickets.has("Your tickets are confirmed");
 
-    server.backend.advance(60 * MINUTE_MS);
+    let (olga, close) = (
+        server.token("olga", "organizer").await,
+        json!({"action": "close"}),
+    );
+    let path = format!("/api/v1/events/{first}/phases/1");
+    server.patch(&path, &olga, close).await.expect(200);
+    server.backend.advance(2_000);
     let too_late = ann.press(&seats, "Find best seats", &[]).await;
     too_late.has("This sale has ended");
     let next_phase = ann.open(&format!("/e/{second}/seats")).await;

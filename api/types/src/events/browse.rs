@@ -149,7 +149,7 @@ pub struct EventView {
     pub max_per_buyer: u16,
     /// Absent unless the event is a night of a tour or has sale phases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub tour: Option<crate::tours::TourMembership>,
+    pub tour: Option<TourMembership>,
     /// `scheduled`, `open`, `paused`, `closed` or `sold_out`.
     pub sale: Cow<'static, str>,
     /// Null when the event has no waiting room.
@@ -206,12 +206,21 @@ impl EventSummary {
     }
 }
 
+/// The tour of an event.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct TourMembership {
+    /// Shared by the nights of the tour. `GET /api/v1/events/{id}/tour` lists them and the phases.
+    pub tour_id: String,
+    /// Whether the event sells only to people whom a phase has admitted. Its own sale and waiting room open afterwards.
+    pub sells_in_phases: bool,
+}
+
 impl EventView {
     pub fn sale(&self) -> SaleState {
         SaleState::of(&self.sale)
     }
 
-    /// See [`crate::tours::TourMembership::sells_in_phases`].
+    /// See [`TourMembership::sells_in_phases`].
     pub fn sells_in_phases(&self) -> bool {
         self.tour.as_ref().is_some_and(|tour| tour.sells_in_phases)
     }

@@ -8,7 +8,7 @@ use api_types::events::SaleRequest;
 use api_types::problem::Problem;
 use axum::Extension;
 use axum::extract::{Path, State};
-use back_office::events::sale::change_by_operator;
+use back_office::phases::operator::change_sale;
 
 use super::Page;
 use crate::admin::access::Identity;
@@ -22,6 +22,6 @@ pub(super) async fn change(
     let Json(request) = request?;
     let entry = |action: &str, about: String| identity.audit_entry(action, about);
     // The route's permission is enough: no further check.
-    let sale = change_by_operator(&page.admin.context, &event, &request, entry).await?;
+    let sale = change_sale(&page.admin.context, &event, &request, entry).await?;
     Ok(axum::Json(sale))
 }

@@ -146,7 +146,11 @@ struct Poll {
 
 pub async fn join(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) -> PageResult {
     let code = form.get("code").trim();
-    match visitor.person_or_back_to(&queue_phase::path_with_code(&id, code)) {
+    let person = match code {
+        "" => visitor.person(),
+        code => visitor.person_or_back_to(&queue_phase::path_with_code(&id, code)),
+    };
+    match person {
         Err(Failure::SignIn { .. }) if !form.get("email").is_empty() => {
             queue_address::join(visitor, &form, &id, &headers).await
         }

@@ -1,5 +1,5 @@
 //! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener, through
-//! [`change_by_operator`].
+//! [`change_sale`].
 
 use api_types::events::{SaleAnswer, SaleRequest};
 use api_types::problem::{Code, Problem};
@@ -16,7 +16,6 @@ use ledger::version::UNVERIFIED_JOINS;
 use sale::events::sale_state::state;
 
 use super::request::ADMIT_PER_MINUTE_MAX;
-use crate::phases;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;
@@ -34,32 +33,9 @@ pub async fn change(
     change_sale(context, event_id, &request, authorize, audit_entry).await
 }
 
-/// As [`change`], for an operator, who can also name a sale phase.
-pub async fn change_by_operator(
-    context: &Context,
-    id: &str,
-    request: &SaleRequest,
-    audit_entry: impl FnOnce(&str, String) -> AuditEntry,
-) -> Result<SaleAnswer, Problem> {
-    let record = text::parse_event(id).and_then(|it| context.backend.event(it));
-    let Some(phase) = record
-        .filter(|it| it.plan.is_phase())
-        .map(|it| it.plan.event)
-    else {
-        return change_sale(context, id, request, |_| Ok(()), audit_entry).await;
-    };
-    check_sale_request(request)?;
-    let (action, change) = request.describe();
-    let entry = audit_entry(action, format!("{}{change}", text::id(phase.0)));
-    let plan = &phases::manage::change_sale(context, phase, request, &entry)
-        .await?
-        .plan;
-    Ok(answer(&plan.rules, plan.version, context.backend.now()))
-}
-
 /// Changes the sale of the event with the id `event`. `authorize` refuses callers who may not change this
 /// event; `audit_entry` makes the audit log entry from an action and what it is about.
-async fn change_sale(
+pub(crate) async fn change_sale(
     context: &Context,
     event: &str,
     request: &SaleRequest,
@@ -134,7 +110,7 @@ pub(crate) fn check_verification_at_turn(
     Ok(())
 }
 
-fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
+pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
     if request.action.is_none()
         && request.admit_per_minute.is_none()
         && request.verify_at_turn.is_none()
@@ -223,7 +199,7 @@ fn next_state(
     }
 }
 
-fn answer(rules: &EventRules, version: u64, now: Timestamp) -> SaleAnswer {
+pub(crate) fn answer(rules: &EventRules, version: u64, now: Timestamp) -> SaleAnswer {
     SaleAnswer {
         sale: state(rules, now).into(),
         admit_per_minute: rules.queue.as_ref().map(|queue| queue.admit_per_minute),

@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_types::events::CountsView;
+use api_types::events::{CountsView, TourMembership};
 use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
 use api_types::orders::currency;
 use api_types::problem::Problem;
-use api_types::tours::TourMembership;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, text};

@@ -55,16 +55,16 @@ impl BallotMails {
     fn write(&self, result: BallotResult) -> Result<Message, NoMessage> {
         let context = &self.context;
         let not_now = |problem: Problem| NoMessage::NotNow(problem.code().error.to_owned());
-        let found = context.read(self.shard, |ledger, _| {
-            let room = ledger.waiting_room(result.phase)?;
-            let index = room.draw()?.index(result.position.into())?;
-            let night = night_on_sale(ledger, result.phase)?;
-            Some((*room.roster().get(index as usize)?, night))
-        });
+        let found = context
+            .read(self.shard, |ledger, _| {
+                let room = ledger.waiting_room(result.phase)?;
+                let index = room.draw()?.index(result.position.into())?;
+                let night = night_on_sale(ledger, result.phase)?;
+                Some((*room.roster().get(index as usize)?, night))
+            })
+            .map_err(not_now)?;
         let never = |why: &str| NoMessage::Never(why.to_owned());
-        let (person, night) = found
-            .map_err(not_now)?
-            .ok_or_else(|| never("the tour is gone"))?;
+        let (person, night) = found.ok_or_else(|| never("the tour is gone"))?;
         let phase = context.event_or_phase(result.phase).map_err(not_now)?;
         let night = context.event(night).map_err(not_now)?;
         let sealed = read_people(&*context.backend, |people, _| {
@@ -168,25 +168,27 @@ impl MailSource for BallotMails {
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id> {
         let backend = &*self.context.backend;
-        let due = read(backend, self.shard, |ledger, freshness| {
-            let ballots = ledger.all_phases().filter(|it| it.rules.ballot().is_some());
-            let queues = ballots.map(|it| it.event).map(|phase| {
-                let results = due_of(ledger, phase).flat_map(move |(has_won, positions)| {
-                    positions.map(move |position| BallotResult {
-                        phase,
-                        position,
-                        has_won,
-                    })
+        let due = || {
+            read(backend, self.shard, |ledger, freshness| {
+                let ballots = ledger.all_phases().filter(|it| it.rules.ballot().is_some());
+                let queues = ballots.map(|it| it.event).map(|phase| {
+                    let results = due_of(ledger, phase).flat_map(move |(has_won, positions)| {
+                        positions.map(move |position| BallotResult {
+                            phase,
+                            position,
+                            has_won,
+                        })
+                    });
+                    results.filter(is_wanted)
                 });
-                results.filter(is_wanted)
-            });
-            (
-                take_turns(backend, queues).take(max).collect(),
-                freshness.index,
-            )
-        });
-        // A replica that is being rebuilt has nothing to send yet.
-        let (ids, applied) = due.unwrap_or_default();
+                (
+                    take_turns(backend, queues).take(max).collect(),
+                    freshness.index,
+                )
+            })
+        };
+        // After an error the worker looks again after its pause: no index is higher than this one.
+        let (ids, applied) = due().unwrap_or((Vec::new(), u64::MAX));
         DueMails {
             ids,
             waiting: 0,
@@ -195,11 +197,11 @@ impl MailSource for BallotMails {
     }
 
     fn is_due(&self, id: &Self::Id) -> bool {
-        let is_due = read(&*self.context.backend, self.shard, |ledger, _| {
+        // Without a replica the worker keeps what it knows, so that it does not send a finished mail again.
+        read(&*self.context.backend, self.shard, |ledger, _| {
             due_of(ledger, id.phase)
                 .any(|(has_won, it)| has_won == id.has_won && it.contains(&id.position))
-        });
-        is_due == Ok(true)
+        }) != Ok(false)
     }
 
     fn message(&self, id: Self::Id) -> BoxFuture<'_, Result<Message, NoMessage>> {

@@ -127,11 +127,17 @@ async fn add(
         })
     };
     let saved = async {
+        // Only the first command with an entry is recorded, and has a fact in the feed.
+        let stored = AuditEntry {
+            id: context.random_id(),
+            action: "phase.list.upload".to_owned(),
+            ..entry.clone()
+        };
         upload::store_list(
             context,
             (file.document, bytes),
             HouseId(checked.organizer),
-            entry.clone(),
+            stored,
         )
         .await?;
         save_phase(context, checked.plan.event, &entry, add).await

@@ -1,8 +1,5 @@
 //! Creation, changes and deletion of phases.
 
-use std::sync::Arc;
-
-use api_types::events::SaleRequest;
 use api_types::phases::{PhaseChange, PhaseRequest};
 use api_types::problem::{Code, FieldCause, Problem};
 use api_types::tours::{Access, PhaseView};
@@ -211,25 +208,6 @@ pub async fn change(
     installed_view(context, phase.plan.event).await
 }
 
-/// Runs a phase for an operator, who needs no right to its nights. Returns the phase afterwards.
-pub(crate) async fn change_sale(
-    context: &Context,
-    phase: EventId,
-    request: &SaleRequest,
-    entry: &AuditEntry,
-) -> Result<Arc<EventRecord>, Problem> {
-    let request = PhaseChange {
-        action: request.action.clone(),
-        admit_per_minute: request.admit_per_minute,
-        verify_at_turn: request.verify_at_turn,
-        ..PhaseChange::default()
-    };
-    let change =
-        |before: &EventRecord| changed(context, &Members::of(context, before), before, &request);
-    save_phase(context, phase, entry, change).await?;
-    context.event_or_phase(phase)
-}
-
 /// Replaces the name, the details and the rules of a phase, starting from its latest version.
 pub(super) async fn save_phase(
     context: &Context,
@@ -258,13 +236,14 @@ pub async fn delete(
     let event = phase.plan.event;
     check_unjoined(context, phase).await?;
     let about = format!("{} {:?}", text::id(tour.night.plan.event.0), phase.name);
+    let closing = audit.entry(context, "phase.change", format!("{about} close"));
     let entry = audit.entry(context, "phase.delete", about);
     let close = |before: &EventRecord| {
         let mut after = before.clone();
         after.plan.rules.sale = Sale::Closed;
         Ok(after)
     };
-    let expected = save_phase(context, event, &entry, close).await?;
+    let expected = save_phase(context, event, &closing, close).await?;
     // A shard removes only a phase that it knows to be closed.
     if context.event_or_phase(event)?.plan.version < expected
         || !context.backend.installed_everywhere(event)

@@ -4,6 +4,7 @@ mod ballot_mails;
 pub mod codes;
 pub mod lists;
 pub mod manage;
+pub mod operator;
 mod settings;
 pub mod timeline;
 mod tour;

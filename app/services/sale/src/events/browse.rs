@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use api_types::events::{
     About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView,
+    TourMembership,
 };
 use api_types::orders::currency;
 use api_types::problem::Problem;
-use api_types::tours::TourMembership;
 use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;

@@ -1,0 +1,49 @@
+//! The cooldown after [unpaid holds](super::unpaid), which applies to all nights of a tour.
+
+use super::BuyerKey;
+use super::unpaid::Unpaid;
+use crate::ids::{BuyerId, EventId, Timestamp};
+use crate::outcome::Rejection;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// What a person has held without paying at an event and at the other nights of its tour. Each night has what was true after its
+    /// latest unpaid order, and the figures only grow.
+    pub(crate) fn unpaid_in_tour(&self, key: BuyerKey) -> Option<Unpaid> {
+        let own = self.unpaid.get(key);
+        if self.tours.is_empty() {
+            return own;
+        }
+        let progress = |it: &Unpaid| (it.pauses, it.orders, it.has_unconfirmed);
+        self.other_nights(key.event).fold(own, |latest, night| {
+            let event = night.event;
+            let other = self.unpaid.get(BuyerKey { event, ..key });
+            other.into_iter().chain(latest).max_by_key(progress)
+        })
+    }
+
+    /// Until when a buyer cannot open orders for an event because of unpaid ones. Only the buyer's home shard knows it.
+    pub fn paused_until(&self, event: EventId, buyer: BuyerId) -> Option<Timestamp> {
+        let until = self.unpaid_in_tour(BuyerKey { event, buyer })?.paused_until;
+        (self.clock.now < until).then_some(until)
+    }
+
+    pub(crate) fn check_cooldown(&self, key: BuyerKey) -> Result<(), Rejection> {
+        match self.paused_until(key.event, key.buyer) {
+            Some(until) => {
+                probes::reached(probes::Mark::PausedAfterUnpaidOrders);
+                Err(Rejection::UnpaidOrdersMax { until })
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Ends a buyer's turns at an event and in the phases of its tour.
+    pub(crate) fn end_turns(&mut self, key: BuyerKey, now: Timestamp) {
+        let phases = self.phases(key.event).map(|it| it.event);
+        let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();
+        for event in phases.into_iter().chain([key.event]) {
+            self.buyers.end_session(BuyerKey { event, ..key }, now);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! Lookups of the installed nights and phases of a tour.
+
+use super::{ALL_PERCENT, EventPlan};
+use crate::ids::EventId;
+use crate::outcome::Rejection;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// The installed nights and phases of an event's tour. Empty if no other event has joined it.
+    fn members(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
+        let tours = Some(&self.tours.0).filter(|_| !self.tours.is_empty());
+        let tour = tours.and_then(|it| it.get_key_value(&self.events.get(&event)?.plan.tour_id()));
+        tour.into_iter()
+            .flat_map(|(first, others)| std::iter::once(first).chain(others))
+            .filter_map(|member| Some(&self.events.get(member)?.plan))
+    }
+
+    /// The nights of the tour of a night or a phase, without `event` itself.
+    pub fn other_nights(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
+        self.members(event)
+            .filter(move |it| it.event != event && !it.is_phase())
+    }
+
+    /// The phases of the tour of a night or a phase.
+    pub fn phases(&self, event: EventId) -> impl Iterator<Item = &EventPlan> {
+        self.members(event).filter(|it| it.is_phase())
+    }
+
+    /// The phases of all tours.
+    pub fn all_phases(&self) -> impl Iterator<Item = &EventPlan> {
+        self.tours.0.values().flatten().filter_map(|member| {
+            let plan = &self.events.get(member)?.plan;
+            plan.is_phase().then_some(plan)
+        })
+    }
+
+    /// A deleted phase is closed, and can stay in a shard for a moment after another one has got its number.
+    pub fn phase(&self, night: EventId, number: u8) -> Option<&EventPlan> {
+        self.phases(night)
+            .filter(|it| it.rules.phase().is_some_and(|it| it.number == number))
+            .min_by_key(|it| it.rules.sale.is_over())
+    }
+
+    /// [`Phase::ceiling_percent`] of the phase with this number, or no ceiling for 0.
+    #[inline]
+    pub(crate) fn ceiling(&self, night: EventId, number: u8) -> Result<u8, Rejection> {
+        if number == 0 || probes::planted!(ShareExceeded) {
+            return Ok(ALL_PERCENT);
+        }
+        let phase = self.phase(night, number).and_then(|it| it.rules.phase());
+        Ok(phase.ok_or(Rejection::EventUnknown)?.ceiling_percent)
+    }
+}
