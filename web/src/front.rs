@@ -83,7 +83,15 @@ impl FrontPages {
             // A page reads the event's hall plan and pictures without the API.
             [Some("e"), Some(id), page, None] => {
                 let is_of_sale = |page| {
-                    ["opening.ics", "closing.ics", "queue", "seats", "reserve"].contains(&page)
+                    [
+                        "opening.ics",
+                        "closing.ics",
+                        "queue",
+                        "seats",
+                        "extras",
+                        "reserve",
+                    ]
+                    .contains(&page)
                 };
                 page.is_none_or(|page| is_of_sale(page) || is_legal(page))
                     && text::parse_event(id)

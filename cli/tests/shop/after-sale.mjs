@@ -176,11 +176,11 @@ export const checks = {
     assert.equal(await guest.locator("[name=count]").count(), 1, "one seat is free");
     await take(cleo, event, [3], 40);
     await guest.goto(`/e/${event}`);
-    await guest.getByText("No seats available right now").waitFor();
+    await guest.getByText("No tickets available right now").waitFor();
     await look(guest, "no free seat");
     assert.equal(await guest.getByText("To return a ticket, contact").count(), 0, "people return them on their own");
     await cleo.goto(`/e/${event}`);
-    await cleo.getByRole("link", { name: "View your reserved seats" }).click();
+    await cleo.getByRole("link", { name: "View your reserved tickets" }).click();
     await press(cleo, "Pay €40");
     await heading(cleo, "Your tickets are confirmed");
 

@@ -187,7 +187,7 @@ export const checks = {
     await reserve(page);
     await page.getByLabel("Declined payment").check();
     await press(page, "Pay €136");
-    await page.getByText("your seats are still reserved").waitFor();
+    await page.getByText("your tickets are still reserved").waitFor();
     await press(page, "Pay €136");
     await heading(page, "Your tickets are confirmed");
     assert.deepEqual(await payments(page), ["captured", "declined"]);
@@ -314,13 +314,13 @@ export const checks = {
     const page = await visitor("dancer");
     await page.goto(`/e/${floor}/seats`);
     assert.equal(await page.getByText("How many tickets?").count(), 1);
-    assert.equal(await page.getByRole("radio").count(), 5, "no more than are free");
-    await page.getByRole("radio", { name: "3", exact: true }).check({ force: true });
+    assert.deepEqual(await page.getByRole("option").allTextContents(), ["0", "1", "2", "3", "4", "5"], "no more than are free");
+    await page.getByLabel("Floor, €12").selectOption("3");
     await press(page, "Continue");
     await heading(page, "Checkout");
-    await page.goto(`/e/${floor}/seats`);
-    await page.getByRole("radio", { name: "4", exact: true }).check({ force: true });
-    await press(page, "Change quantity");
+    await page.getByRole("link", { name: "Change tickets" }).click();
+    await page.getByLabel("Floor, €12").selectOption("4");
+    await press(page, "Continue");
     await press(page, "Pay €48");
     await heading(page, "Your tickets are confirmed");
   },
@@ -444,7 +444,7 @@ export const checks = {
     assert.ok(Number(await other.locator("html").getAttribute("data-tones")) > 10);
     await other.waitForURL("**/seats");
     await page.waitForURL("**/seats", { timeout: 60_000 });
-    await page.getByText("Select seats by").waitFor();
+    await page.getByText("Select tickets by").waitFor();
     await find(page);
 
     // Both took part in the draw, and can repeat it.

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { config, faults, newestCode, visitor } from "./browser.mjs";
+import { config, createEvent, faults, newestCode, visitor } from "./browser.mjs";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -230,7 +230,31 @@ export async function everyPage(size, colorScheme, language) {
   }
 }
 
+/** The pages of a purchase that differ at an event without seats, in one size only. */
+async function festivalPages(locale) {
+  const tiers = [{ name: "Early bird", price: 9_900, quantity: 50, type_prices: { Child: 0 } }, { name: "Regular", price: 12_900 }];
+  const event = await createEvent({
+    sections: [],
+    ticket_types: [{ name: "Adult" }, { name: "Child", needs_adult: true }],
+    days: [{ name: "Day 1", starts_at: "2040-07-06T12:00:00Z", ends_at: "2040-07-07T01:00:00Z", capacity: 100 }],
+    areas: [{ name: "Festival pass with backstage tour", days: ["Day 1"], tiers }, { name: "Donation", kind: "donation", tiers: [{ price: 500 }] }],
+  });
+  const page = await visitor(`festival-${locale}`, { ...SIZES.small, locale });
+  for (const [name, open] of Object.entries({
+    event: () => page.goto(`/e/${event}`),
+    tickets: () => page.locator(".action .main").click(),
+    extras: () => page.locator("select").first().selectOption("2").then(() => page.locator("[value=take]").click()),
+    checkout: () => page.locator("[name=standing-Donation]").selectOption("2").then(() => page.locator("[value=extras]").click()),
+  })) {
+    await open();
+    await page.waitForLoadState("load");
+    await keepPicture(page, `festival-${name}-small-${locale}`);
+    await check(page, `festival ${name}`);
+  }
+}
+
 const bySize = {
+  "the pages of a festival fit 320 pixels, in German": () => festivalPages("de"),
   "all pages are accessible on a phone": () => everyPage("phone", "light"),
   "all pages are accessible on a phone, dark": () => everyPage("phone", "dark"),
   "all pages are accessible on a desktop": () => everyPage("desktop", "light"),

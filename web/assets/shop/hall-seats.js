@@ -83,6 +83,8 @@ export class Seats {
   setStates({ sections }) {
     for (const { name, states } of sections) {
       const index = this.sectionOf.get(name);
+      // Areas are not in the hall plan.
+      if (index === undefined) continue;
       this.letters[index] = states ?? "";
       this.readLetters(index);
     }

@@ -8,6 +8,7 @@ use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill, percent};
 use sale::events::holder_rules::RESALE_BEFORE_DOORS_MS;
 
+use super::areas::allows_resale;
 use super::texts::Language;
 use crate::texts::RuleTexts;
 
@@ -61,9 +62,14 @@ fn resale_end(event: &EventView) -> Option<Timestamp> {
 /// The rules that the organizer has set and the shop enforces.
 fn enforced_rules(event: &EventView, language: Language) -> Vec<String> {
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let rules = event.about.after_sale.as_ref();
+    let has_resale = event.sections.iter().any(|it| allows_resale(event, it));
+    let rules = event.about.after_sale.clone().map(|rules| AfterSaleRules {
+        resale: rules.resale.filter(|_| has_resale),
+        ..rules
+    });
+    let rules = rules.as_ref();
     let mut said = rules.map_or(Vec::new(), |rules| sentences(language, rules, zone));
-    if let Some(until) = resale_end(event) {
+    if let Some(until) = resale_end(event).filter(|_| has_resale) {
         let until = LocalTime::new(until, zone).deadline(language);
         said.push(fill(RuleTexts::of(language).resale_until, &[&until]));
     }

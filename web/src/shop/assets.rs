@@ -38,6 +38,7 @@ type File = (&'static str, &'static str, &'static [u8]);
 pub static FILES: &[File] = &[
     file!("shop.css", CSS),
     file!("tour.css", CSS),
+    file!("products.css", CSS),
     file!("events.css", CSS),
     file!("order.css", CSS),
     file!("other-dates.css", CSS),

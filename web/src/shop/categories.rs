@@ -120,7 +120,7 @@ impl Plate {
             t,
             letter: letter_of(event, &ticket.section),
             place: ticket.place.clone(),
-            section: ticket.section.clone(),
+            section: ticket.area.as_ref().unwrap_or(&ticket.section).clone(),
         }
     }
 }

@@ -2,12 +2,13 @@
 
 use api_types::events::EventView;
 use api_types::halls::PlaceView;
-use api_types::orders::{OrderView, SeatView};
+use api_types::orders::OrderView;
 use catalogue::seat_ids::parse_seat_id;
 use charts::Feature;
 use locale::format::{chair_name, list, place_name};
 
 use super::Shop;
+use super::areas::counted_name;
 use crate::texts::PageTexts;
 
 /// The place in the hall of a seat with this id; `None` if there is none.
@@ -73,12 +74,19 @@ pub fn names(t: &PageTexts, places: &[PlaceView]) -> String {
 }
 
 /// The seats and standing places of an order in a sentence.
-pub fn names_of_order(t: &PageTexts, order: &OrderView) -> String {
+pub fn names_of_order(t: &PageTexts, event: &EventView, order: &OrderView) -> String {
     let seats = order.seats.iter().filter_map(|seat| seat.place().cloned());
     let seats: Vec<PlaceView> = seats.collect();
-    let standing =
-        |seat: &SeatView| Some(format!("{} × {}", seat.standing_count()?, seat.section()));
-    let standing = order.seats.iter().filter_map(standing);
+    // A section has an entry for each ticket type.
+    let standing = order.seats.chunk_by(|a, b| a.section() == b.section());
+    let standing = standing.filter_map(|places| {
+        let count = places.iter().map(|it| it.standing_count().map(usize::from));
+        Some(counted_name(
+            event,
+            places[0].section(),
+            count.sum::<Option<usize>>()?,
+        ))
+    });
     let all = Some(names(t, &seats)).filter(|_| !seats.is_empty());
     joined(t, &all.into_iter().chain(standing).collect::<Vec<_>>())
 }

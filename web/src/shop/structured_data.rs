@@ -1,13 +1,14 @@
 //! Metadata of an event for search engines and messengers: schema.org as JSON-LD, and Open Graph.
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState};
+use api_types::events::{EventView, SalePeriod, SaleState, SectionView};
 use catalogue::text;
 use locale::format::{LocalTime, decimal};
 use serde_json::{Map, Value, json};
 
 use super::Shop;
-use super::categories::{Category, categories};
+use super::areas::{is_to_come, period, product_name, public_admissions, public_tiers};
+use super::categories::categories;
 use super::link_preview::LinkPicture;
 use super::texts::Language;
 use crate::texts::PageTexts;
@@ -104,6 +105,8 @@ fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
             ("addressLocality", town.clone().map(Value::from)),
         ]),
     };
+    let prices = public_admissions(event).flat_map(|it| it.type_prices.iter().chain([&it.price]));
+    let is_free = prices.max() == Some(&0);
     let organizer = event.seller();
     let organizer = organizer.map(|name| json!({ "@type": "Organization", "name": name }));
     let data = known([
@@ -133,10 +136,7 @@ fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
             "typicalAgeRange",
             about.age_min.map(|age| format!("{age}-").into()),
         ),
-        (
-            "isAccessibleForFree",
-            event.is_free().then_some(true.into()),
-        ),
+        ("isAccessibleForFree", is_free.then_some(true.into())),
         (
             "offers",
             // A phase can open before the event's own sale, and put that off.
@@ -150,22 +150,22 @@ fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
     Some(data)
 }
 
-/// An offer for each price category. An `AggregateOffer` is for offers of several sellers.
+/// An offer for each price category and each public ticket area. An `AggregateOffer` is for offers of several sellers.
 fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
-    let offer = |category: &Category<'_>| {
-        let has_tickets = category
-            .sections
-            .iter()
-            .any(|section| section.counts.available > 0);
+    let offer = |name: &str, sections: &[&SectionView]| {
+        let first = sections[0];
+        let has_tickets = sections.iter().any(|it| is_to_come(it));
+        let opens_at = event.area_of(first).and_then(|it| it.opens_at.clone());
+        let opens_at = opens_at.filter(|_| period(first) == SalePeriod::Scheduled);
         let availability = match event.sale() {
             SaleState::Scheduled => "PreOrder",
-            SaleState::Open if has_tickets && event.sells_in_phases() => "PreOrder",
+            SaleState::Open if has_tickets && (event.sells_in_phases() || opens_at.is_some()) => {
+                "PreOrder"
+            }
             SaleState::Open | SaleState::Paused if has_tickets => "InStock",
             // Tickets can no longer be bought. Google knows no other value for that.
             _ => "SoldOut",
         };
-        let first = category.first();
-        let name = category.name.unwrap_or(&first.name);
         known([
             ("@type", Some("Offer".into())),
             ("name", Some(name.into())),
@@ -173,10 +173,18 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
             ("price", Some(decimal(first.price, &event.currency).into())),
             ("priceCurrency", Some(event.currency.clone().into())),
             ("availability", Some(schema(availability))),
-            ("validFrom", valid_from.clone().map(Value::from)),
+            (
+                "validFrom",
+                opens_at.or(valid_from.clone()).map(Value::from),
+            ),
         ])
     };
-    let mut offers: Vec<Value> = categories(event).iter().map(offer).collect();
+    let in_hall = categories(event)
+        .into_iter()
+        .filter(|it| it.first().area.is_none());
+    let in_hall = in_hall.map(|it| offer(it.name.unwrap_or(&it.first().name), &it.sections));
+    let areas = public_tiers(event).map(|it| offer(product_name(event, &it.name), &[it]));
+    let mut offers: Vec<Value> = in_hall.chain(areas).collect();
     match offers.len() {
         1 => offers.remove(0),
         _ => offers.into(),

@@ -109,7 +109,7 @@ async fn whoever_signs_in_sees_the_chosen_seats_and_gets_them_also_in_another_br
     let event = theatre(&server).await;
     let mut ann = Browser::new(shop(&server, None));
     let page = ann.open(&format!("/e/{event}/seats")).await;
-    page.has("Next, sign in. Your seats are reserved once you have signed in.");
+    page.has("Next, sign in. Your tickets are reserved once you have signed in.");
     let two = [
         ("seat", "Stalls-3-4"),
         ("seat", "Stalls-3-5"),
@@ -202,7 +202,7 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
     }
     let page = ann.click(&checkout, "Use another email").await;
     let kept = sign_in(&mut ann, &page, "full@example.org").await;
-    kept.has("These seats cannot be moved to that email address.");
+    kept.has("These tickets cannot be moved to that email address.");
     kept.has("Tickets will be sent to ann@example.org");
     let page = ann.click(&checkout, "Use another email").await;
     let moved = sign_in(&mut ann, &page, "ann@work.example").await;

@@ -60,7 +60,7 @@ async fn a_buyer_names_the_people_who_come() {
     // Browsers without the check of the form send it anyway.
     let one = [(&*first, "Ann <Ost>"), (&*phone, "555 <1>")];
     let missing = ann.press(&checkout, "Pay €136", &one).await;
-    missing.has("Some details are missing. Your seats are still reserved.");
+    missing.has("Some details are missing. Your tickets are still reserved.");
     assert_eq!(missing.values(&first), ["Ann <Ost>"]);
     let tickets = ann.press(&missing, "Pay €136", &[(&second, "Ben")]).await;
     tickets.has("Your tickets are confirmed");

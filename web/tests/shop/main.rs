@@ -20,6 +20,8 @@ mod counter_proposal;
 mod doors;
 mod events;
 mod exchanges;
+mod festival;
+mod festival_planning;
 mod first_time;
 mod free;
 mod hall_plans;

@@ -131,7 +131,7 @@ async fn after_a_declined_card_the_seats_are_kept_and_another_card_pays_once() {
         .press(&checkout, "Pay €136", &[("method", "pm_decline")])
         .await;
     declined.has(
-        "The payment did not go through. Nothing was charged, and your seats are still reserved.",
+        "The payment did not go through. Nothing was charged, and your tickets are still reserved.",
     );
     let paid = ann.press(&declined, "Pay €136", &[]).await;
     paid.has("Your tickets are confirmed");
@@ -226,7 +226,7 @@ async fn the_waiting_room_leads_to_the_seats() {
     for _ in 0..500 {
         let page = ann.open(&format!("/e/{event}/queue")).await;
         if page.path.ends_with("/seats") {
-            page.has("Select seats by");
+            page.has("Select tickets by");
             let checkout = ann.find(&page, &[]).await;
             return checkout.has("Reserved until");
         }

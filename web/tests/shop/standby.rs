@@ -77,14 +77,14 @@ async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
             .await
             .expect("the cluster works");
         let page = bob.open(&format!("/e/{event}/standby")).await;
-        if page.text().contains("Seats are reserved for you") {
+        if page.text().contains("Tickets are reserved for you") {
             break page;
         }
         tries += 1;
         assert!(tries < 1_000, "{}", page.text());
         tokio::time::sleep(std::time::Duration::from_millis(2)).await;
     };
-    let checkout = bob.click(&offered, "View your seats").await;
+    let checkout = bob.click(&offered, "View your reservation").await;
     let tickets = bob.press(&checkout, "Pay €136", &[]).await;
     tickets.has("Your tickets are confirmed");
 }

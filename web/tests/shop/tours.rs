@@ -110,14 +110,14 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
     server.backend.advance(MINUTE_MS);
     let nights = wait(&server, &mut ann, &fans, "Choose a night").await;
     let seats = ann.open(&format!("/e/{first}/seats")).await;
-    nights.has("2 seats left");
+    nights.has("2 tickets left");
     seats.has("Stalls 2 left");
     let checkout = ann.find(&seats, &[("count", "2")]).await;
     let tickets = ann.press(&checkout, "Pay €100", &[]).await;
     let beyond_share = ann
         .press(&seats, "Find best seats", &[("count", "1")])
         .await;
-    beyond_share.has("These seats are not available in this sale.");
+    beyond_share.has("These tickets are not available in this sale.");
     server.backend.advance(2_000);
     let nights = ann.click(&tickets, "Buy another night").await;
     nights.has("Sun 1 Jul 2040, 20:00 No tickets in this sale right now");

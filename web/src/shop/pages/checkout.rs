@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use api_types::client::calls;
 use api_types::events::EventView;
-use api_types::orders::OrderView;
+use api_types::orders::{OrderView, SeatView};
 use api_types::problem::Code;
 use askama::Template;
 use catalogue::text;
@@ -16,15 +16,18 @@ use super::credit::CreditChoice;
 use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
+use super::seats::extras;
 use super::unpaid::{self, Unpaid};
 use crate::shop::after_sale::checkout_policy;
+use crate::shop::areas::admission_count;
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::visitor::ProviderOrigins;
 use crate::shop::{Frame, Language, PageResult, Shop, Visitor, payment_module, private_html};
 use crate::texts::{
-    AccountTexts, CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts, TicketStateTexts,
+    AccountTexts, CodeTexts, CreditTexts, PageTexts, ProductTexts, ReceiptTexts, ResellTexts,
+    TicketStateTexts,
 };
 
 /// A payment method of the sandbox provider.
@@ -46,12 +49,16 @@ struct CheckoutPage<'a> {
     /// Date and time; empty if they are not known.
     when: String,
     lines: Vec<SeatLine>,
-    /// For whom tickets can be; empty if all are alike.
-    ticket_types: Vec<String>,
+    /// The ordinary ticket type, which extras have; `None` if no line has a choice of types.
+    ordinary_type: Option<&'a str>,
+    /// The path and the text of the link to the extras.
+    extras: Option<(String, &'static str)>,
+    /// The text of the link that changes the tickets; `None` if the order has only extras.
+    change: Option<&'static str>,
     /// `None` if the organizer asks nothing.
     holders: Option<Holders>,
     /// Notices about the chosen ticket types.
-    types_message: Option<&'static str>,
+    types_message: Option<String>,
     /// `None` if there are no codes for the event.
     code: Option<CodeField>,
     credit: Option<CreditChoice>,
@@ -132,7 +139,7 @@ impl CodeField {
                     0 => used.code.clone(),
                     _ => fill(c.saved, &[&used.code, &less]),
                 };
-                if used.tickets < order.seat_count().into() {
+                if used.tickets < admission_count(order).into() {
                     field.counts_for = fill(c.counts_for, &[&used.tickets.to_string()]);
                 }
             }
@@ -260,6 +267,14 @@ pub async fn checkout(
     let holders = Holders::load(visitor, order, event, name.as_deref()).await?;
     let credit = CreditChoice::of(visitor, order, event).await?;
     let unpaid = unpaid::others(visitor, order).await;
+    // Replacing an offer of the waiting list would lose it.
+    let extras = extras::step(visitor, event, order)
+        .await?
+        .filter(|_| !time.is_long());
+    let mut lines = lines(language, order, event);
+    for (line, seat) in lines.iter_mut().zip(&order.seats) {
+        line.types = ticket_types(order, event, seat);
+    }
     let own = format!("/o/{}", order.order_id);
     let first_title = offered.as_ref().map_or(title, |_| t.found);
     let frame = visitor.frame(first_title).of_event(shop, event);
@@ -276,19 +291,32 @@ pub async fn checkout(
             event.about.starts_at.as_deref(),
             event.about.time_zone.as_deref(),
         ),
-        lines: lines(language, order, event),
-        ticket_types: ticket_types(order, event),
+        ordinary_type: (event.ticket_types.first())
+            .filter(|_| lines.iter().any(|it| !it.types.is_empty()))
+            .map(|it| &*it.name),
+        lines,
+        extras: extras.map(|path| (path, ProductTexts::of(language).change_extras)),
+        change: (admission_count(order) > 0).then_some(match event.has_seats() {
+            true => t.other_seats,
+            false => t.change_count,
+        }),
         holders: holders.map(|holders| holders.incomplete(chosen.unanswered)),
         types_message: match chosen {
             Chosen {
                 wrong_types: true, ..
-            } => Some(t.companion_only),
+            } => Some(t.companion_only.to_owned()),
             Chosen {
                 retired_type: true, ..
-            } => Some(t.type_retired),
+            } => Some(t.type_retired.to_owned()),
             Chosen {
                 new_price: true, ..
-            } => Some(t.new_price),
+            } => Some(t.new_price.to_owned()),
+            Chosen {
+                adult_needed: true, ..
+            } => {
+                let text = problem_text(language, Code::ADULT_NEEDED);
+                Some(format!("{} {}", text.title, text.explanation))
+            }
             _ => None,
         },
         declined: was_declined.then_some(if is_last { t.last_attempt } else { "" }),
@@ -369,17 +397,20 @@ fn has_agreed_prices(order: &OrderView) -> bool {
     order.voucher.is_none() && order.seats.iter().any(|seat| seat.is_complimentary())
 }
 
-/// The names of the types that tickets of this order can have.
-fn ticket_types(order: &OrderView, event: &EventView) -> Vec<String> {
-    if has_agreed_prices(order) {
+/// The names of the types that the tickets of a line can have.
+fn ticket_types(order: &OrderView, event: &EventView, seat: &SeatView) -> Vec<String> {
+    if has_agreed_prices(order) || seat.is_extra() {
         return Vec::new();
     }
     let places = order.seats.iter().filter_map(|seat| seat.place());
     let mut features = places.flat_map(|place| &place.features);
     let has_wheelchair = features.any(|name| name == Feature::Wheelchair.name());
     let is_held = |name: &str| order.seats.iter().any(|it| it.ticket_type() == Some(name));
+    let section = event.sections.iter().find(|it| it.name == seat.section());
+    let excluded = section.map_or(&[][..], |it| &it.excluded_types);
     let types = event.ticket_types.iter();
     types
+        .filter(|known| !excluded.contains(&known.name) || seat.ticket_type() == Some(&known.name))
         .filter(|known| has_wheelchair || !known.companion)
         .filter(|known| !known.retired || is_held(&known.name))
         .map(|known| known.name.clone())

@@ -3,7 +3,7 @@
 //! A cookie keeps the code until seats are reserved, because some codes open seats, or the sale.
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState};
+use api_types::events::{Audience, EventView, SaleState};
 use api_types::orders::OrderView;
 use api_types::problem::Code;
 use api_types::vouchers::{OfferQuery, VoucherOfferView};
@@ -87,10 +87,29 @@ impl Offer {
         headers: &HeaderMap,
         event: &str,
     ) -> Result<Option<Self>, Refusal> {
-        let Some(code) = read(&visitor.shop, headers, event) else {
+        Self::valid(
+            visitor,
+            event,
+            read(&visitor.shop, headers, event).as_deref(),
+        )
+        .await
+    }
+
+    /// The code that an order uses, if it still counts.
+    pub async fn of_order(visitor: &Visitor, order: &OrderView) -> Result<Option<Self>, Refusal> {
+        let code = order.voucher.as_ref().map(|used| &*used.code);
+        Self::valid(visitor, &order.event_id, code).await
+    }
+
+    async fn valid(
+        visitor: &Visitor,
+        event: &str,
+        code: Option<&str>,
+    ) -> Result<Option<Self>, Refusal> {
+        let Some(code) = code else {
             return Ok(None);
         };
-        match Self::ask(visitor, event, &code).await {
+        match Self::ask(visitor, event, code).await {
             Ok(offer) => Ok(Some(offer)),
             Err(refusal) if is_about_code(&refusal) => Ok(None),
             Err(refusal) => Err(refusal),
@@ -101,6 +120,21 @@ impl Offer {
     pub fn opens_early(&self, shop: &Shop, event: &EventView) -> bool {
         let from = self.terms.opens_at.as_deref().and_then(text::parse_time);
         event.sale() == SaleState::Scheduled && from.is_some_and(|from| from <= shop.now())
+    }
+
+    /// The categories and areas that a code names. It unlocks the hidden ones among them.
+    pub fn names(offer: Option<&Self>) -> &[String] {
+        offer.map_or(&[], |it| &it.terms.categories)
+    }
+
+    /// Whether its holder can buy a hidden ticket now, which needs no turn in a waiting room.
+    pub fn unlocks_tickets(&self, event: &EventView) -> bool {
+        let mut hidden = event
+            .areas
+            .iter()
+            .filter(|it| it.audience == Audience::Code && !it.is_extra());
+        matches!(event.sale(), SaleState::Open | SaleState::SoldOut)
+            && hidden.any(|it| self.terms.categories.contains(&it.name))
     }
 
     fn left(&self) -> u32 {
@@ -129,9 +163,18 @@ impl Offer {
     pub fn apply_to(&self, event: &mut EventView) {
         let categories = &self.terms.categories;
         for section in &mut event.sections {
-            let category = section.category_name.as_ref().unwrap_or(&section.name);
-            if categories.is_empty() || categories.contains(category) {
-                section.price = self.price(section.price);
+            let area = section.area.as_ref().map(|it| &it.name);
+            let category = area
+                .or(section.category_name.as_ref())
+                .unwrap_or(&section.name);
+            let is_extra = event
+                .areas
+                .iter()
+                .any(|it| Some(&it.name) == area && it.is_extra());
+            if categories.is_empty() && !is_extra || categories.contains(category) {
+                for price in std::iter::once(&mut section.price).chain(&mut section.type_prices) {
+                    *price = self.price(*price);
+                }
             }
         }
     }
@@ -223,8 +266,8 @@ pub async fn show(
             }
             let is_early = offer.opens_early(&visitor.shop, &page.event);
             let is_open = page.event.sale() == SaleState::Open && !page.event.needs_admission();
-            if is_open || is_early {
-                page.next = (format!("/e/{id}/seats"), t.choose_seats);
+            if is_open || is_early || offer.unlocks_tickets(&page.event) {
+                page.next = (format!("/e/{id}/seats"), t.choose(&page.event));
             }
             page.good_for = offer.words(language, &page.event, held.as_ref());
             let mut response = private_html(&page);

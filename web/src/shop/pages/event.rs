@@ -1,7 +1,7 @@
 //! `GET /e/{event}`: an event with its prices, and one button that fits the state of the sale.
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState};
+use api_types::events::{Audience, Day, EventView, SaleState};
 use api_types::problem::Code;
 use api_types::tours::{Access, TourView};
 use askama::Template;
@@ -15,7 +15,10 @@ use super::current_order;
 use super::events::{FEW, prices as prices_between};
 use super::other_dates::OtherDates;
 use super::phases::{self, TourSection};
+use super::seats::extras;
+use super::seats::products::{Listing, Products};
 use crate::shop::after_sale::with_rules;
+use crate::shop::areas::public_admissions;
 use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
@@ -28,6 +31,8 @@ use crate::texts::{CodeTexts, PageTexts, StandbyTexts, TourTexts};
 
 /// A longer first line of the description is not shown below the name.
 const TAGLINE_CHARS_MAX: usize = 100;
+/// Below this, the tickets that are left in a category or an area are counted.
+pub const FEW_IN_CATEGORY: u64 = FEW * 5;
 /// Sections of one price that are named; of more, only the number is given.
 const NAMED_SECTIONS_MAX: usize = 3;
 
@@ -52,8 +57,15 @@ pub struct EventPage<'a> {
     pub facts: Vec<String>,
     /// While the sale has not opened.
     pub opening: Option<Opening>,
+    /// Name, date and hours of each day.
+    pub days: Vec<String>,
+    /// Empty without numbered seats.
     pub prices: Vec<PriceLine>,
-    /// The lowest and the highest price of a seat.
+    /// Tickets without numbered seats.
+    pub products: Products,
+    /// The text and the path of the link to extras, while the sale is open.
+    pub extras: Option<(&'static str, String)>,
+    /// The lowest and the highest price of a ticket; empty if none is public.
     pub price_range: String,
     pub is_free: bool,
     /// Whether no more tickets will be sold.
@@ -146,10 +158,14 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
             it.words(visitor.language, &event, None).join(" "),
         )
     });
+    if let Some(offer) = usable {
+        page.products = products(visitor.language, &event, &offer.terms.categories);
+        page.extras = extras_link(visitor, &event, &offer.terms.categories);
+    }
     let is_early = |offer: &Offer| offer.opens_early(&visitor.shop, &event);
-    if offer.as_ref().is_some_and(is_early) {
+    if offer.as_ref().is_some_and(is_early) || usable.is_some_and(|it| it.unlocks_tickets(&event)) {
         let t = PageTexts::of(visitor.language);
-        page.action = Action::Link(format!("/e/{id}/seats"), t.choose_seats, "");
+        page.action = Action::Link(format!("/e/{id}/seats"), t.choose(&event), "");
         return Ok(fresh_html(&page));
     }
     let can_wait = event.sale() == SaleState::SoldOut && visitor.shop.state.config.shop.sends_mail;
@@ -178,7 +194,11 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
                 t.none_free,
                 format!("/e/{id}"),
                 t.look_again,
-                t.look_again_hint,
+                if event.counts.held > 0 {
+                    t.look_again_hint
+                } else {
+                    ""
+                },
             ),
         };
         return Ok(fresh_html(&page));
@@ -223,10 +243,12 @@ impl<'a> EventPage<'a> {
         if tagline.is_some() {
             description.remove(0);
         }
-        let full_prices = event.sections.iter().map(|section| section.price);
-        let least = full_prices.clone().min().unwrap_or(0);
-        let most = full_prices.max().unwrap_or(0);
-        let price_range = prices_between(language, [least, most], &event.currency);
+        let full_prices = || public_admissions(event).map(|section| section.price);
+        let has_hidden = event.areas.iter().any(|it| it.audience == Audience::Code);
+        let range = full_prices().min().zip(full_prices().max());
+        let price_range = range.map_or(String::new(), |it| {
+            prices_between(language, it.into(), &event.currency)
+        });
         let age = about.age_min.map(|age| fill(t.age, &[&age.to_string()]));
         let on_sale = || event.ticket_types.iter().filter(|known| !known.retired);
         let companion = on_sale().find(|known| known.companion);
@@ -246,6 +268,7 @@ impl<'a> EventPage<'a> {
             hall: event
                 .chart_id
                 .as_ref()
+                .filter(|_| event.has_seats())
                 .map(|chart| format!("/hall/{chart}.svg")),
             shown,
             tagline,
@@ -259,7 +282,14 @@ impl<'a> EventPage<'a> {
                 .map_or(String::new(), |known| fill(t.companion_who, &[&known.name])),
             opening: (event.sale() == SaleState::Scheduled && !event.sells_in_phases())
                 .then(|| Opening::new(language, &event.opens_at, event.queue.is_some())),
+            days: event
+                .days
+                .iter()
+                .map(|it| day(language, event, it))
+                .collect(),
             prices: prices(language, event),
+            products: products(language, event, &[]),
+            extras: extras_link(visitor, event, &[]),
             limit: fill(t.limit, &[&limit]),
             ask_to_return: match about.after_sale.as_ref().and_then(|rules| rules.returns) {
                 Some(_) => String::new(),
@@ -269,7 +299,7 @@ impl<'a> EventPage<'a> {
             other_dates: None,
             tour: None,
             promo: None,
-            have_code: match event.has_vouchers && !event.is_free() {
+            have_code: match event.has_vouchers && (!event.is_free() || has_hidden) {
                 true => CodeTexts::of(language).have_code,
                 false => "",
             },
@@ -334,7 +364,7 @@ fn action(visitor: &Visitor, event: &EventView) -> Action {
             "",
         ),
         SaleState::Scheduled | SaleState::Open if event.queue.is_some() => Action::Join,
-        SaleState::Open => Action::Link(format!("{path}/seats"), t.choose_seats, ""),
+        SaleState::Open => Action::Link(format!("{path}/seats"), t.choose(event), ""),
         SaleState::Scheduled if visitor.is_signed_in() => {
             Action::None(ProblemText::new(t.ready, t.ready_more))
         }
@@ -355,7 +385,46 @@ pub fn cancelled(t: &PageTexts, event: &EventView) -> ProblemText {
     ProblemText::new(t.is_cancelled, explanation)
 }
 
+/// `Day 1: Friday 2 July 2027, 14:00 – 03:00`. The name is left out if the date contains it.
+fn day(language: Language, event: &EventView, day: &Day) -> String {
+    let zone = event.about.time_zone.as_deref().unwrap_or_default();
+    let [from, until] =
+        [&day.starts_at, &day.ends_at].map(|at| text::parse_time(at).unwrap_or_default());
+    let start = LocalTime::new(from, zone).date_and_clock(language);
+    let end = match until.since_ms(from) < 86_400_000 {
+        true => LocalTime::new(until, zone).clock(language),
+        false => LocalTime::new(until, zone).date_and_clock(language),
+    };
+    match start.contains(&day.name) {
+        true => format!("{start} – {end}"),
+        false => format!("{}: {start} – {end}", day.name),
+    }
+}
+
+fn extras_link(
+    visitor: &Visitor,
+    event: &EventView,
+    unlocked: &[String],
+) -> Option<(&'static str, String)> {
+    extras::link(visitor, event, unlocked).filter(|_| event.sale() != SaleState::Scheduled)
+}
+
+fn products(language: Language, event: &EventView, unlocked: &[String]) -> Products {
+    let listing = Listing {
+        language,
+        event,
+        unlocked,
+        choice: None,
+        held: None,
+        page: "",
+    };
+    listing.tickets()
+}
+
 fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
+    if !event.has_seats() {
+        return Vec::new();
+    }
     let t = PageTexts::of(language);
     let types = event
         .ticket_types
@@ -383,20 +452,25 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
                 .zip(prices)
                 .filter(|((_, is_retired), _)| !is_retired)
                 .map(|((kind, _), amount)| {
-                    let price = ticket_price(language, *amount, &event.currency);
+                    let price = match first.excluded_types.contains(kind) {
+                        true => "–".to_owned(),
+                        false => ticket_price(language, *amount, &event.currency),
+                    };
                     (kind.clone(), price)
                 })
                 .collect(),
             left: match available {
                 0 if event.sale() == SaleState::Open && held > 0 => t.reserved.to_owned(),
                 0 => t.sold_out.to_owned(),
-                few if few < FEW * 5 => fill(t.left, &[&number(language, few)]),
+                few if few < FEW_IN_CATEGORY => fill(t.left, &[&number(language, few)]),
                 _ => String::new(),
             },
             is_gone: available == 0,
         }
     };
-    categories(event).iter().map(line).collect()
+    let categories = categories(event);
+    let in_hall = categories.iter().filter(|it| it.first().area.is_none());
+    in_hall.map(line).collect()
 }
 
 fn names(t: &PageTexts, sections: &[&str]) -> String {

@@ -12,6 +12,8 @@ use serde::Deserialize;
 use super::checkout::{Countdown, checkout};
 use super::current_order::CurrentOrder;
 use super::order::{Chosen, load};
+use super::seats::extras;
+use crate::shop::areas::{admission_count, counted_name};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::format::{event_time, ticket_price};
 use crate::shop::own_path::encode;
@@ -56,7 +58,8 @@ struct FoundPage<'a> {
     /// Address of a picture of the hall with the seats.
     picture: String,
     total: String,
-    order: String,
+    /// The page that follows if the visitor keeps the seats.
+    next: String,
 }
 
 pub async fn show(
@@ -76,10 +79,10 @@ pub async fn show(
     let t = PageTexts::of(language);
     let known = CurrentOrder::read(shop, &headers, &event.event_id);
     let seen = known.map_or(0, |known| known.seen.len());
-    let shown_before = seen / usize::from(order.seat_count().max(1));
+    let shown_before = seen / usize::from(admission_count(&order).max(1));
     let offered = Offered {
         message: (!query.refused.is_empty()).then(|| why_these(language, &query.refused)),
-        each: each(language, &order).unwrap_or_else(|| names_of_order(t, &order)),
+        each: each(language, &order).unwrap_or_else(|| names_of_order(t, &event, &order)),
         has_others: shown_before < OTHERS_MAX
             && order.seats.iter().any(|seat| seat.seat_id().is_some()),
         key: shop.new_key(),
@@ -93,6 +96,7 @@ pub async fn show(
         amount => ticket_price(language, amount, &order.price.currency),
     };
     let time = Countdown::of(shop, language, &order, &event);
+    let next = extras::step(visitor, &event, &order).await?;
     let frame = visitor.frame(t.found).of_event(shop, &event);
     let mut frame = frame.with_script("order.js");
     frame.path = format!("/o/{id}/found");
@@ -101,7 +105,7 @@ pub async fn show(
         letter: letter_of(&event, seat.section()),
         place: seat.place().cloned(),
         section: match seat.standing_count() {
-            Some(count) => format!("{count} × {}", seat.section()),
+            Some(count) => counted_name(&event, seat.section(), count.into()),
             None => String::new(),
         },
     };
@@ -118,7 +122,7 @@ pub async fn show(
         facts: facts(t, &order),
         picture,
         total,
-        order: id,
+        next: next.unwrap_or_else(|| format!("/o/{id}")),
         event: &event,
     }))
 }
@@ -174,6 +178,7 @@ fn each(language: Language, order: &OrderView) -> Option<String> {
     let is_same = order.seats.iter().all(|seat| seat.price() == first);
     let each = ticket_price(language, first, &order.price.currency);
     match order.seat_count() {
+        count if count != admission_count(order) => None,
         count if count == 1 || order.price.amount == 0 => {
             Some(fill(t.tickets, &[&count.to_string()]))
         }

@@ -28,6 +28,8 @@ pub struct Holders {
     /// For each ticket, the consents for all of them, and the questions for the order.
     pub groups: Vec<Group>,
     pub tickets: usize,
+    /// Consents that are not asked for a ticket, as `{ticket}.{id}`.
+    pub not_asked: Vec<String>,
     pub is_incomplete: bool,
 }
 
@@ -56,6 +58,7 @@ pub enum Kind {
     Line,
     Choice,
     Consent,
+    Date,
 }
 
 pub struct Choice<'a> {
@@ -76,14 +79,15 @@ impl Holders {
         }
         let call = calls::order_answers(&order.order_id);
         let loaded = visitor.caller().send(call).await?;
-        Ok(Some(Self::new(visitor.language, &loaded, buyer)))
+        let holders = Self::new(visitor.language, &loaded, buyer);
+        Ok(Some(holders).filter(|it| !it.groups.is_empty()))
     }
 
     fn new(language: Language, loaded: &AnswersView, buyer: Option<&str>) -> Self {
         let (h, t) = (HolderTexts::of(language), PageTexts::of(language));
-        let (consents, others): (Vec<&Question>, Vec<&Question>) = loaded
-            .questions
-            .iter()
+        let asked = loaded.questions.iter();
+        let (consents, others): (Vec<&Question>, Vec<&Question>) = asked
+            .filter(|question| loaded.tickets.iter().any(|it| it.is_asked(question)))
             .partition(|question| question.kind == "consent");
         let field = |question: &Question, at: usize, ticket: &TicketAnswers| {
             let mut field = Field::new(h, question, &format!("a.{at}"), &ticket.answers);
@@ -107,19 +111,32 @@ impl Holders {
             },
             fields: others
                 .iter()
+                .filter(|question| ticket.is_asked(question))
                 .map(|question| field(question, at, ticket))
                 .collect(),
         };
-        let mut groups: Vec<Group> = match others.is_empty() {
-            true => Vec::new(),
-            false => tickets
-                .filter(|(_, it)| !it.transferred)
-                .map(of_ticket)
-                .collect(),
-        };
+        let groups = tickets
+            .clone()
+            .filter(|(_, it)| !it.transferred)
+            .map(of_ticket);
+        let mut groups: Vec<Group> = groups.filter(|it| !it.fields.is_empty()).collect();
+        let not_asked = tickets.flat_map(|(at, ticket)| {
+            let skipped = consents.iter().filter(|it| !ticket.is_asked(it));
+            skipped.filter_map(move |it| Some(format!("{at}.{}", it.id.as_ref()?)))
+        });
+        let not_asked = not_asked.collect();
         if !consents.is_empty() {
-            let mut agreed = loaded.tickets.first().cloned().unwrap_or_default().answers;
-            agreed.retain(|id, _| loaded.tickets.iter().all(|it| it.answers.contains_key(id)));
+            let mut agreed: BTreeMap<_, _> = loaded
+                .tickets
+                .iter()
+                .flat_map(|it| it.answers.clone())
+                .collect();
+            agreed.retain(|id, _| {
+                loaded
+                    .tickets
+                    .iter()
+                    .all(|it| it.answers.contains_key(id) || it.not_asked.contains(id))
+            });
             let consent = |question: &&Question| Field::new(h, question, "c", &agreed);
             groups.push(Group {
                 legend: String::new(),
@@ -137,13 +154,19 @@ impl Holders {
             h,
             groups,
             tickets: loaded.tickets.len(),
+            not_asked,
             is_incomplete: false,
         }
     }
 
     /// The fields for tickets of an incoming transfer; `None` if the organizer asks nothing.
     pub fn of_offers(language: Language, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
-        let questions = offers.first()?.questions.clone();
+        let mut questions: Vec<Question> = Vec::new();
+        for question in offers.iter().flat_map(|it| &it.questions) {
+            if questions.iter().all(|it| it.id != question.id) {
+                questions.push(question.clone());
+            }
+        }
         let ticket = |offer: &OfferView| TicketAnswers {
             seat: offer
                 .seat
@@ -154,6 +177,11 @@ impl Holders {
                 .as_ref()
                 .map_or(&offer.place, |it| &it.block)
                 .clone(),
+            not_asked: questions
+                .iter()
+                .filter(|question| offer.questions.iter().all(|it| it.id != question.id))
+                .filter_map(|it| it.id.clone())
+                .collect(),
             ..TicketAnswers::default()
         };
         let loaded = AnswersView {
@@ -192,6 +220,7 @@ impl Field {
             kind: match question.kind.as_str() {
                 "consent" => Kind::Consent,
                 "choice" => Kind::Choice,
+                "date" => Kind::Date,
                 _ => Kind::Line,
             },
             options: question.options.clone(),
@@ -208,6 +237,7 @@ impl Field {
             Kind::Line => "line",
             Kind::Choice => "choice",
             Kind::Consent => "consent",
+            Kind::Date => "date",
         };
         known == kind
     }
@@ -232,6 +262,10 @@ pub fn read(form: &Form) -> Option<Vec<BTreeMap<String, String>>> {
         .map(|id| (id.to_owned(), form.get(&format!("c.{id}")).to_owned()))
         .collect();
     let mut tickets = vec![agreed; count];
+    for skipped in form.all("not_asked") {
+        let (at, id) = skipped.split_once('.')?;
+        tickets.get_mut(at.parse::<usize>().ok()?)?.remove(id);
+    }
     for (name, value) in &form.0 {
         let Some((at, id)) = name
             .strip_prefix("a.")

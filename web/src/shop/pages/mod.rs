@@ -87,6 +87,7 @@ pub fn routes() -> Pages {
         .form(standby::act)
         .page("/e/{id}/draw", draw::show)
         .page("/e/{id}/seats", seats::show)
+        .page("/e/{id}/extras", seats::extras::show)
         .page("/e/{id}/reserve", seats::back)
         .form(seats::reserve)
         .page("/o/{id}", order::show)

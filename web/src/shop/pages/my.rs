@@ -16,7 +16,9 @@ use ledger::Timestamp;
 use serde::Deserialize;
 
 use super::kept::{Keep, KeptQuery};
+use super::seats::extras;
 use super::{LONGEST_PAGE, offers, refunds, standby};
+use crate::shop::areas::{counted_name, product_name};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Time, event_time};
@@ -79,6 +81,8 @@ struct Evening {
     /// Letter of the first ticket's price zone.
     letter: &'static str,
     plates: Vec<Plate>,
+    /// The text and the path of the link to extras.
+    extras: Option<(&'static str, String)>,
 }
 
 /// Tickets that are no longer valid.
@@ -395,8 +399,8 @@ async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, R
         letter: letter_of(line.event, seat.section()),
         place: seat.place().cloned(),
         section: match seat.standing_count() {
-            Some(count) if count > 1 => format!("{count} × {}", seat.section()),
-            _ => seat.section().to_owned(),
+            Some(count) if count > 1 => counted_name(line.event, seat.section(), count.into()),
+            _ => seat.area().unwrap_or(seat.section()).to_owned(),
         },
     });
     Ok(Some(OpenOrder {
@@ -413,8 +417,13 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
     let plates = plates(PageTexts::of(visitor.language), line);
     Evening {
         id: line.id.clone(),
-        facts: EventFacts::of(visitor.language, line.event),
+        facts: EventFacts::of_tickets(
+            visitor.language,
+            line.event,
+            line.valid_tickets().map(|it| &*it.section),
+        ),
         letter: plates.first().map_or("A", |plate| plate.letter),
+        extras: extras::link(visitor, line.event, &[]),
         plates,
     }
 }
@@ -457,13 +466,15 @@ fn plates(t: &'static PageTexts, line: &Line<'_>) -> Vec<Plate> {
         place: ticket.place.clone(),
         section: ticket.section.clone(),
     });
+    let mut standing = Vec::from_iter(standing);
+    standing.sort_by_key(|(section, _)| !line.event.admissions().any(|it| it.name == *section));
     let standing = standing.into_iter().map(|(section, count)| Plate {
         t,
         letter: letter_of(line.event, section),
         place: None,
         section: match count {
-            1 => section.to_owned(),
-            count => format!("{count} × {section}"),
+            1 => product_name(line.event, section).to_owned(),
+            count => counted_name(line.event, section, count),
         },
     });
     seats.chain(standing).collect()

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState};
+use api_types::events::{AreaKind, EventView, SaleState};
 use api_types::halls::PlaceView;
 use api_types::orders::{
     ExpectedPrice, OrderState, OrderView, PayRequest, ResumeRequest, SeatView, TicketTypesRequest,
@@ -53,6 +53,9 @@ pub struct Chosen {
     /// A chosen ticket type was retired after the page was shown.
     #[serde(default)]
     pub retired_type: bool,
+    /// A chosen ticket type needs an adult's ticket.
+    #[serde(default)]
+    pub adult_needed: bool,
     /// The buyer wanted to pay, but the price depends on the ticket types that were chosen meanwhile.
     #[serde(default)]
     pub new_price: bool,
@@ -125,6 +128,8 @@ pub struct SeatLine {
     pub type_label: Option<String>,
     /// Places of a standing section; 1 for a seat.
     pub count: u8,
+    /// Names of the ticket types that the buyer can choose from; empty on other pages than the checkout.
+    pub types: Vec<String>,
     pub price: String,
 }
 
@@ -312,16 +317,22 @@ pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<Se
             t,
             letter: letter_of(event, seat.section()),
             place: seat.place().cloned(),
-            section: seat
-                .standing_count()
-                .map_or(String::new(), |count| format!("{count} ×")),
+            section: match seat.standing_count() {
+                // Its places are steps of one amount.
+                Some(_) if seat.kind() == Some(AreaKind::Donation) => "1 ×".to_owned(),
+                Some(count) => format!("{count} ×"),
+                None => String::new(),
+            },
         },
         section: match seat.place() {
             Some(place) => described(place),
-            None => seat.section().to_owned(),
+            None => seat.area().unwrap_or(seat.section()).to_owned(),
         },
         ticket_type: seat.ticket_type().map(str::to_owned),
-        type_label: t.type_label(seat.ticket_type(), seat.is_complimentary()),
+        type_label: t
+            .type_label(seat.ticket_type(), seat.is_complimentary())
+            .filter(|_| !seat.is_extra()),
+        types: Vec::new(),
         count: seat.ticket_count(),
         price: ticket_price(
             language,
@@ -359,6 +370,9 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 .is_some_and(|it| it.starts_with("types[")) =>
         {
             return Ok(redirect(&format!("{own}?retired_type=true")));
+        }
+        Err(refusal) if refusal.is(Code::ADULT_NEEDED) => {
+            return Ok(redirect(&format!("{own}?adult_needed=true")));
         }
         // A companion without a wheelchair place.
         Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
@@ -408,6 +422,9 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => {
                     Ok(redirect(&format!("{own}?unanswered=true#holders")))
                 }
+                Err(refusal) if refusal.is(Code::ADULT_NEEDED) => {
+                    Ok(redirect(&format!("{own}?adult_needed=true")))
+                }
                 Err(refusal) if refusal.is(Code::PRICE_CHANGED) => {
                     Ok(redirect(&format!("{own}?new_price=true")))
                 }
@@ -430,6 +447,9 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         "release" => {
             let order = caller.send(calls::order_show(&id)).await?;
             let to = match caller.send(calls::order_cancel(&id)).await {
+                Ok(_) if !order.seats.is_empty() && order.seats.iter().all(SeatView::is_extra) => {
+                    format!("/e/{}", order.event_id)
+                }
                 Ok(_) => format!("/e/{}/seats", order.event_id),
                 Err(refusal) => shown_by_the_order(refusal).map(|()| own)?,
             };

@@ -28,6 +28,8 @@ struct OverPage {
     event: EventFacts,
     event_id: String,
     is_on_sale: bool,
+    /// The text of the link to a new choice.
+    choose: &'static str,
     is_exchanged: bool,
     text: ProblemText,
     /// The seats whose time is over: rows with their seats.
@@ -93,6 +95,7 @@ pub async fn page(
         event: EventFacts::of(visitor.language, event),
         event_id: order.event_id.clone(),
         is_on_sale,
+        choose: t.choose(event),
         is_exchanged: order.exchanged,
         text: ProblemText::new(title, explanation),
         rows: if is_offered { rows(places) } else { Vec::new() },

@@ -126,7 +126,8 @@ fn refused(
 impl PassOnPage {
     async fn load(visitor: &Visitor, order: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        let tickets = own_tickets(caller, order).await?;
+        let mut tickets = own_tickets(caller, order).await?;
+        tickets.retain(|it| !it.is_donation());
         let first = tickets.first().ok_or(Failure::NotFound)?;
         let event = caller.send(calls::event_show(&first.event_id)).await?;
         let p = PassOnTexts::of(visitor.language);

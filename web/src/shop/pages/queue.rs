@@ -52,6 +52,7 @@ struct QueuePage {
     is_phase: bool,
     /// The page to which the turn leads.
     turn_path: String,
+    turn_label: &'static str,
     /// The visitor's position in a ballot.
     drawn: Option<String>,
     /// The notice that the visitor's turn is near.
@@ -386,6 +387,10 @@ impl QueuePage {
             event_path: format!("/e/{}", event.event_id),
             is_phase: room.phase.is_some(),
             turn_path: room.turn_path(),
+            turn_label: match room.phase {
+                Some(_) => t.choose_tickets,
+                None => t.choose(event),
+            },
             drawn: None,
             soon: soon(t, event),
             view,

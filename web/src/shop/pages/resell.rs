@@ -188,7 +188,10 @@ fn choice<'a>(
         button: match tickets.len() {
             1 => {
                 let seat = first.place.as_ref().map(|place| t.chair_name(place));
-                let seat = seat.as_ref().unwrap_or(&first.section);
+                let seat = seat
+                    .as_ref()
+                    .or(first.area.as_ref())
+                    .unwrap_or(&first.section);
                 fill(r.offer_one, &[seat, &money])
             }
             count => fill(r.offer_more, &[&count.to_string(), &money]),

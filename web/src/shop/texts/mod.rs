@@ -3,6 +3,7 @@
 mod codes;
 mod problems;
 
+use api_types::events::EventView;
 use charts::Feature;
 
 use crate::texts::PageTexts;
@@ -12,6 +13,14 @@ pub use locale::format::fill;
 pub use self::problems::{PageProblem, ProblemText, problem_text};
 
 impl PageTexts {
+    /// The text of the link to the page on which seats or quantities are chosen.
+    pub fn choose(&self, event: &EventView) -> &'static str {
+        match event.has_seats() {
+            true => self.choose_seats,
+            false => self.choose_tickets,
+        }
+    }
+
     /// The ticket type as it is shown.
     pub fn type_label(&self, name: Option<&str>, is_complimentary: bool) -> Option<String> {
         let label = is_complimentary.then_some(self.complimentary).or(name);

@@ -24,5 +24,5 @@ too-many = Zu viele ungültige Aktionscodes. Versuchen Sie es in ein paar Minute
 unknown = Dieser Aktionscode ist ungültig. Bitte prüfen Sie die Schreibweise.
 over = Dieser Aktionscode ist abgelaufen.
 used-up = Dieser Aktionscode hat sein Einlöselimit erreicht.
-not-here = Dieser Aktionscode gilt nicht für diese Plätze.
-needed = Diese Plätze wurden mit einem Aktionscode reserviert, der nicht entfernt oder ersetzt werden kann.
+not-here = Dieser Aktionscode gilt nicht für diese Tickets.
+needed = Diese Tickets wurden mit einem Aktionscode reserviert, der nicht entfernt oder ersetzt werden kann.

@@ -67,5 +67,5 @@ too-many-tries = Zu viele Fehlversuche.
 too-many-tries-more = Versuchen Sie es in ein paar Minuten noch einmal.
 not-on-list = Ihre E-Mail-Adresse steht nicht auf der Liste des Veranstalters.
 not-on-list-more = Verwenden Sie die Adresse, die Sie beim Veranstalter angegeben haben.
-share-sold = Diese Plätze sind in diesem Verkauf nicht verfügbar.
+share-sold = Diese Tickets sind in diesem Verkauf nicht verfügbar.
 share-sold-more = Er bietet nur einen Teil jedes Bereichs an. Versuchen Sie es mit weniger Tickets oder einem anderen Bereich. Es wurde nichts abgebucht.

@@ -27,5 +27,5 @@ too-many = Too many wrong promo codes. Try again in a few minutes.
 unknown = This promo code is not valid. Please check the spelling.
 over = This promo code has expired.
 used-up = This promo code has reached its usage limit.
-not-here = This promo code does not apply to these seats.
-needed = These seats were reserved with a promo code, which cannot be removed or replaced.
+not-here = This promo code does not apply to these tickets.
+needed = These tickets were reserved with a promo code, which cannot be removed or replaced.

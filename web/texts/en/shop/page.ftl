@@ -29,8 +29,8 @@ closed = Sales ended
 event-cancelled = Cancelled
 few-left =
     { $count ->
-        [one] { $count } seat left
-       *[other] { $count } seats left
+        [one] { $count } ticket left
+       *[other] { $count } tickets left
     }
 # Variables: $min, $max
 price-range = { $min } to { $max }
@@ -69,12 +69,13 @@ refund-rules = Refunds, transfers and resale
 ask-to-return = To return a ticket, contact { $seller }.
 sold-by = Tickets are sold by
 choose-seats = Choose seats
+choose-tickets = Choose tickets
 # Status of a price category whose remaining seats are all reserved but unpaid.
 reserved = Reserved
-none-free = No seats available right now
-to-your-seats = View your reserved seats
+none-free = No tickets available right now
+to-your-seats = View your reserved tickets
 look-again = Check again
-look-again-hint = Reserved seats go back on sale after a few minutes if they are not paid for.
+look-again-hint = Reserved tickets go back on sale after a few minutes if they are not paid for.
 sign-in-now = Sign in now
 sign-in-now-hint = It only takes a minute and saves time later.
 ready = You are signed in.
@@ -114,10 +115,10 @@ odds-fair = Possibly
 odds-poor = Probably not
 your-number = You are number { $position }.
 keep-page = Keep this page open, or come back with the same account.
-choose-until = Your turn. Select seats by
+choose-until = Your turn. Select tickets by
 how-many = How many tickets?
-# Changes the number of reserved tickets.
-change-count = Change quantity
+# Leads from the checkout back to the quantities of tickets.
+change-count = Change tickets
 highest-price = Maximum price per ticket
 any-price = Any price
 accessible = Include a wheelchair space
@@ -155,7 +156,7 @@ back-to-found = Back to these seats
 continue-to-payment = Continue to payment
 continue-to-tickets = Continue to tickets
 # For visitors who have not signed in.
-sign-in-next = Next, sign in. Your seats are reserved once you have signed in.
+sign-in-next = Next, sign in. Your tickets are reserved once you have signed in.
 # For events that do not allow leaving single empty seats.
 no-single-seats = Please do not leave a single empty seat next to yours.
 stays-alone = { $seat } would be left as a single seat.
@@ -189,7 +190,7 @@ more-tickets = You can select { $count } more.
 nothing-chosen = No seats selected.
 nothing-chosen-more = Select seats from the list, or let us find the best available.
 event-changed = The event details have changed.
-event-changed-more = New details: { $details }. If you still want to attend, select your seats again.
+event-changed-more = New details: { $details }. If you still want to attend, select your tickets again.
 pay-title = Checkout
 for-whom = Ticket type
 update-price = Update total
@@ -197,7 +198,7 @@ new-price = The total has changed with your ticket types. Please review it befor
 companion-only = You can book one companion ticket for each wheelchair space in your order.
 type-retired = This ticket type is no longer sold. Choose another one.
 declined = The payment did not go through.
-declined-more = Nothing was charged, and your seats are still reserved. Try again, or use another payment method.
+declined-more = Nothing was charged, and your tickets are still reserved. Try again, or use another payment method.
 last-attempt = You have one payment attempt left.
 test-cards = Test card
 test-cards-more = This shop uses a test provider. No money is charged.
@@ -207,14 +208,14 @@ card-confirmed = Payment that requires authentication
 form-needs-script = The payment form needs JavaScript. Card data goes from the form to the payment provider, not to this shop.
 below-minimum = The minimum for online payments is { $amount }. Please contact the organizer.
 confirm-title = Confirm the payment with your bank
-confirm-more = You have until { $time }. Your seats stay reserved, and nothing is charged until you confirm.
+confirm-more = You have until { $time }. Your tickets stay reserved, and nothing is charged until you confirm.
 confirm-go = Continue to your bank
 confirm-other = Change payment method
 confirm-open = Connecting to your bank…
 pay = Pay { $amount }
 still-asking = Processing payment…
 # Checkout title for a free order.
-free-title = Your seats
+free-title = Your tickets
 get-tickets = Get free tickets
 getting-tickets = Getting your tickets…
 getting-tickets-more = They will appear here in a moment. You can also close this page and find them under My tickets.
@@ -222,14 +223,14 @@ you-buy-from = Sold by { $seller }.
 # Followed by an email address.
 tickets-go-to = Tickets will be sent to
 change-address = Use another email
-address-not-changed = These seats cannot be moved to that email address. They are still reserved for you.
+address-not-changed = These tickets cannot be moved to that email address. They are still reserved for you.
 # Price of a ticket that costs nothing.
 free = Free
 complimentary = Complimentary
 give-back = Cancel reservation
 reservation-changed = Your reservation was changed. These are the current details.
 office-changes = To change this reservation, contact the box office.
-release-all = Yes, release all seats
+release-all = Yes, release all tickets
 other-seats = Choose other seats
 # Warning about the cooldown after unpaid reservations.
 unpaid-pause = Unpaid reservations may temporarily stop you from reserving again.

@@ -78,5 +78,5 @@ too-many-tries = Too many wrong attempts.
 too-many-tries-more = Try again in a few minutes.
 not-on-list = Your email address is not on the organizer’s list.
 not-on-list-more = Use the address that you gave the organizer.
-share-sold = These seats are not available in this sale.
-share-sold-more = It offers only a part of each section. Try fewer tickets or another section. Nothing was charged.
+share-sold = These tickets are not available in this sale.
+share-sold-more = It offers only a part of each category. Try fewer tickets or another category. Nothing was charged.

@@ -24,5 +24,5 @@ too-many = Demasiados códigos promocionales incorrectos. Inténtalo de nuevo en
 unknown = Este código promocional no es válido. Comprueba que esté bien escrito.
 over = Este código promocional ha caducado.
 used-up = Este código promocional ha alcanzado su límite de usos.
-not-here = Este código promocional no se aplica a estos asientos.
-needed = Estos asientos se han reservado con un código promocional que no se puede quitar ni cambiar.
+not-here = Este código promocional no se aplica a estas entradas.
+needed = Estas entradas se han reservado con un código promocional que no se puede quitar ni cambiar.

@@ -67,5 +67,5 @@ too-many-tries = Demasiados intentos fallidos.
 too-many-tries-more = Inténtalo de nuevo en unos minutos.
 not-on-list = Tu dirección de correo no está en la lista del organizador.
 not-on-list-more = Usa la dirección que diste al organizador.
-share-sold = Estos asientos no están disponibles en esta venta.
+share-sold = Estas entradas no están disponibles en esta venta.
 share-sold-more = Solo ofrece una parte de cada zona. Prueba con menos entradas o con otra zona. No se ha cobrado nada.

@@ -24,5 +24,5 @@ too-many = Trop de codes promo incorrects. Réessayez dans quelques minutes.
 unknown = Ce code promo n’est pas valable. Vérifiez votre saisie.
 over = Ce code promo a expiré.
 used-up = Ce code promo a atteint sa limite d’utilisation.
-not-here = Ce code promo ne s’applique pas à ces places.
-needed = Ces places ont été réservées avec un code promo, qui ne peut être ni retiré ni remplacé.
+not-here = Ce code promo ne s’applique pas à ces billets.
+needed = Ces billets ont été réservés avec un code promo, qui ne peut être ni retiré ni remplacé.

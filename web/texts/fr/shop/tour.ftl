@@ -67,5 +67,5 @@ too-many-tries = Trop de tentatives incorrectes.
 too-many-tries-more = Réessayez dans quelques minutes.
 not-on-list = Votre adresse e-mail ne figure pas sur la liste de l’organisateur.
 not-on-list-more = Utilisez l’adresse que vous avez donnée à l’organisateur.
-share-sold = Ces places ne sont pas disponibles dans cette vente.
+share-sold = Ces billets ne sont pas disponibles dans cette vente.
 share-sold-more = Elle ne propose qu’une partie de chaque zone. Essayez avec moins de billets ou une autre zone. Rien n’a été débité.

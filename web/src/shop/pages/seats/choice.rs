@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::halls::PlaceView;
+use api_types::orders::OrderView;
 use api_types::reserve::{ReserveRequest, StandingWant};
 use axum::extract::Query;
 use catalogue::text;
@@ -14,6 +15,7 @@ use http::Uri;
 use serde::Deserialize;
 
 use super::wish::Wish;
+use crate::shop::areas::counted_name;
 use crate::shop::format::event_time;
 use crate::shop::own_path::encode;
 use crate::shop::places::{joined, names};
@@ -24,13 +26,30 @@ use crate::texts::PageTexts;
 /// Signing in accepts addresses of 1,000 bytes, in which this one is encoded once more.
 const QUERY_BYTES_MAX: usize = 600;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Choice {
     pub wish: Wish,
     /// Ids of seats.
     pub seats: Vec<String>,
     /// Number of places by standing section.
     pub standing: BTreeMap<String, u8>,
+    /// How many of these have a further ticket type: by section or id of the seat, and by the type's number from 1.
+    pub types: BTreeMap<(String, usize), u8>,
+}
+
+/// The field for the quantity of a ticket type: `standing-Floor` for the ordinary one, and `type1-Floor` for the next.
+pub fn field_name(place: &str, ticket_type: usize) -> String {
+    match ticket_type {
+        0 => format!("standing-{place}"),
+        number => format!("type{number}-{place}"),
+    }
+}
+
+fn parse_field_name(name: &str) -> Option<(&str, usize)> {
+    match name.split_once('-')? {
+        ("standing", place) => Some((place, 0)),
+        (prefix, place) => Some((place, prefix.strip_prefix("type")?.parse().ok()?)),
+    }
 }
 
 /// The query of the page's address.
@@ -41,8 +60,10 @@ pub struct SeatsQuery {
     pub section: Option<String>,
     /// Ids of seats, separated by commas.
     seats: String,
-    /// As in `2 Floor`, separated by commas.
+    /// As in `2 Floor`, separated by commas. `2:1 Floor` has the ticket type with the number 1.
     standing: String,
+    /// The unpaid order to which extras are added.
+    pub order: String,
     count: Option<u16>,
     max_price: u64,
     accessible: u8,
@@ -55,11 +76,7 @@ impl SeatsQuery {
             let parts = text.split(',').filter(|part| !part.is_empty());
             parts.map(str::to_owned).collect::<Vec<String>>()
         };
-        let places = parts(&self.standing).into_iter().filter_map(|places| {
-            let (count, section) = places.split_once(' ')?;
-            Some((section.to_owned(), count.parse().ok()?))
-        });
-        Choice {
+        let mut choice = Choice {
             wish: match self.count {
                 None => earlier.unwrap_or_default(),
                 Some(count) => Wish {
@@ -69,24 +86,99 @@ impl SeatsQuery {
                 },
             },
             seats: parts(&self.seats),
-            standing: places.collect(),
+            ..Choice::default()
+        };
+        for places in self.standing.split(',') {
+            let (count, section) = places.split_once(' ').unwrap_or_default();
+            let (count, ticket_type) = count.split_once(':').unwrap_or((count, "0"));
+            if let (Ok(count), Ok(ticket_type)) = (count.parse(), ticket_type.parse()) {
+                choice.add(section, ticket_type, count);
+            }
         }
+        choice
     }
 }
 
 impl Choice {
     pub fn of(form: &Form) -> Self {
-        // A field such as `standing-Floor` with the value 2.
-        let places = form.0.iter().filter_map(|(name, value)| {
-            let section = name.strip_prefix("standing-")?;
-            let count = value.parse().ok().filter(|count| *count > 0)?;
-            Some((section.to_owned(), count))
-        });
-        Self {
+        let mut choice = Self {
             wish: Wish::of(form),
             seats: form.list("seat"),
-            standing: places.collect(),
+            ..Self::default()
+        };
+        for (name, value) in &form.0 {
+            if let (Some((place, ticket_type)), Ok(count)) = (parse_field_name(name), value.parse())
+            {
+                choice.add(place, ticket_type, count);
+            }
         }
+        choice
+    }
+
+    /// The seats and places of an order, with their ticket types.
+    pub fn of_order(event: &EventView, order: &OrderView) -> Self {
+        let mut choice = Self::default();
+        for seat in &order.seats {
+            choice.seats.extend(seat.seat_id().map(str::to_owned));
+            let mut types = event.ticket_types.iter();
+            let number = types.position(|it| Some(&*it.name) == seat.ticket_type());
+            let place = seat.seat_id().unwrap_or(seat.section());
+            choice.add(place, number.unwrap_or(0), seat.ticket_count());
+        }
+        choice
+    }
+
+    /// Adds places of a standing section, or gives a chosen seat its ticket type.
+    pub fn add(&mut self, place: &str, ticket_type: usize, count: u8) {
+        let add = |sum: &mut u8| *sum = sum.saturating_add(count);
+        if count > 0 && !self.seats.iter().any(|id| id == place) {
+            add(self.standing.entry(place.to_owned()).or_default());
+        }
+        if count > 0 && ticket_type > 0 {
+            add(self
+                .types
+                .entry((place.to_owned(), ticket_type))
+                .or_default());
+        }
+    }
+
+    /// The further ticket types of a section or a seat, with their quantities.
+    pub fn types_of(&self, place: &str) -> impl Iterator<Item = (usize, u8)> {
+        let types = self.types.iter().filter(move |((of, _), _)| of == place);
+        types.map(|((_, number), count)| (*number, *count))
+    }
+
+    /// The quantity of a ticket type in a standing section.
+    pub fn count_of(&self, section: &str, ticket_type: usize) -> u8 {
+        let (all, mut types) = (self.standing.get(section), self.types_of(section));
+        match ticket_type {
+            0 => types.fold(all.copied().unwrap_or(0), |left, it| {
+                left.saturating_sub(it.1)
+            }),
+            number => types.find(|it| it.0 == number).map_or(0, |it| it.1),
+        }
+    }
+
+    /// Section or seat, ticket type and quantity, as [`Self::add`] takes them.
+    fn quantities(&self) -> impl Iterator<Item = (&str, usize, u8)> {
+        let ordinary = self
+            .standing
+            .keys()
+            .map(|it| (&**it, 0, self.count_of(it, 0)));
+        let further = self
+            .types
+            .iter()
+            .map(|((place, number), count)| (&**place, *number, *count));
+        ordinary.chain(further).filter(|(.., count)| *count > 0)
+    }
+
+    /// The fields of a form with this choice.
+    pub fn fields(&self) -> Vec<(String, String)> {
+        let seats = self.seats.iter().map(|id| ("seat".to_owned(), id.clone()));
+        let places = self
+            .quantities()
+            .map(|(place, number, count)| (field_name(place, number), count.to_string()));
+        seats.chain(places).collect()
     }
 
     fn is_empty(&self) -> bool {
@@ -106,13 +198,15 @@ impl Choice {
         })
     }
 
-    /// The address at which the choice is shown again.
-    pub fn path(&self, event: &str) -> String {
-        let page = format!("/e/{event}/seats");
-        let standing = self.standing.iter();
-        let standing: Vec<String> = standing
-            .map(|(section, count)| format!("{count} {section}"))
-            .collect();
+    /// The address at which `page` shows the choice again.
+    pub fn path(&self, page: &str) -> String {
+        let standing = self
+            .quantities()
+            .map(|(place, number, count)| match number {
+                0 => format!("{count} {place}"),
+                number => format!("{count}:{number} {place}"),
+            });
+        let standing: Vec<String> = standing.collect();
         let Wish {
             count,
             max_price,
@@ -130,8 +224,9 @@ impl Choice {
             ),
         };
         match query.len() <= QUERY_BYTES_MAX {
+            true if page.contains('?') => format!("{page}&{query}"),
             true => format!("{page}?{query}"),
-            false => page,
+            false => page.to_owned(),
         }
     }
 
@@ -143,7 +238,8 @@ impl Choice {
             .collect();
         let known = |section: &String| event.sections.iter().any(|known| known.name == *section);
         let standing = self.standing.iter().filter(|(section, _)| known(section));
-        let standing = standing.map(|(section, count)| format!("{count} × {section}"));
+        let standing =
+            standing.map(|(section, count)| counted_name(event, section, (*count).into()));
         let seats = Some(names(t, &seats)).filter(|names| !names.is_empty());
         let all: Vec<String> = seats.into_iter().chain(standing).collect();
         match (all.is_empty(), self.wish.count) {
@@ -178,9 +274,14 @@ impl ChosenBefore {
                 .ok()?,
             _ => address,
         };
-        let id = address.path().strip_prefix("/e/")?.strip_suffix("/seats")?;
+        let (id, "seats" | "extras") = address.path().strip_prefix("/e/")?.split_once('/')? else {
+            return None;
+        };
         let id = text::id(text::parse_id(id)?);
         let Query(query) = Query::<SeatsQuery>::try_from_uri(&address).ok()?;
+        if address.path().ends_with("/extras") && query.standing.is_empty() {
+            return None;
+        }
         // Signing in does not depend on it.
         let event = visitor.caller().send(calls::event_show(&id)).await.ok()?;
         Some(Self {

@@ -9,10 +9,6 @@ fn has(seat: &SeatView, feature: Feature) -> bool {
     place.is_some_and(|place| place.features.iter().any(|known| known == feature.name()))
 }
 
-pub(super) fn has_wheelchair(seats: &[SeatView]) -> bool {
-    seats.iter().any(|seat| has(seat, Feature::Wheelchair))
-}
-
 /// The name of each ticket's type: one companion for each wheelchair place, on the seats for companions first. `None` if the event has
 /// no such type, or if there is no companion.
 pub fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<&'a str>> {
@@ -27,7 +23,7 @@ pub fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<
     let is_wheelchair = |seat: &&SeatView| has(seat, Feature::Wheelchair);
     let wheelchairs = tickets.iter().copied().filter(is_wheelchair).count();
     let mut others: Vec<usize> = (0..tickets.len())
-        .filter(|at| !is_wheelchair(&tickets[*at]))
+        .filter(|at| !is_wheelchair(&tickets[*at]) && tickets[*at].area().is_none())
         .collect();
     others.sort_by_key(|at| !has(tickets[*at], Feature::Companion));
     others.truncate(wheelchairs);

@@ -130,7 +130,7 @@ impl SeatList<'_> {
             let seats = seats.get(name);
             seats.is_some_and(|section| section.states.contains('A'))
         };
-        let sections = event.sections.iter();
+        let sections = event.admissions();
         let free =
             sections.filter(|section| section.counts.available > 0 || has_free(&section.name));
         let mut lines: Vec<_> = free

@@ -1,21 +1,27 @@
-//! `/e/{event}/seats`: choosing seats. `Find seats for me` and the list of all seats are two complete ways to do it.
+//! `/e/{event}/seats`: choosing seats. `Find seats for me` and the list of all seats are two complete ways to do it. Tickets
+//! without numbered seats are chosen by quantity.
 //!
 //! The chosen seats become an order. Choosing again changes that order, as long as it is not paid ([`current_order`]).
 
 pub mod choice;
 pub(crate) mod companions;
+pub mod extras;
 pub mod list;
 pub mod page;
+pub mod products;
 mod promo;
+mod quantities;
+mod refused;
 pub(crate) mod taken;
+mod ticket_types;
 pub mod wish;
 
 use api_types::client::calls;
-use api_types::events::EventView;
-use api_types::orders::{OrderState, OrderView, TicketTypesRequest};
+use api_types::events::{Area, Audience, EventView};
+use api_types::orders::{OrderState, OrderView};
 use api_types::problem::Code;
 use api_types::queue::{QueueState, QueueStatusAnswer};
-use api_types::reserve::{ReserveAnswer, ReserveRequest};
+use api_types::reserve::{ReserveAnswer, ReserveRequest, StandingWant};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderMap, StatusCode};
@@ -31,11 +37,12 @@ use super::LONGEST_PAGE;
 use super::code::Offer;
 use super::current_order::{self, CurrentOrder};
 use super::room::{self, PhaseAdmission};
+use crate::shop::areas::{admission_count, sells_extras};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
-use crate::shop::texts::{ProblemText, fill, problem_text};
+use crate::shop::texts::{ProblemText, fill};
 use crate::shop::{Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect};
-use crate::texts::{CodeTexts, PageTexts, TourTexts};
+use crate::texts::{PageTexts, ProductTexts};
 
 pub async fn show(
     visitor: &Visitor,
@@ -61,7 +68,10 @@ pub async fn back(_: &Visitor, Id(id): Id) -> PageResult {
 pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) -> PageResult {
     let request = SeatsRequest::new(visitor, &id, &headers);
     let choice = Choice::of(&form);
-    let caller = visitor.person_or_back_to(&choice.path(&id))?;
+    if form.get("action") == "extras" {
+        return Box::pin(request.reserve_extras(&form, choice)).await;
+    }
+    let caller = visitor.person_or_back_to(&choice.path(&format!("/e/{id}/seats")))?;
     let event = request.event().await?;
     if let Some(changed) = request.changed(&form, &event).await? {
         return Ok(changed);
@@ -85,24 +95,77 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
             };
             (Some(found), Some(choice.wish.reservation(&[])))
         }
-        _ => (None, choice.reservation()),
+        _ => (
+            None,
+            choice
+                .reservation()
+                .map(|it| with_extras(it, &event, earlier.as_ref())),
+        ),
     };
     let Some(wanted) = wanted else {
-        let t = PageTexts::of(visitor.language);
-        let message = ProblemText::new(t.nothing_chosen, t.nothing_chosen_more);
+        let (t, p) = (
+            PageTexts::of(visitor.language),
+            ProductTexts::of(visitor.language),
+        );
+        let message = match event.has_seats() {
+            true => ProblemText::new(t.nothing_chosen, t.nothing_chosen_more),
+            false => ProblemText::new(p.nothing_chosen, p.nothing_chosen_more),
+        };
         let page = request.page(choice, About::with(message)).await?;
         return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
     };
-    match request
-        .reserve(caller, &form, &event, &wanted, earlier.as_ref())
-        .await
+    let reserved = request.reserve(caller, &form, &event, wanted, earlier.as_ref());
+    let order = match reserved.await {
+        Ok(order) => order,
+        Err(refusal) => {
+            return match request.still_held(&form, &refusal, earlier) {
+                Some(page) => Ok(page),
+                None => request.refused(&form, refusal, None).await,
+            };
+        }
+    };
+    let mut response = match request
+        .choose_types(caller, &event, &choice, &order, true)
+        .await?
     {
-        Ok(order) => Ok(request.continue_with(&order, found)),
-        Err(refusal) => match request.still_held(&form, &refusal, earlier) {
-            Some(page) => Ok(page),
-            None => request.refused(&form, refusal).await,
-        },
+        // The places are held with the ordinary type, and the buyer can choose again.
+        Some(refusal) => {
+            let held = caller.send(calls::order_show(&order.order_id)).await?;
+            request.refused(&form, refusal, Some(held)).await?
+        }
+        None if found.is_some() => redirect(&format!("/o/{}/found", order.order_id)),
+        None if request.sells_extras(&event).await? => {
+            redirect(&extras::path(&id, Some(&order.order_id)))
+        }
+        None => redirect(&format!("/o/{}", order.order_id)),
+    };
+    let mut current = CurrentOrder::new(&order.order_id, &order.seats);
+    if let Some(SeatSearch { wish, seen }) = found {
+        (current.wish, current.seen) = (Some(wish), seen);
     }
+    current.write(&visitor.shop, &id, &mut response);
+    Ok(response)
+}
+
+/// Adds the extras of the order that a reservation replaces: the buyer changes only the tickets.
+fn with_extras(
+    mut wanted: ReserveRequest,
+    event: &EventView,
+    earlier: Option<&OrderView>,
+) -> ReserveRequest {
+    let held = earlier.map(|order| Choice::of_order(event, order).standing);
+    for (section, count) in held.unwrap_or_default() {
+        let is_named = wanted
+            .general_admission
+            .iter()
+            .any(|it| it.section == section);
+        if !is_named && !event.admissions().any(|it| it.name == section) {
+            wanted
+                .general_admission
+                .push(StandingWant { section, count });
+        }
+    }
+    wanted
 }
 
 /// The idempotency key of a reservation. It depends on the choice and on the order that it changes, because a page can be sent
@@ -189,7 +252,7 @@ impl<'a> SeatsRequest<'a> {
         seen.extend(seats);
         SeatSearch {
             wish: wish.unwrap_or(Wish {
-                count: order.seat_count(),
+                count: admission_count(order),
                 ..Wish::default()
             }),
             seen,
@@ -202,35 +265,40 @@ impl<'a> SeatsRequest<'a> {
         caller: &Caller,
         form: &Form,
         event: &EventView,
-        wanted: &ReserveRequest,
+        mut wanted: ReserveRequest,
         earlier: Option<&OrderView>,
     ) -> Result<ReserveAnswer, Refusal> {
         // A code that has ended is left out, so that the buyer does not lose the seats because of it.
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
-        let code = offer.map(|offer| offer.code);
-        let queue_token = self.queue_token(event).await?;
-        let request = async |earlier: Option<&OrderView>| {
-            let key = request_key(form, wanted, earlier);
-            let body = ReserveRequest {
-                event_id: self.event.to_owned(),
-                queue_token: queue_token.map(str::to_owned),
-                replaces: earlier.map(|order| order.order_id.clone()),
-                voucher: code.clone(),
-                ..wanted.clone()
-            };
-            caller.send(calls::reserve(&body).key(&key)).await
-        };
-        let order = match request(earlier).await {
+        wanted.voucher = offer.map(|offer| offer.code);
+        match self.send(caller, form, event, &wanted, earlier).await {
             Err(refusal) if refusal.is(Code::ALLOWANCE_EXCEEDED) && earlier.is_none() => {
                 match self.held_elsewhere(caller).await? {
-                    Some(order) => request(Some(&order)).await?,
-                    None => return Err(refusal),
+                    Some(order) => self.send(caller, form, event, &wanted, Some(&order)).await,
+                    None => Err(refusal),
                 }
             }
-            answer => answer?,
+            answer => answer,
+        }
+    }
+
+    /// Sends one reservation, with the visitor's turn in the waiting room.
+    async fn send(
+        &self,
+        caller: &Caller,
+        form: &Form,
+        event: &EventView,
+        wanted: &ReserveRequest,
+        earlier: Option<&OrderView>,
+    ) -> Result<ReserveAnswer, Refusal> {
+        let key = request_key(form, wanted, earlier);
+        let body = ReserveRequest {
+            event_id: self.event.to_owned(),
+            queue_token: self.queue_token(event).await?.map(str::to_owned),
+            replaces: earlier.map(|order| order.order_id.clone()),
+            ..wanted.clone()
         };
-        self.choose_companions(caller, &order).await?;
-        Ok(order)
+        caller.send(calls::reserve(&body).key(&key)).await
     }
 
     /// The visitor's unpaid order for this event that another browser has reserved. A reservation of the box office is not given up unasked.
@@ -272,114 +340,14 @@ impl<'a> SeatsRequest<'a> {
         Some(response)
     }
 
-    /// Leads to the order: to its seats if the shop has found them, and otherwise to the payment.
-    fn continue_with(&self, order: &ReserveAnswer, found: Option<SeatSearch>) -> Response {
-        let page = if found.is_some() { "/found" } else { "" };
-        let mut response = redirect(&format!("/o/{}{page}", order.order_id));
-        let mut current = CurrentOrder::new(&order.order_id, &order.seats);
-        if let Some(SeatSearch { wish, seen }) = found {
-            (current.wish, current.seen) = (Some(wish), seen);
-        }
-        current.write(&self.visitor.shop, self.event, &mut response);
-        response
-    }
-
-    /// Shows the page again and says why. Refusals that other pages explain lead there.
-    async fn refused(&self, form: &Form, refusal: Refusal) -> PageResult {
-        if !refusal.is_final() || refusal.is_any(&[Code::UNAUTHENTICATED, Code::EVENT_UNKNOWN]) {
-            return Err(refusal.into());
-        }
-        let event = self.event().await?;
-        let not_admitted = [
-            Code::PASS_REQUIRED,
-            Code::QUEUE_TOKEN_INVALID,
-            Code::NOT_ADMITTED_YET,
-            Code::NOT_SELECTED,
-        ];
-        if refusal.is_any(&not_admitted) {
-            return Ok(redirect(&match event.sells_in_phases() {
-                true => {
-                    let phase = PhaseAdmission::of(self.visitor, self.headers, self.event).await?;
-                    phase.ended_room_path.unwrap_or(phase.room_path)
-                }
-                false => format!("/e/{}/queue", self.event),
-            }));
-        }
-        let mut message = self.explained(&refusal);
-        if refusal.is(Code::ALLOWANCE_EXCEEDED) && event.tour.is_some() {
-            let tour = self
-                .visitor
-                .caller()
-                .send(calls::tour_show(self.event))
-                .await?;
-            if tour.nights.len() > 1 {
-                let over_all = TourTexts::of(self.visitor.language).limit_counts;
-                message.explanation = format!("{} {over_all}", message.explanation).into();
-            }
-        }
-        let instead = taken::instead(
-            &self.visitor.shop,
-            self.visitor.language,
-            &event,
-            form,
-            &refusal,
-        );
-        let about = About {
-            instead,
-            ..About::with(message)
+    /// Whether the step for extras follows a reservation.
+    async fn sells_extras(&self, event: &EventView) -> Result<bool, Refusal> {
+        let is_hidden_extra = |it: &Area| it.is_extra() && it.audience == Audience::Code;
+        let offer = match event.areas.iter().any(is_hidden_extra) {
+            true => Offer::known(self.visitor, self.headers, self.event).await?,
+            false => None,
         };
-        let page = self.page(Choice::of(form), about).await?;
-        let status = StatusCode::from_u16(refusal.status);
-        Ok((status.unwrap_or(StatusCode::CONFLICT), page).into_response())
-    }
-
-    /// The explanation of the refusal, with its numbers.
-    fn explained(&self, refusal: &Refusal) -> ProblemText {
-        let t = PageTexts::of(self.visitor.language);
-        let text = problem_text(self.visitor.language, refusal.code());
-        let number = match refusal.code() {
-            Some(Code::TOO_MANY_UNPAID) => refusal.time("until").map(|until| {
-                let left_ms = until.0.saturating_sub(self.visitor.shop.now().0);
-                (t.reserve_again, left_ms.div_ceil(60_000))
-            }),
-            Some(Code::VOUCHER_USED_UP) => {
-                let left = refusal.count("left").filter(|left| *left > 0);
-                left.map(|left| (CodeTexts::of(self.visitor.language).each, left))
-            }
-            Some(Code::TOO_MANY_SEATS) => refusal.count("max").map(|max| (t.at_most, max)),
-            Some(Code::ALLOWANCE_EXCEEDED) => {
-                refusal.count("left").map(|left| (t.more_tickets, left))
-            }
-            _ => None,
-        };
-        let Some((pattern, number)) = number else {
-            return text;
-        };
-        let more = fill(pattern, &[&number.to_string()]);
-        ProblemText::new(text.title, format!("{more} {}", text.explanation))
-    }
-
-    /// Gives the tickets beside wheelchair places the type for companions, which people would otherwise have to know about.
-    async fn choose_companions(
-        &self,
-        caller: &Caller,
-        order: &ReserveAnswer,
-    ) -> Result<(), Refusal> {
-        if !companions::has_wheelchair(&order.seats) {
-            return Ok(());
-        }
-        let event = self.event().await?;
-        let Some(types) = companions::types(&event.ticket_types, &order.seats) else {
-            return Ok(());
-        };
-        let types = types.into_iter().map(str::to_owned).collect();
-        let call = calls::order_ticket_types(&order.order_id, &TicketTypesRequest { types });
-        let chosen = caller.send(call);
-        if let Err(refusal) = chosen.await {
-            // The seats are held, and the order's page asks for the types as well.
-            tracing::info!(error = %refusal.error, "the types of companions' tickets were not chosen");
-        }
-        Ok(())
+        Ok(sells_extras(event, Offer::names(offer.as_ref())))
     }
 
     /// The page again if name, place or time of the event changed since the visitor opened it.

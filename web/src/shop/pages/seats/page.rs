@@ -4,16 +4,19 @@ use std::collections::BTreeSet;
 
 use api_types::events::{EventView, SeatMap, SectionView};
 use api_types::orders::{OrderView, SeatView};
+use api_types::problem::Code;
 use askama::Template;
 use catalogue::text;
 use sale::events::tour::available_below;
 
 use super::choice::Choice;
 use super::list::{self, Content, SeatList, SectionLine};
+use super::products::{Listing, Products, apply_refusal};
 use super::promo::Promo;
 use super::taken::Instead;
 use super::wish::COUNT_MAX;
 use super::{Admission, SeatsRequest, Turn};
+use crate::shop::areas::admission_count;
 use crate::shop::categories::{letter, zones};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
@@ -22,35 +25,19 @@ use crate::shop::pages::current_order::CurrentOrder;
 use crate::shop::places::names_of_order;
 use crate::shop::render::fresh_html;
 use crate::shop::texts::ProblemText;
-use crate::shop::{Frame, Language, PageResult, redirect};
-use crate::texts::{CodeTexts, PageTexts, TourTexts};
+use crate::shop::{Frame, Language, PageResult, Refusal, redirect};
+use crate::texts::{CodeTexts, PageTexts, ProductTexts, TourTexts};
 
 #[derive(Template)]
 #[template(path = "shop/seats.html")]
 struct SeatsPage<'a> {
     frame: Frame,
     event: &'a EventView,
-    /// When the visitor's turn ends, at events with a waiting room.
-    until: Option<Time>,
-    /// The path and the text of the link to the other nights of a phase.
-    other_night: Option<(String, &'static str)>,
-    /// Seats that are reserved for the visitor.
-    held: Option<Held>,
-    /// Why the last choice was refused.
-    message: Option<ProblemText>,
-    /// Date and time; empty if they are not known.
-    when: String,
-    promo: Option<Promo>,
-    /// Notice that the visitor's promo code is used up.
-    used_up: Option<String>,
-    /// Seats to take instead.
-    instead: Option<Instead>,
+    heading: Heading,
+    /// Ticket areas beside the seats.
+    products: Products,
     /// Empty if no seat is free.
     counts: Vec<u16>,
-    /// The field for the number of tickets.
-    count_field: String,
-    /// Whether all places are alike, so that there is only their number to choose.
-    is_one_kind: bool,
     list_title: &'static str,
     has_wheelchair_places: bool,
     price_limits: Vec<PriceLimit>,
@@ -71,14 +58,47 @@ struct SeatsPage<'a> {
     seats_max: u16,
 }
 
+/// Content of `shop/choice_heading.html`.
+pub struct Heading {
+    /// Date and time; empty if they are not known.
+    pub when: String,
+    /// When the visitor's turn ends, at events with a waiting room.
+    pub until: Option<Time>,
+    /// The path and the text of the link to the other nights of a phase.
+    pub other_night: Option<(String, &'static str)>,
+    /// Notice that the visitor's promo code is used up.
+    pub used_up: Option<String>,
+    pub promo: Option<Promo>,
+    /// Seats that are reserved for the visitor.
+    pub held: Option<Held>,
+    /// Why the last choice was refused.
+    pub message: Option<ProblemText>,
+    /// Seats to take instead.
+    pub instead: Option<Instead>,
+    /// Whether a change of tier explains the message.
+    is_about_tier: bool,
+}
+
 /// An unpaid order.
-struct Held {
+pub struct Held {
     /// Address of its page.
-    path: String,
-    seats: String,
-    until: Time,
+    pub path: String,
+    pub seats: String,
+    pub until: Time,
+    /// How to change the seats; empty on other pages.
+    pub hint: &'static str,
     /// The text of the link to it.
-    next: &'static str,
+    pub next: &'static str,
+}
+
+/// The event and what the visitor has chosen, unlocked and reserved there.
+pub struct Selection {
+    pub event: EventView,
+    pub choice: Choice,
+    pub offer: Option<Offer>,
+    pub order: Option<OrderView>,
+    /// In a phase: the part of each section that it may sell.
+    pub ceiling_percent: Option<u8>,
 }
 
 /// Data for the map's script.
@@ -109,6 +129,10 @@ pub struct About {
     pub instead: Option<Instead>,
     /// The section whose seats are listed, if the event has too many to list them all.
     pub section: Option<String>,
+    /// The refusal that `message` explains.
+    pub refusal: Option<Refusal>,
+    /// The visitor's order, if it is newer than the browser's cookie.
+    pub held: Option<OrderView>,
 }
 
 impl About {
@@ -120,36 +144,156 @@ impl About {
     }
 }
 
+impl Heading {
+    pub(super) fn new(
+        request: &SeatsRequest,
+        event: &EventView,
+        order: Option<&OrderView>,
+        about: About,
+    ) -> Self {
+        let of_tiers = [
+            Code::NOT_ENOUGH_SEATS,
+            Code::AREA_NOT_ON_SALE,
+            Code::PHASE_SHARE_SOLD,
+        ];
+        Self {
+            when: EventFacts::of(request.visitor.language, event).when,
+            until: None,
+            other_night: None,
+            used_up: None,
+            promo: None,
+            held: order.map(|order| request.held(event, order)),
+            is_about_tier: about.message.is_none()
+                || about.refusal.is_some_and(|it| it.is_any(&of_tiers)),
+            message: about.message,
+            instead: about.instead,
+        }
+    }
+
+    /// States the new prices of chosen products whose tier has changed.
+    pub fn with_prices_of(mut self, language: Language, products: &Products) -> Self {
+        let (p, new_prices) = (ProductTexts::of(language), products.new_prices().join(" "));
+        if self.is_about_tier && !new_prices.is_empty() {
+            let more = format!("{new_prices} {}", p.price_changed_more);
+            self.message = Some(ProblemText::new(p.price_changed, more));
+        }
+        self
+    }
+}
+
 impl SeatsRequest<'_> {
     /// Renders the page. The seats of the visitor's unpaid order are chosen already, unless the visitor has chosen others.
-    pub async fn page(&self, mut choice: Choice, about: About) -> PageResult {
+    pub async fn page(&self, mut choice: Choice, mut about: About) -> PageResult {
         let (shop, language) = (&self.visitor.shop, self.visitor.language);
-        let t = PageTexts::of(language);
         let mut event = self.event().await?;
         let mut offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
-        let turn = match event.needs_admission() && !offer.as_ref().is_some_and(is_early) {
-            false => Turn::default(),
+        let (turn, room) = match event.needs_admission() && !offer.as_ref().is_some_and(is_early) {
+            false => (Turn::default(), None),
             true => match self.admission(&event).await? {
-                Admission::Granted(turn) => turn,
-                Admission::Missing(room) => return Ok(redirect(&room)),
+                Admission::Granted(turn) => (turn, None),
+                Admission::Missing(room) => (Turn::default(), Some(room)),
             },
         };
-        let order = self.held_order().await?;
-        let used_up = offer.take_if(|offer| offer.is_used_up(order.as_ref()));
-        let mut own = self.exchangeable(&event, order.as_ref());
-        if choice.seats.is_empty() && about.message.is_none() {
-            choice.seats.extend(own.iter().cloned());
+        if let Some(room) = &room
+            && !offer.as_ref().is_some_and(|it| it.unlocks_tickets(&event))
+        {
+            return Ok(redirect(room));
         }
+        let order = match about.held.take() {
+            None => self.held_order().await?,
+            known => known,
+        };
+        let used_up = offer.take_if(|offer| offer.is_used_up(order.as_ref()));
+        if let Some(refusal) = &about.refusal {
+            apply_refusal(&mut event, &choice, order.as_ref(), refusal);
+        }
+        if about.message.is_none() {
+            self.preselect(&mut choice, &event, order.as_ref());
+        }
+        let section = about.section.take();
+        let heading = Heading {
+            until: turn.until,
+            other_night: turn
+                .nights_path
+                .map(|path| (path, TourTexts::of(language).other_night)),
+            promo: offer
+                .as_ref()
+                .map(|it| Promo::of(language, it, &event, order.as_ref())),
+            used_up: used_up
+                .as_ref()
+                .map(|it| format!("{}: {}", it.code, CodeTexts::of(language).used_up)),
+            ..Heading::new(self, &event, order.as_ref(), about)
+        };
+        let selection = Selection {
+            event,
+            choice,
+            offer,
+            order,
+            ceiling_percent: turn.ceiling_percent,
+        };
+        let mut response = match selection.event.has_seats() && room.is_none() {
+            true => {
+                self.seats_page(selection, heading, section.as_deref())
+                    .await?
+            }
+            false => self.tickets_page(selection, heading, room),
+        };
+        if used_up.is_some() {
+            code::write(shop, self.event, "", &mut response);
+        }
+        Ok(response)
+    }
+
+    /// Chooses what the visitor has reserved, or else the usual quantity of an event's only product.
+    fn preselect(&self, choice: &mut Choice, event: &EventView, order: Option<&OrderView>) {
+        if choice.seats.is_empty() {
+            choice.seats = self.exchangeable(event, order);
+        }
+        if !choice.standing.is_empty() {
+            return;
+        }
+        match (order, &event.sections[..]) {
+            (Some(order), _) => {
+                let mut order = order.clone();
+                let has_seats = event.has_seats();
+                order.seats.retain(|it| it.area().is_some() || !has_seats);
+                let held = Choice::of_order(event, &order);
+                (choice.standing, choice.types) = (held.standing, held.types);
+            }
+            (None, [only]) if !event.has_seats() => {
+                let count = choice.wish.count.min(counts_max(event, 0));
+                choice.add(&only.name, 0, u8::try_from(count).unwrap_or(0));
+            }
+            (None, _) => {}
+        }
+    }
+
+    /// `section` is listed with its seats.
+    async fn seats_page(
+        &self,
+        selection: Selection,
+        mut heading: Heading,
+        section: Option<&str>,
+    ) -> PageResult {
+        let (shop, language) = (&self.visitor.shop, self.visitor.language);
+        let t = PageTexts::of(language);
+        let Selection {
+            mut event,
+            mut choice,
+            offer,
+            order,
+            ceiling_percent,
+        } = selection;
+        let mut own = self.exchangeable(&event, order.as_ref());
         own.extend(
             offer
                 .iter()
                 .flat_map(|offer| offer.terms.seats.iter().cloned()),
         );
-        let section = about.section.as_deref();
         let mut map = list::seat_map(self.visitor.caller(), &event, section).await?;
         map.set_free(&own);
-        if let Some(percent) = turn.ceiling_percent.filter(|_| own.is_empty()) {
+        if let Some(percent) = ceiling_percent.filter(|_| own.is_empty()) {
             limit_to_share(&mut event, &mut map, percent, order.as_ref());
         }
         // The limits filter by ordinary prices, whose order only a discount on all categories preserves.
@@ -169,22 +313,28 @@ impl SeatsRequest<'_> {
             text: t.any_price.to_owned(),
         };
         // The highest price is no limit.
-        let prices: BTreeSet<u64> = event.sections.iter().map(|section| section.price).collect();
+        let plain = event.sections.iter().filter(|it| it.area.is_none());
+        let prices: BTreeSet<u64> = plain.map(|section| section.price).collect();
         let price_limits = std::iter::once(any).chain(prices.iter().rev().skip(1).map(limit));
         let price_limits = price_limits.collect();
         if let Some(offer) = &offer {
             offer.apply_to(&mut event);
         }
+        let page = format!("/e/{}/seats", self.event);
+        let listing = Listing {
+            language,
+            event: &event,
+            unlocked: Offer::names(offer.as_ref()),
+            choice: Some(&choice),
+            held: order.as_ref(),
+            page: &page,
+        };
+        let products = listing.tickets();
+        event.sections.retain(|it| it.area.is_none());
         let hall = shop.hall(&event);
         let reserved = order.as_ref().filter(|_| !event.needs_admission());
-        let reserved = reserved.map_or(0, OrderView::seat_count);
+        let reserved = reserved.map_or(0, admission_count);
         let counts_max = counts_max(&event, own.len().max(reserved.into()));
-        let floor = only_floor(&event);
-        if let Some(floor) = floor {
-            let chosen = choice.standing.get(&floor.name).copied().map(u16::from);
-            let held = order.as_ref().map(OrderView::seat_count);
-            choice.wish.count = chosen.or(held).unwrap_or(choice.wish.count);
-        }
         choice.wish.count = choice.wish.count.clamp(1, counts_max.max(1));
         let seat_list = SeatList {
             language,
@@ -195,35 +345,23 @@ impl SeatsRequest<'_> {
             choice: &choice,
             own: &own,
             places_max: event.max_per_order,
-            page: &format!("/e/{}/seats?", event.event_id),
+            page: &format!("{page}?"),
         };
         let sections = seat_list.sections();
         let others = seat_list.chosen_elsewhere(shop, &sections);
         let frame = self.visitor.frame(&event.name);
         let frame = frame.of_event(shop, &event);
-        let mut response = fresh_html(&SeatsPage {
+        if let Some(held) = &mut heading.held {
+            held.hint = t.replaced_by_choice;
+        }
+        Ok(fresh_html(&SeatsPage {
             frame: match &event.chart_id {
                 Some(_) => frame.with_script("hall.js"),
-                None if floor.is_some() => frame,
                 None => frame.with_script("seats.js"),
             },
-            until: turn.until,
-            other_night: turn
-                .nights_path
-                .map(|path| (path, TourTexts::of(language).other_night)),
-            when: EventFacts::of(language, &event).when,
-            promo: offer.map(|offer| Promo::of(language, &offer, &event, order.as_ref())),
-            held: order.map(|order| self.held(&order)),
-            message: about.message,
-            used_up: used_up
-                .as_ref()
-                .map(|offer| format!("{}: {}", offer.code, CodeTexts::of(language).used_up)),
-            instead: about.instead,
+            heading: heading.with_prices_of(language, &products),
+            products,
             counts: (1..=counts_max).collect(),
-            count_field: floor.map_or("count".to_owned(), |floor| {
-                format!("standing-{}", floor.name)
-            }),
-            is_one_kind: floor.is_some(),
             list_title: PageTexts::of(language).choose_yourself,
             has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
             price_limits,
@@ -240,11 +378,7 @@ impl SeatsRequest<'_> {
             take_path: format!("/e/{}/reserve", event.event_id),
             seats_max: event.max_per_order,
             event: &event,
-        });
-        if used_up.is_some() {
-            code::write(shop, self.event, "", &mut response);
-        }
-        Ok(response)
+        }))
     }
 
     /// Ids of the seats of the visitor's order that another order can contain too. With a waiting room, seats that are given back
@@ -258,7 +392,7 @@ impl SeatsRequest<'_> {
     }
 
     /// Leads back to the page that the visitor comes from: that of found seats, or the payment.
-    fn held(&self, order: &OrderView) -> Held {
+    fn held(&self, event: &EventView, order: &OrderView) -> Held {
         let t = PageTexts::of(self.visitor.language);
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let known = CurrentOrder::read(&self.visitor.shop, self.headers, self.event);
@@ -272,7 +406,8 @@ impl SeatsRequest<'_> {
         };
         Held {
             path,
-            seats: names_of_order(t, order),
+            seats: names_of_order(t, event, order),
+            hint: "",
             next,
             until: Time::new(
                 self.visitor.language,
@@ -284,13 +419,14 @@ impl SeatsRequest<'_> {
 }
 
 /// Leaves only what a phase with this ceiling can sell. The visitor can replace the seats of their `order` within their sections.
-fn limit_to_share(
+pub(super) fn limit_to_share(
     event: &mut EventView,
     map: &mut SeatMap,
     percent: u8,
     order: Option<&OrderView>,
 ) {
-    for section in &mut event.sections {
+    // The share of an area applies to its days, which the refusal explains.
+    for section in event.sections.iter_mut().filter(|it| it.area.is_none()) {
         let own = order.into_iter().flat_map(|it| &it.seats);
         let own = own
             .filter(|it| it.section() == section.name)
@@ -303,14 +439,6 @@ fn limit_to_share(
         if left == 0 {
             map.sections.retain(|it| it.name != section.name);
         }
-    }
-}
-
-/// The only section of an event, if people stand there.
-fn only_floor(event: &EventView) -> Option<&SectionView> {
-    match event.sections.as_slice() {
-        [only] if only.seats_per_row.is_none() && event.chart_id.is_none() => Some(only),
-        _ => None,
     }
 }
 
@@ -338,5 +466,7 @@ pub fn legend(language: Language, event: &EventView) -> Vec<LegendEntry> {
             amount: section.price,
         }
     };
-    zones(event).into_iter().map(entry).collect()
+    let zones = zones(event).into_iter();
+    let in_hall = zones.filter(|(_, sections)| sections.iter().any(|it| it.area.is_none()));
+    in_hall.map(entry).collect()
 }

@@ -6,6 +6,7 @@ use api_types::reserve::{BestAvailable, ReserveRequest};
 use serde::{Deserialize, Serialize};
 
 use crate::shop::Form;
+use crate::shop::areas::admission_count;
 
 /// `Find seats for me` searches for at most this many at once.
 pub const COUNT_MAX: u16 = 16;
@@ -44,8 +45,12 @@ impl Wish {
         let is_wheelchair =
             |place: &PlaceView| place.features.iter().any(|name| name == "wheelchair");
         let mut places = order.seats.iter().filter_map(|seat| seat.place());
-        let mut prices = order.seats.iter().map(|seat| seat.price());
-        order.seat_count() == self.count
+        let mut prices = order
+            .seats
+            .iter()
+            .filter(|it| !it.is_extra())
+            .map(|seat| seat.price());
+        admission_count(order) == self.count
             && (!self.accessible || places.any(is_wheelchair))
             && prices.all(|price| self.max_price == 0 || price <= self.max_price)
     }
