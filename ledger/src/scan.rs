@@ -34,6 +34,30 @@ pub struct Scan {
     pub at: Timestamp,
     /// The door could not ask and has decided by itself. What it reports has happened.
     pub is_offline: bool,
+    /// For a ticket that admits once a day: only its scans within this period count. From cluster version 6 on.
+    pub period: Option<Period>,
+}
+
+/// The time that belongs to one day of an event. Scans are stored in whole seconds, so milliseconds are ignored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Period {
+    pub from: Timestamp,
+    /// Not included.
+    pub until: Timestamp,
+}
+
+impl Period {
+    pub fn contains(self, at: Timestamp) -> bool {
+        (self.from.0 / 1_000..self.until.0 / 1_000).contains(&(at.0 / 1_000))
+    }
+
+    /// The time within the period that is closest to `at`.
+    pub fn nearest(self, at: Timestamp) -> Timestamp {
+        match self.contains(at) {
+            true => at,
+            false => Timestamp(at.0.min(self.until.0.saturating_sub(1_000))).max(self.from),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -97,6 +121,11 @@ pub struct RecordedScan {
 impl RecordedScan {
     pub fn at(&self) -> Timestamp {
         Timestamp(u64::from(self.at_s) * 1_000)
+    }
+
+    /// `None` includes all scans.
+    pub fn is_within(&self, period: Option<Period>) -> bool {
+        period.is_none_or(|period| period.contains(self.at()))
     }
 
     pub(crate) fn is(&self, movement: Movement) -> bool {

@@ -11,6 +11,8 @@ pub struct Question {
     pub is_offline: bool,
     /// Whether people who have left may come in again.
     pub re_entry: bool,
+    /// See [`Scan::period`]. Repeated and undone scans are found on all days.
+    pub period: Option<Period>,
 }
 
 /// What happens with the ticket's record.
@@ -41,7 +43,8 @@ pub fn decide(
         };
     }
     let first = |scans: &[RecordedScan]| {
-        let first = scans.iter().find(|scan| scan.is(Movement::Entry));
+        let is_entry = |it: &&RecordedScan| it.is(Movement::Entry) && it.is_within(question.period);
+        let first = scans.iter().find(is_entry);
         first.map(&describe).unwrap_or_default()
     };
     if let Some(known) = known(question.id) {
@@ -56,7 +59,9 @@ pub fn decide(
         };
         return (result, Effect::Nothing);
     }
-    let counts = |scan: &&RecordedScan| !scan.is_undone && scan.movement != Movement::Clash;
+    let counts = |scan: &&RecordedScan| {
+        !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(question.period)
+    };
     let last = scans.iter().rfind(counts).map(|last| last.movement);
     if question.action == ScanAction::Exit {
         return match last {

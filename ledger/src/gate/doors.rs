@@ -1,10 +1,11 @@
-//! The doors of each event, and how many people have passed them.
+//! The doors of each event, and how many people have passed them. Scans of extras are not counted.
 
 use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
 
-use crate::ids::EventId;
+use crate::ids::{EventId, Timestamp};
 use crate::limits::DOORS_PER_EVENT_MAX;
-use crate::scan::{DoorNo, Movement, RecordedScan};
+use crate::scan::{DoorNo, Movement, Period, RecordedScan};
 use crate::text::Text;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -16,11 +17,28 @@ pub struct Door {
     pub clashes: u32,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventDoors {
     pub doors: Vec<Door>,
     /// Entries by minute since the Unix epoch.
     pub entries: BTreeMap<u32, u32>,
+    /// The same for exits, to count the people of one day. Only of events with areas.
+    pub exits: BTreeMap<u32, u32>,
+}
+
+impl Hash for EventDoors {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            doors,
+            entries,
+            exits,
+        } = self;
+        (doors, entries).hash(state);
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        if !exits.is_empty() {
+            exits.hash(state);
+        }
+    }
 }
 
 impl EventDoors {
@@ -28,6 +46,16 @@ impl EventDoors {
         let inside = |door: &Door| i64::from(door.entered) - i64::from(door.left);
         let inside: i64 = self.doors.iter().map(inside).sum();
         u32::try_from(inside).unwrap_or(0)
+    }
+
+    /// Entries minus exits in the minutes that begin within a period.
+    pub fn people_in_during(&self, period: Period) -> u32 {
+        let sum = |by_minute: &BTreeMap<u32, u32>| {
+            let is_within = |minute: u32| period.contains(Timestamp(u64::from(minute) * 60_000));
+            let within = by_minute.iter().filter(|(minute, _)| is_within(**minute));
+            within.map(|(_, people)| people).sum::<u32>()
+        };
+        sum(&self.entries).saturating_sub(sum(&self.exits))
     }
 
     pub fn door(&self, number: DoorNo) -> Option<&Door> {
@@ -52,23 +80,31 @@ impl EventDoors {
     }
 
     /// Adds a scan to the counts, or removes it when it is undone.
-    fn count(&mut self, scan: &RecordedScan) {
+    fn count(&mut self, scan: &RecordedScan, has_areas: bool) {
+        // An exit can be from before the event had areas.
         let change = |count: &mut u32| match scan.is_undone {
             false => *count += 1,
-            true => *count -= 1,
+            true => *count = count.saturating_sub(1),
         };
         let door = &mut self.doors[usize::from(scan.door.0)];
-        match scan.movement {
-            Movement::Exit => return change(&mut door.left),
-            Movement::Entry => {}
-            Movement::Clash => change(&mut door.clashes),
+        if scan.movement == Movement::Clash {
+            change(&mut door.clashes);
         }
-        change(&mut door.entered);
+        let by_minute = if scan.movement == Movement::Exit {
+            change(&mut door.left);
+            if !has_areas {
+                return;
+            }
+            &mut self.exits
+        } else {
+            change(&mut door.entered);
+            &mut self.entries
+        };
         let minute = scan.at_s / 60;
-        let entries = self.entries.entry(minute).or_default();
-        change(entries);
-        if *entries == 0 {
-            self.entries.remove(&minute);
+        let people = by_minute.entry(minute).or_default();
+        change(people);
+        if *people == 0 {
+            by_minute.remove(&minute);
         }
     }
 }
@@ -91,9 +127,9 @@ impl DoorTable {
         self.0.entry(event).or_default().number_of(name)
     }
 
-    pub(crate) fn count(&mut self, event: EventId, scan: &RecordedScan) {
+    pub(crate) fn count(&mut self, event: EventId, scan: &RecordedScan, has_areas: bool) {
         if let Some(doors) = self.0.get_mut(&event) {
-            doors.count(scan);
+            doors.count(scan, has_areas);
         }
     }
 

@@ -7,6 +7,7 @@ use crate::outcome::{Acceptance, Outcome, Rejection};
 use crate::scan::*;
 use crate::seats::TicketState;
 use crate::state::Ledger;
+use crate::version;
 
 impl Ledger {
     /// Handles [`Command::RecordScans`](crate::Command::RecordScans).
@@ -48,11 +49,15 @@ impl Ledger {
             }
             (None, None) => return ScanResult::Unknown,
         };
+        let period = scan.period.filter(|_| self.version >= version::AREAS);
+        let at = period.map_or(scan.at, |period| period.nearest(scan.at));
+        let is_extra = sold.as_ref().is_some_and(|it| self.is_extra(it.section));
         let question = Question {
             id: scan.id,
             action: scan.action,
             is_offline: scan.is_offline,
             re_entry: command.re_entry,
+            period,
         };
         let doors = self.doors.of(command.event);
         let doors = doors.map_or(&[][..], |doors| &doors.doors);
@@ -64,7 +69,7 @@ impl Ledger {
         let recorded = |id, movement, is_undone| RecordedScan {
             id,
             door,
-            at_s: u32::try_from(scan.at.0 / 1_000).unwrap_or(u32::MAX),
+            at_s: u32::try_from(at.0 / 1_000).unwrap_or(u32::MAX),
             movement,
             is_undone,
         };
@@ -97,13 +102,19 @@ impl Ledger {
         }
         // A precluded scan has admitted no visitor.
         if !matches!(effect, Effect::Preclude(_)) {
-            self.doors.count(event, &scan);
+            if !is_extra {
+                let has_areas = self
+                    .events
+                    .get(&event)
+                    .is_some_and(|it| it.plan.has_areas());
+                self.doors.count(event, &scan, has_areas);
+            }
             self.record_change(Change::TicketScanned {
                 event,
                 ticket: id,
                 scan,
             });
-        } else if self.version >= crate::version::BOOKINGS {
+        } else if self.version >= version::BOOKINGS {
             self.record_change(Change::ScanPrecluded {
                 event,
                 ticket: id,

@@ -5,7 +5,7 @@ use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
 use ledger::payments::DisputeStatus;
 use ledger::payments::{PaymentResult, PaymentStep};
-use ledger::scan::ScanAction;
+use ledger::scan::{Period, ScanAction};
 
 use crate::{messages, numbers, oneof, patterns};
 
@@ -23,7 +23,8 @@ messages! {
     HoldLeg = HoldLeg { leg, event, buyer, want, until: until_ms, phase }
     MailResult = MailResult { order, reason, number, is_sent }
     RecordScans = RecordScans { event, door, re_entry, scans }
-    Scan = Scan { id, ticket, revision, action, at: at_ms, is_offline }
+    Scan = Scan { id, ticket, revision, action, at: at_ms, is_offline, period }
+    Period = Period { from: from_ms, until: until_ms }
     ImportedTicket = ImportedTicket { id, details, is_void }
     MoveTickets = MoveTickets { order, tickets, legs, price, types }
     ExchangeTickets = ExchangeTickets { from, tickets, value, order, event, legs, types, prices, clerk, way, pay_out }

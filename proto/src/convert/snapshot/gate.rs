@@ -20,8 +20,8 @@ messages! {
 }
 
 patterns! {
-    (EventId, EventDoors): (event, EventDoors { doors, entries })
-        = SavedEventDoors { event, doors, entries }
+    (EventId, EventDoors): (event, EventDoors { doors, entries, exits })
+        = SavedEventDoors { event, doors, entries, exits }
 
     (u32, u32): (minute, people) = SavedEntries { minute, people }
 
