@@ -5,13 +5,14 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::events::DoorRules;
+use crate::events::{AreaKind, Day, DoorRules};
 use crate::imports::ListPreview;
 use crate::schema::{IntoParams, ToSchema};
 use crate::tickets::{Instead, PublishedKey};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Attendance {
+    /// At an event with days, this, `tickets` and `missing` are those of the current day. No count includes extras.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub people_in: u32,
     /// Valid tickets, those that another system has sold included.
@@ -25,6 +26,26 @@ pub struct Attendance {
     pub arrivals: Vec<Arrivals>,
     /// Tickets that were used for more entries than they allow.
     pub clashes: Vec<Clash>,
+    /// Absent if no ticket has days.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub days: Vec<DayAttendance>,
+}
+
+/// A scan between two days counts for the closer one.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DayAttendance {
+    pub name: String,
+    pub starts_at: String,
+    pub ends_at: String,
+    /// Valid tickets for this day. One without days counts on the day of its first entry, and until then on all.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub tickets: u64,
+    /// Those of them that have not been scanned on this day.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub missing: u64,
+    /// Entries minus exits of this day.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub people_in: u32,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -60,11 +81,14 @@ pub struct AttendeesQuery {
     #[param(pattern = "^(json|xlsx|en|de)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<String>,
+    /// The name of a day: only the tickets that admit on it, with their entry on that day.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub day: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Attendees {
-    /// One for each valid ticket, by last name.
+    /// One for each valid ticket, by last name. Extras are left out.
     pub attendees: Vec<Attendee>,
 }
 
@@ -110,7 +134,7 @@ pub struct ChangesAnswer {
     pub people_in: u32,
     pub doors: Vec<DoorCount>,
     /// Hash of a ticket, its new state, and for used ones the door and the time in seconds since 1970. The fifth value of a sold one is its
-    /// link, if it has one.
+    /// link, if it has one, and the sixth the number of its section, if that belongs to an area.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub changes: Vec<Value>,
 }
@@ -201,6 +225,25 @@ pub struct GateEvent {
     /// The organizer's events that are closest in time, so that an offline scanner can name the date of their tickets.
     #[serde(default)]
     pub other_dates: Vec<OtherEventDate>,
+    /// Absent if no ticket has days.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub days: Vec<Day>,
+    /// Absent if the event has none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub areas: Vec<GateArea>,
+}
+
+/// The terms on which the tickets of an area admit.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct GateArea {
+    /// A door's rule with this name serves all its sections.
+    pub name: String,
+    /// An extra is accepted only at doors whose rule names it.
+    pub kind: AreaKind,
+    /// Names of the sections that are its price tiers.
+    pub sections: Vec<String>,
+    /// Names of the days on each of which it admits once. Empty: it admits once, at any time.
+    pub days: Vec<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -241,7 +284,10 @@ pub struct TicketsDocument {
     /// 8 bytes for each row, by which tokens and earlier QR codes find it; zeros if it has none.
     pub links: String,
     pub details: String,
-    /// Row, state of the ticket, and for used ones the door and the time in seconds since 1970.
+    /// For an event with areas, 2 bytes for each row: the number of its section, big-endian, or 65535 if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sections: Option<String>,
+    /// Row, state of the ticket, and for used ones the door and the time in seconds since 1970. A row has one for each day of its use.
     #[schema(value_type = Vec<Vec<Value>>)]
     pub states: Vec<Value>,
 }
@@ -330,8 +376,12 @@ pub struct ScansAnswer {
 pub struct ScanView {
     pub scan_id: String,
     /// `admitted`, `left`, `undone`, `already_in`, `clash`, `copied`, `wrong_door`, `too_early`, `too_late`, `void`, `renewed`,
-    /// `other_event`, `unknown` or `not_inside`. `copied`: a changing code is older than two minutes.
+    /// `other_event`, `unknown`, `not_inside`, `wrong_day` or `no_admission`. `copied`: a changing code is older than two minutes.
+    /// `no_admission`: an extra at a door whose rule does not name it.
     pub result: Cow<'static, str>,
+    /// The name of the extra that the code belongs to. It does not admit a person to the event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub extra: Option<String>,
     /// The door at which the ticket was first used.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first_door: Option<String>,
@@ -381,7 +431,7 @@ pub struct FoundTicket {
     pub ticket_type: Option<String>,
     /// The code to send in a scan of this ticket.
     pub code: String,
-    /// When the ticket was first used.
+    /// When the ticket was first used; for one with days, on the current day.
     pub first_at: Option<String>,
     pub first_door: Option<String>,
     /// Whether the holder has gone out since.

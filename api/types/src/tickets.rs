@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use catalogue::seat_ids::parse_seat_id;
 use serde::{Deserialize, Serialize};
 
+use crate::events::{AreaKind, Day};
 use crate::halls::PlaceView;
 use crate::orders::Price;
 use crate::schema::ToSchema;
@@ -53,6 +54,9 @@ pub struct Instead {
     /// When this door has closed, for `too_late`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub closed_at: Option<String>,
+    /// Names of the days on which the ticket admits, if it is refused because this is none of them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub days: Vec<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -65,6 +69,15 @@ pub struct TicketView {
     pub section: String,
     /// Null in a standing section.
     pub place: Option<PlaceView>,
+    /// The name of its area, of which `section` is a price tier. Absent in other sections, as is `kind`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub area: Option<String>,
+    /// An extra is no admission to the event. A donation has no codes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<AreaKind>,
+    /// The days on each of which it admits once. Absent if it admits once, at any time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub days: Vec<Day>,
     /// Null if the event has no ticket types.
     pub ticket_type: Option<String>,
     /// Whether the whole price of the ordinary `ticket_type` is waived. Show "Complimentary" instead of its name. Absent if not.
@@ -152,6 +165,10 @@ impl TicketView {
     /// In minor units.
     pub fn resale_refund(&self) -> Option<u64> {
         self.resale_refund.as_ref().map(|refund| refund.amount)
+    }
+
+    pub fn is_donation(&self) -> bool {
+        self.kind == Some(AreaKind::Donation)
     }
 
     pub fn is_used(&self) -> bool {

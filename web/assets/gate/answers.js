@@ -5,7 +5,7 @@ import { clockTime, dateAndTime, text, timeOf } from "./texts.js";
 
 /**
  * @typedef {object} Answer
- * @property {"green"|"blue"|"amber"|"red"} tone blue is for people who leave
+ * @property {"green"|"blue"|"amber"|"red"} tone blue is for people who leave, and for extras
  * @property {string} word
  * @property {string} reason
  * @property {string} [specialType] name of a ticket type that may need proof, such as a reduced price
@@ -20,6 +20,7 @@ export function answerTo(record, event, tickets) {
 
   switch (record.result) {
     case "admitted": {
+      if (record.extra) return { tone: "blue", word: text("extra"), reason: text("extraValid", { extra: record.extra }), action: "undo" };
       const specialType = event?.special_ticket_types?.find((name) => name === record.ticket_type);
       const reason = admittedReason(specialType ? { ...record, ticket_type: null } : record, event, tickets);
       return { tone: "green", word: text("comeIn"), reason, specialType, action: "undo" };
@@ -35,6 +36,14 @@ export function answerTo(record, event, tickets) {
       const reason = doors ? text("wrongDoor", { doors }) : text("wrongDoorUnknown");
       return { tone: "amber", word: text("otherDoor"), reason, action: "letIn" };
     }
+    case "wrong_day":
+      return { ...stop(text("validOn", { days: record.days.join(", ") })), word: text("wrongDay") };
+    case "no_admission": {
+      const where = record.doors?.length ? ` ${text("extraDoors", { doors: listed(record.doors) })}` : "";
+      return stop(text("noAdmission", { extra: record.extra }) + where);
+    }
+    case "new_area":
+      return { ...wait(text("newArea")), action: "letInAnyway" };
     case "already_in":
     case "clash":
       if (record.secondsAgo !== null && record.secondsAgo < 60) return stop(text("alreadyInJustNow", { seconds: record.secondsAgo }));
@@ -71,8 +80,9 @@ function otherEventReason(record, event) {
 const listed = (doors = []) => doors.join(` ${text("or")} `);
 
 /** When the door opens or has closed, and which ones are open. */
-function doorReason(key, time, { at, doors }, event) {
+function doorReason(key, time, { at, doors, days }, event) {
   const reason = text(key, { time: timeOf(Date.parse(time), at, event?.time_zone) });
+  if (days?.length) return `${text("validOn", { days: days.join(", ") })} ${reason}`;
   return doors?.length ? `${reason} ${text("openNow", { doors: listed(doors) })}` : reason;
 }
 

@@ -6,13 +6,15 @@
  * @param {"entry"|"exit"} scan.kind
  * @param {boolean} scan.isSigned whether the code has a valid signature
  * @param {boolean} scan.isListed whether the code is in the phone's list
- * @param {object} scan.state the code's state in the phone's list
+ * @param {object} scan.state the code's state in the phone's list; for a ticket with days, on the current one
  * @param {boolean} scan.isCopied whether the code has to change, and this is an old one
  * @param {string[]} scan.parts names of the ticket's section and block, as far as the phone knows them
+ * @param {object} [scan.area] the ticket's entry in the event's `areas`
+ * @param {boolean} [scan.isOfNewArea] whether its section was added after the phone has loaded the event
  * @param {object} event the event's data from the server
  * @param {number} now in ms
  */
-export function decide({ code, kind, isSigned, isListed, state, isCopied, parts }, event, now) {
+export function decide({ code, kind, isSigned, isListed, state, isCopied, parts, area, isOfNewArea }, event, now) {
   if (code.signed && !isSigned) return { result: "unknown" };
   if (code.event && code.event !== event.event_id.replaceAll("-", "").slice(0, 16)) return { result: "other_event", event: null };
   if (!code.signed && !isListed) return { result: "unknown" };
@@ -23,7 +25,8 @@ export function decide({ code, kind, isSigned, isListed, state, isCopied, parts 
   const comesBack = state.hasLeft && event.re_entry;
   if (state.used && !comesBack) return { result: "already_in", first_door: state.used.door, first_at: state.used.at };
   if (isCopied) return { result: "copied" };
-  return doorRefusal(event, parts, now) ?? { result: "admitted" };
+  if (isOfNewArea) return { result: "new_area" };
+  return refusal(event, parts, area, now) ?? { result: "admitted" };
 }
 
 /** The name of the code's section: compact codes contain its number, tokens begin with it, and typed codes have neither. */
@@ -32,6 +35,40 @@ export function sectionOf({ section, label }, { sections = [] }) {
   const fitting = sections.filter((name) => label?.startsWith(name)).sort((a, b) => b.length - a.length);
   return fitting[0] ?? null;
 }
+
+export const areaOf = ({ areas = [] }, section) => areas.find(({ sections }) => sections.includes(section));
+
+export const isExtra = (area) => Boolean(area) && area.kind !== "ticket";
+
+/**
+ * The day for which a scan at this time counts, with the period of its scans in seconds since 1970. A time between two days belongs
+ * to the closer one. Undefined for an event without days.
+ */
+export function dayAt({ days = [] }, ms) {
+  const middle = (before, after) => Math.floor((Date.parse(before.ends_at) + Date.parse(after.starts_at)) / 2000);
+  const periods = days.map((day, at) => ({
+    ...day,
+    from: at > 0 ? middle(days[at - 1], day) : -Infinity,
+    until: at + 1 < days.length ? middle(day, days[at + 1]) : Infinity,
+  }));
+  return periods.find(({ until }) => Math.floor(ms / 1000) < until);
+}
+
+/** `doorRefusal` with the rules for extras and days. Servers decide alike (`app/services/after-sale/src/gate/terms.rs`). */
+export function refusal(event, ownParts, area, now) {
+  if (!area) return doorRefusal(event, ownParts, now);
+  const parts = [...ownParts, area.name];
+  const doors = (event.doors ?? []).filter(({ sections = [] }) => !isExtra(area) || sections.some((name) => parts.includes(name)));
+  if (isExtra(area) && doors.every(({ name }) => name !== event.door)) return { result: "no_admission", ...named(doors) };
+  const { days } = area;
+  const day = days.length > 0 && dayAt(event, now);
+  if (day && !days.includes(day.name)) return { result: "wrong_day", days };
+  if (day && now < Date.parse(day.starts_at)) return { result: "too_early", opens_at: day.starts_at, days };
+  if (day && now >= Date.parse(day.ends_at)) return { result: "too_late", closed_at: day.ends_at, days };
+  return doorRefusal({ ...event, doors }, parts, now);
+}
+
+const named = (doors) => (doors.length > 0 ? { doors: doors.map(({ name }) => name) } : {});
 
 /**
  * Why this door does not admit the holder of a valid ticket, or null if it does. Servers decide alike
@@ -46,7 +83,6 @@ export function doorRefusal({ door, doors: all, doors_at: opensAt, exclusive_doo
   const own = all?.find(({ name }) => name === door) ?? {};
   const serving = (all ?? []).filter((rules) => rules !== own && serves(rules));
   const open = serving.filter(isOpen);
-  const named = (doors) => (doors.length > 0 ? { doors: doors.map(({ name }) => name) } : {});
 
   // A door that is not exclusive also admits the sections that no rule names.
   const hasOtherDoor = serving.length > 0 || exclusive?.includes(door);

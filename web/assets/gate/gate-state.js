@@ -2,6 +2,7 @@
 
 import { Connection } from "./connection.js";
 import * as clock from "./clock.js";
+import { dayAt } from "./decision.js";
 import { Outbox } from "./outbox.js";
 import { TicketList, withLinks } from "./ticket-list.js";
 
@@ -102,7 +103,7 @@ export class GateState {
   async applyChanges({ cursor, changes: reported, people_in: peopleIn, doors = [] }) {
     const changes = withLinks(reported);
     const entered = doors.find(({ name }) => name === this.door)?.entered ?? this.counts.entered;
-    const counts = { peopleIn, entered };
+    const counts = { peopleIn, entered, at: clock.now() };
     changes.forEach((change) => this.tickets.apply(change));
     this.#applyOutbox(this.tickets);
     if (cursor !== this.cursor || counts.peopleIn !== this.counts.peopleIn || counts.entered !== this.counts.entered) {
@@ -143,8 +144,11 @@ export class GateState {
     return this.event?.door ?? this.pairing?.door;
   }
 
+  /** At an event with days: on the current one. The server's count can be from an earlier day. */
   get peopleIn() {
-    return Math.max(0, this.counts.peopleIn + this.outbox.people);
+    const { from = -Infinity } = dayAt(this.event ?? {}, clock.now()) ?? {};
+    const isOld = (this.counts.at ?? Infinity) / 1000 < from;
+    return Math.max(0, (isOld ? 0 : this.counts.peopleIn) + this.outbox.peopleSince(from));
   }
 
   /** People who came in by this door. */

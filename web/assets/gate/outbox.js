@@ -46,8 +46,8 @@ export class Outbox {
     return this.#entries.size - this.count;
   }
   /** How the waiting scans change the number of people inside, and of those who came in by this door. */
-  get people() {
-    return this.entries.reduce((sum, { people }) => sum + people, 0);
+  peopleSince(seconds) {
+    return this.entries.reduce((sum, { people, record }) => sum + (record.at / 1000 < seconds ? 0 : people), 0);
   }
   get entered() {
     return this.entries.reduce((sum, { people, record }) => sum + (record.kind === "entry" ? people : 0), 0);

@@ -8,7 +8,7 @@ import { randomUuid } from "./bytes.js";
 import * as clock from "./clock.js";
 import { readListed, readTypedWithDigits } from "./codes.js";
 import { SCAN_TIMEOUT_MS } from "./connection.js";
-import { decide, sectionOf } from "./decision.js";
+import { areaOf, dayAt, decide, isExtra, sectionOf } from "./decision.js";
 import { hasCurrentDigits } from "./one-time.js";
 import { hasValidSignature } from "./signature.js";
 
@@ -96,7 +96,7 @@ export class Scanner {
       const answer = results.find(({ scan_id: id }) => id === record.scan_id);
       if (!answer) return { isUncertain: true };
       counts.peopleIn = peopleIn ?? counts.peopleIn;
-      if (answer.result === "admitted") counts.entered++;
+      if (answer.result === "admitted" && !answer.extra) counts.entered++;
       return { answer };
     } catch (error) {
       if (error.status === 401) throw error;
@@ -119,16 +119,21 @@ export class Scanner {
 
   async #decide(code, isSigned, { kind, at }) {
     const { event, tickets } = this.#gate;
-    const [isListed, state] = [tickets.has(code.hash), tickets.stateOf(code.hash)];
     const details = await tickets.detailsOf(code);
-    const section = sectionOf(code, event);
+    const number = tickets.sectionOf(code.hash) ?? code.section;
+    const section = sectionOf({ ...code, section: number }, event);
+    const [area, isOfNewArea] = [areaOf(event, section), number !== null && section === null];
+    const day = area?.days.length > 0 && dayAt(event, at);
+    const [isListed, state] = [tickets.has(code.hash), day ? tickets.stateOn(code.hash, day) : tickets.stateOf(code.hash)];
     const parts = [section, details?.section, details?.event_section].filter(Boolean);
     // Other systems print their codes, which do not change.
     const mayBeOld = event.code_key && code.form !== "other";
     const isCopied = mayBeOld && !(await hasCurrentDigits(code, event.code_key, clock.exact()));
-    const answer = decide({ code, kind, isSigned, isListed, state, isCopied, parts }, event, at);
+    const answer = decide({ code, kind, isSigned, isListed, state, isCopied, parts, area, isOfNewArea }, event, at);
     if (["unknown", "other_event"].includes(answer.result)) return answer;
+    if (isExtra(area)) answer.extra = area.name;
     if (details) return { ...details, section: details.section ?? section, ...answer };
+    if (area) return { section, ...answer };
     return { seat: code.label?.split(",")[0] ?? null, section, isSoldLater: !code.isLinked, ...answer };
   }
 
@@ -143,8 +148,8 @@ export class Scanner {
   async undo(record) {
     const recent = this.#gate.recent.filter((other) => other !== record);
     const isEntry = record.kind === "entry";
-    const change = isEntry ? ["valid"] : ["used", this.#gate.door, Math.floor(record.at / 1000)];
-    await this.#gate.record({ recent, hash: record.hash, change, entry: undoOf(record, isEntry ? -1 : 1, change) });
+    const change = [isEntry ? "valid" : "used", this.#gate.door, Math.floor(record.at / 1000)];
+    await this.#gate.record({ recent, hash: record.hash, change, entry: undoOf(record, -peopleBy(record), change) });
     this.#feed.wake();
   }
 
@@ -155,9 +160,8 @@ export class Scanner {
   }
 
   async #answerAndSend(record, recent) {
-    const isEntry = record.kind === "entry";
     const change = this.#changeBy(record, record);
-    await this.#answer(record, { recent, change, entry: { scan: wireForm(record, true), people: isEntry ? 1 : -1, record, change } });
+    await this.#answer(record, { recent, change, entry: { scan: wireForm(record, true), people: peopleBy(record), record, change } });
     this.#feed.wake();
   }
 
@@ -173,6 +177,9 @@ export class Scanner {
     return stored;
   }
 }
+
+/** How a scan changes the number of people inside. */
+const peopleBy = ({ kind, extra }) => (extra ? 0 : kind === "entry" ? 1 : -1);
 
 /** @param {number} people how the number of people inside changes @param {any[]} [change] of the ticket's state */
 function undoOf(record, people, change) {

@@ -3,17 +3,19 @@
 // A code's state is {void?: true, renewed?: true, used?: {door, at}, hasLeft?: true, sold?: true}. `at` counts seconds since 1970;
 // `renewed` means that the ticket has a newer code, with a row of its own; `sold` marks codes that are newer than the list. A
 // code without a state is valid and unused. The link of a code that is newer than the list has the state {row: hash}.
+// `scans` lists the changes by scans, from which the state of one day follows. `section` is the number of a sold code's area.
 
 import { fromBase64Url, sha256, toBase64Url, utf8 } from "./bytes.js";
 
 const HASH_LENGTH = 8;
+const NO_SECTION = 0xffff;
 
 /** What the server's list becomes before it is stored: one value, because a stadium's states as single entries take a minute. */
-export function unpacked({ cursor, nonce, count, hashes, links = "", details, states }, loadedAt) {
+export function unpacked({ cursor, nonce, count, hashes, links = "", sections = "", details, states }, loadedAt) {
   const list = { cursor, count, loadedAt, nonce: fromBase64Url(nonce), hashes: fromBase64Url(hashes), links: fromBase64Url(links) };
   const changes = states.map(([row, ...change]) => [hashOfRow(list, row), ...change]);
   const ticketCount = count - changes.filter(([, change]) => change === "renewed" || change === "void").length;
-  return { ...list, ticketCount, changes, details: fromBase64Url(details) };
+  return { ...list, ticketCount, changes, details: fromBase64Url(details), sections: fromBase64Url(sections) };
 }
 
 /** The server's changes, and one more for each link among them. */
@@ -97,6 +99,22 @@ export class TicketList {
     return this.#states.get(hash) ?? {};
   }
 
+  /** The state by the scans of one day. @param {{from: number, until: number}} day as `dayAt` returns it */
+  stateOn(hash, { from, until }) {
+    const { scans = [], used, hasLeft, ...state } = this.stateOf(hash);
+    // An undone entry without a time is meant for all days.
+    for (const scan of scans) if (!scan[2] || (from <= scan[2] && scan[2] < until)) applyScan(state, scan);
+    return state;
+  }
+
+  /** The number of a code's section, which the list has at events with areas. Otherwise null. */
+  sectionOf(hash) {
+    const at = this.#rowOf(hash) * 2;
+    const [high, low] = at < 0 ? [] : (this.#list.sections?.subarray(at, at + 2) ?? []);
+    const listed = low === undefined ? NO_SECTION : high * 256 + low;
+    return this.stateOf(hash).section ?? (listed === NO_SECTION ? null : listed);
+  }
+
   /**
    * Seat, name, ticket type and section, which only the ticket's own code can decrypt. Null if the list does not have them.
    * `event_section` is there if the hall plan calls the section otherwise.
@@ -122,25 +140,33 @@ export class TicketList {
   /** Applies one change of the server or of this phone, and returns the new state. */
   apply([hash, change, ...values]) {
     const state = { ...this.stateOf(hash) };
-    if (change === "used" || change === "left") {
-      const scan = { door: values[0], at: values[1] };
-      // An entry after an exit does not change when the ticket was used first.
-      state.used ??= scan;
-      state.hasLeft = change === "left";
+    if (["used", "left", "valid"].includes(change)) {
+      const scan = [change, values[0], values[1]];
+      // Scans that wait for the server are applied again after each of its answers.
+      state.scans = [...(state.scans ?? []).filter((known) => known.some((value, at) => value !== scan[at])), scan];
+      applyScan(state, scan);
     }
     if (change === "void") state.void = true;
     else if (change === "link") state.row = values[0];
     else if (change === "renewed") state.renewed = true;
     else if (change === "sold") {
       state.sold = true;
+      if (values.length > 3) state.section = values[3];
       delete state.void;
     }
-    else if (change === "valid") {
-      delete state.used;
-      delete state.hasLeft;
-      delete state.void;
-    }
+    else if (change === "valid") delete state.void;
     this.#states.set(hash, state);
     return state;
   }
+}
+
+function applyScan(state, [change, door, at]) {
+  if (change === "valid") {
+    delete state.used;
+    delete state.hasLeft;
+    return;
+  }
+  // An entry after an exit does not change when the ticket was used first.
+  state.used ??= { door, at };
+  state.hasLeft = change === "left";
 }

@@ -1,8 +1,11 @@
 //! When the event's doors admit people, and to which seats, as the cluster describes it.
 
-use api_types::events::DoorRules;
+use after_sale::gate::terms::Terms;
+use api_types::events::{Day, DoorRules};
+use api_types::gate::GateArea;
+use api_types::tickets::Instead;
 use catalogue::text;
-use catalogue::{self, DoorPlan, DoorRefusal};
+use catalogue::{self, DoorPlan};
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
@@ -11,6 +14,7 @@ use serde_json::Value;
 pub struct Doors {
     rules: Vec<catalogue::DoorRules>,
     opens_at: Option<Timestamp>,
+    pub terms: Terms,
 }
 
 impl Doors {
@@ -35,22 +39,44 @@ impl Doors {
         Ok(Self {
             rules: rules.collect::<Result<_, _>>()?,
             opens_at: event["doors_at"].as_str().and_then(text::parse_time),
+            terms: read_terms(event).ok_or("the event's days or areas cannot be read")?,
         })
     }
 
-    /// See [`DoorPlan::refusal`].
-    pub fn refusal(&self, door: &str, parts: &[String], now: Timestamp) -> Option<DoorRefusal> {
+    /// See [`Terms::refusal`].
+    pub fn refusal(
+        &self,
+        door: &str,
+        ticket: (Vec<String>, Option<&GateArea>),
+        now: Timestamp,
+    ) -> Option<(&'static str, Instead)> {
         let plan = DoorPlan {
             doors: &self.rules,
             opens_at: self.opens_at,
         };
-        plan.refusal(door, parts, now)
+        self.terms.refusal(plan, door, ticket, now)
     }
+}
+
+fn read_terms(event: &Value) -> Option<Terms> {
+    let days = Option::<Vec<Day>>::deserialize(&event["days"]).ok()?;
+    let days = days.into_iter().flatten().map(|day| {
+        Some(catalogue::Day {
+            starts_at: text::parse_time(&day.starts_at)?,
+            ends_at: text::parse_time(&day.ends_at)?,
+            name: day.name,
+            capacity: day.capacity,
+        })
+    });
+    let areas = Option::<Vec<GateArea>>::deserialize(&event["areas"]).ok()?;
+    Some(Terms {
+        days: days.collect::<Option<_>>()?,
+        areas: areas.unwrap_or_default(),
+    })
 }
 
 #[cfg(test)]
 mod tests {
-    use sale::tickets::scans::refusal_of;
     use serde_json::json;
 
     use super::*;
@@ -62,16 +88,17 @@ mod tests {
         let examples: Value = serde_json::from_str(examples).expect("JSON");
         let cases = examples["cases"].as_array().expect("a list");
         assert!(!cases.is_empty());
-        for case in cases {
+        let festival = examples["festival_cases"].as_array().expect("a list");
+        let cases = cases.iter().map(|case| (case, &examples["event"]));
+        for (case, event) in cases.chain(festival.iter().map(|it| (it, &examples["festival"]))) {
             let text = |field: &str| case[field].as_str().expect("a text");
             let parts: Vec<String> = Deserialize::deserialize(&case["parts"]).expect("texts");
-            let doors =
-                Doors::of(case.get("event").unwrap_or(&examples["event"])).expect("an event");
+            let doors = Doors::of(case.get("event").unwrap_or(event)).expect("an event");
             let now = text::parse_time(text("now")).expect("a time");
-            let answer = match doors.refusal(text("door"), &parts, now) {
+            let area = doors.terms.area(parts.first().map(String::as_str));
+            let answer = match doors.refusal(text("door"), (parts, area), now) {
                 None => json!({"result": "admitted"}),
-                Some(refusal) => {
-                    let (result, instead) = refusal_of(refusal);
+                Some((result, instead)) => {
                     let mut answer = json!(instead);
                     answer["result"] = result.into();
                     answer

@@ -218,7 +218,8 @@ impl Records {
     fn scan(&mut self, door: &str, scans: Vec<ScanRequest>) -> std::io::Result<Vec<Value>> {
         let mut answers = Vec::with_capacity(scans.len());
         let now = self.clock.now();
-        for scan in scans {
+        for mut scan in scans {
+            self.book.correct_time(&mut scan, now);
             let answer = self.book.scan(door, &scan, Some(now));
             let counts = ["admitted", "left", "undone"].iter();
             if scan.offline || counts.into_iter().any(|result| answer["result"] == *result) {
@@ -318,7 +319,10 @@ async fn changes(
     if door(&relay, &headers).is_none() {
         return unknown_phone();
     }
-    let changes = relay.records().book.changes(&query.after);
+    let changes = {
+        let records = relay.records();
+        records.book.changes(&query.after, records.clock.now())
+    };
     match changes {
         Some(changes) => Json(changes).into_response(),
         None => problem(StatusCode::GONE, "FEED_GONE", "load the list again"),
@@ -348,7 +352,7 @@ async fn search(
     let records = relay.records();
     let tickets = tickets
         .into_iter()
-        .filter_map(|ticket| records.book.with_scans(ticket))
+        .filter_map(|ticket| records.book.with_scans(ticket, records.clock.now()))
         .collect();
     Json(FoundTickets { tickets, more }).into_response()
 }
@@ -379,7 +383,7 @@ async fn scans(
     let recorded = tokio::task::spawn_blocking(move || {
         let mut records = relay.records();
         let results = records.scan(&door, request.scans)?;
-        Ok::<_, std::io::Error>((results, records.book.people_in()))
+        Ok::<_, std::io::Error>((results, records.book.people_in(records.clock.now())))
     });
     match recorded.await {
         Ok(Ok((results, people_in))) => {

@@ -4,16 +4,18 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { decide, doorRefusal } from "../../../assets/gate/decision.js";
+import { areaOf, dayAt, decide, refusal } from "../../../assets/gate/decision.js";
+import { TicketList } from "../../../assets/gate/ticket-list.js";
 import { typeAsScanner } from "./keyboard.mjs";
 import { MockServer } from "./mock-server.mjs";
 import { openPhone, picture, seatIs, until } from "./phone.mjs";
+import { typedCode } from "./tickets.mjs";
 
-const { event, cases } = JSON.parse(readFileSync(new URL("door-rules.json", import.meta.url)));
+const { event, cases, festival, festival_cases: festivalCases } = JSON.parse(readFileSync(new URL("door-rules.json", import.meta.url)));
 
 test("doors decide as in the examples", () => {
-  for (const { event: own = event, door, parts, now, answer } of cases) {
-    const found = doorRefusal({ ...own, door }, parts, Date.parse(now)) ?? { result: "admitted" };
+  for (const { event: own = event, door, parts, now, answer } of [...cases, ...festivalCases.map((it) => ({ event: festival, ...it }))]) {
+    const found = refusal({ ...own, door }, parts, areaOf(own, parts[0]), Date.parse(now)) ?? { result: "admitted" };
     assert.deepEqual(found, answer, `${door}, ${parts}, ${now}`);
   }
 });
@@ -92,4 +94,66 @@ test("a phone whose clock is a day off opens its door by the server's clock", as
   await until(() => ticket.used, "the entry arrives");
   assert.ok(Math.abs(Date.parse(ticket.used.at) - Date.now() - day * HOUR_MS) < HOUR_MS);
   assert.deepEqual(phone.faults, []);
+});
+
+test("without a connection, a pass admits once on each of three days, and an extra on none", async (t) => {
+  const [friday, saturday, sunday] = festival.days.map((day) => Date.parse(day.starts_at));
+  const shop = await new MockServer(festival).start();
+  t.after(() => shop.stop());
+  shop.clockOffsetMs = friday + HOUR_MS - Date.now();
+  const sell = (name) => shop.sell({ section: festival.sections.indexOf(name), name: "Ann Example" });
+  const [pass, single, parking] = ["Weekend – Late", "Saturday", "Parking"].map(sell);
+  const phone = await openPhone({ options: { viewport: { width: 320, height: 568 } } });
+  t.after(phone.close);
+  const { page } = phone;
+  await page.clock.setSystemTime(friday + HOUR_MS);
+  await phone.pair(shop, "Main");
+  await shop.stop();
+  const answer = async (code, tone, word, reason) => {
+    await typeAsScanner(page, code);
+    await page.locator(`body[data-tone=${tone}] #answer`, { hasText: reason }).getByRole("heading", { name: word }).waitFor();
+  };
+  const goTo = async (at) => {
+    await page.clock.setSystemTime(at);
+    await page.reload();
+    await page.locator("#scan").waitFor();
+  };
+
+  await answer(shop.codeOf(pass), "green", "Valid", "Weekend");
+  await answer(typedCode(parking), "red", "Stop", "Parking is not an admission ticket. It is checked at Car park.");
+  await picture(page, "no-admission");
+  await answer(typedCode(single), "red", "Wrong day", "Valid on: Saturday.");
+  await picture(page, "wrong-day");
+  await goTo(friday + 15 * HOUR_MS);
+  await answer(typedCode(pass), "red", "Stop", /Already scanned at \d\d:\d\d, Main/);
+
+  await goTo(saturday);
+  await answer(shop.codeOf(pass), "green", "Valid", "Weekend");
+  await answer(shop.codeOf(single), "green", "Valid", "Saturday");
+  await answer(typedCode(pass), "red", "Stop", "Already scanned");
+  assert.equal(await page.locator("#people").innerText(), "2 inside");
+
+  await goTo(sunday);
+  await answer(shop.codeOf(pass), "green", "Valid", "Weekend");
+  await answer(shop.codeOf(single), "red", "Wrong day", "Valid on: Saturday.");
+  shop.clockOffsetMs = sunday - Date.now();
+  await shop.start();
+  await until(() => shop.received.length >= 4, "the entries arrive");
+  const entries = shop.received.filter(({ kind }) => kind === "entry");
+  assert.deepEqual(entries.map(({ at }) => at.slice(0, 10)), ["2027-07-02", "2027-07-03", "2027-07-03", "2027-07-04"]);
+  assert.deepEqual(phone.faults, []);
+});
+
+test("an entry that is undone later frees only its own day", () => {
+  const [friday, saturday] = festival.days.map((day) => Date.parse(day.starts_at));
+  const list = new TicketList();
+  const isUsed = () => [friday, saturday].map((at) => Boolean(list.stateOn("hash", dayAt(festival, at)).used));
+  list.apply(["hash", "sold", null, null, null, 1]);
+  list.apply(["hash", "used", "Main", saturday / 1000]);
+  assert.deepEqual(isUsed(), [false, true]);
+  list.apply(["hash", "used", "Passes", friday / 1000]);
+  assert.deepEqual(isUsed(), [true, true]);
+  list.apply(["hash", "valid", "Passes", friday / 1000]);
+  assert.deepEqual(isUsed(), [false, true]);
+  assert.equal(list.sectionOf("hash"), 1);
 });

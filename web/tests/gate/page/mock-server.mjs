@@ -151,7 +151,8 @@ export class MockServer {
     }
     if (route === "GET tickets") {
       const { codes, states } = book.list();
-      return { cursor: `c${book.changes.length}`, ...sealedList(codes, book.event.sections), states };
+      const sections = book.event.areas && Buffer.from(codes.flatMap(({ section }) => [section >> 8, section & 255])).toString("base64url");
+      return { cursor: `c${book.changes.length}`, ...sealedList(codes, book.event.sections), sections, states };
     }
     if (route === "GET search") return this.#search(query.get("text"));
     if (route === "GET changes") return this.#changes(query.get("after"));

@@ -1,19 +1,20 @@
-//! Attendance statistics of an event, by door and time.
+//! Attendance statistics of an event, by day, door and time.
 
-use api_types::gate::{Arrivals, Attendance, Clash, Entry, Holder};
+use api_types::gate::{Arrivals, Attendance, Clash, DayAttendance, Entry, GateArea, Holder};
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::Task;
 use base::events::parse_event_id;
 use base::halls::Places;
 use base::identity::Caller;
-use catalogue::text;
+use catalogue::{Day, text};
 use ledger::Timestamp;
-use ledger::scan::{Movement, RecordedScan};
+use ledger::scan::{Movement, Period, RecordedScan};
 
 use super::changes::counts;
 use super::door::{DoorNames, Passed};
 use super::known_tickets::{EventCopy, KnownTicket, Opener};
+use super::terms::{Terms, is_extra};
 
 /// Clashes in one answer; the counts of the doors include all.
 const CLASHES_MAX: usize = 1_000;
@@ -30,9 +31,28 @@ pub async fn show(
     let mut copy = EventCopy::read(context, &record)?;
     let list = move || (copy.tickets().collect::<Vec<_>>(), copy.doors);
     let (tickets, doors) = context.calculations.run(None, list).await?;
-    let has_come = |known: &&KnownTicket| known.scans.iter().any(came_in);
+    let terms = Terms::of(&record);
     let valid = tickets.iter().filter(|known| !known.is_void);
-    let missing = valid.clone().count() - valid.clone().filter(has_come).count();
+    let valid = valid.map(|known| (known, terms.area(known.section(&record))));
+    let valid: Vec<_> = valid
+        .filter(|(_, area)| !area.is_some_and(is_extra))
+        .collect();
+    let (mut days, mut today) = (Vec::new(), None);
+    for (day, period) in terms.periods() {
+        let (tickets, missing) = count(&valid, Some((day, period)));
+        if period.contains(context.backend.now()) {
+            today = Some((tickets, missing));
+        }
+        days.push(DayAttendance {
+            name: day.name.clone(),
+            starts_at: text::time(day.starts_at),
+            ends_at: text::time(day.ends_at),
+            tickets,
+            missing,
+            people_in: Passed::during(context, &record, Some(period))?.people_in,
+        });
+    }
+    let (expected, missing) = today.unwrap_or_else(|| count(&valid, None));
     let places = Places::of(context, &record)?;
     let mut opener = Opener::new(context, &places);
     let clashed = tickets
@@ -49,12 +69,29 @@ pub async fn show(
     });
     Ok(Attendance {
         people_in: passed.people_in,
-        tickets: valid.count() as u64,
-        missing: missing as u64,
+        tickets: expected,
+        missing,
         doors: counts(&passed),
         arrivals: arrivals.collect(),
         clashes,
+        days,
     })
+}
+
+/// The admissions of a day or of the whole event, and those of them that were not scanned.
+fn count(valid: &[(&KnownTicket, Option<&GateArea>)], day: Option<(&Day, Period)>) -> (u64, u64) {
+    let (mut tickets, mut missing) = (0, 0);
+    for (known, area) in valid {
+        let entries = || known.scans.iter().filter(|scan| came_in(scan));
+        let has_come = entries().any(|scan| scan.is_within(day.map(|(_, period)| period)));
+        let is_expected = match (area.filter(|it| !it.days.is_empty()), day) {
+            (Some(area), Some((day, _))) => area.days.contains(&day.name),
+            _ => entries().next().is_none(),
+        };
+        tickets += u64::from(has_come || is_expected);
+        missing += u64::from(!has_come && is_expected);
+    }
+    (tickets, missing)
 }
 
 fn came_in(scan: &RecordedScan) -> bool {

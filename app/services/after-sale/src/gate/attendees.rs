@@ -7,13 +7,15 @@ use base::auth::Task;
 use base::events::parse_event_id;
 use base::identity::Caller;
 use base::input::file_kind;
-use catalogue::text;
+use catalogue::{EventRecord, text};
+use ledger::scan::Period;
 use locale::Language;
 use locale::format::{LocalTime, has_number};
 use spreadsheets::{Cell, Kind, Table};
 
 use super::expected::expected;
-use super::list_cache::{Expected, TicketLists};
+use super::list_cache::{Expected, TicketLists, Use};
+use super::terms::Terms;
 
 /// Number of characters of a code that are printed: enough to tell tickets apart, but not for admission.
 const CODE_END: usize = 4;
@@ -36,16 +38,18 @@ pub async fn list(
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(caller, Task::Doors, &record)?;
     let format = file_kind(query.format.as_deref())?;
+    let day = query.day.map(|name| find_day(&record, name)).transpose()?;
     let expected = expected(context, lists, &record).await?;
     let write = move || match format {
         None => {
-            let attendees = expected.iter().map(attendee).collect();
+            let attendees = visitors(&expected, day.as_ref()).map(attendee).collect();
             let json = serde_json::to_vec(&Attendees { attendees });
             json.map(AttendeeList::Json)
                 .map_err(|error| error.to_string())
         }
         Some(format) => {
-            let file = table(&expected, &record.details.time_zone).write(format);
+            let file =
+                table(visitors(&expected, day.as_ref()), &record.details.time_zone).write(format);
             file.map(|file| AttendeeList::Spreadsheet(format, file))
                 .map_err(|error| error.to_string())
         }
@@ -54,7 +58,32 @@ pub async fn list(
     written.map_err(|why| Problem::new(Code::INTERNAL, why))
 }
 
-fn attendee(expected: &Expected) -> Attendee {
+fn find_day(record: &EventRecord, name: String) -> Result<(String, Period), Problem> {
+    let terms = Terms::of(record);
+    let found = terms.periods().find(|(day, _)| day.name == name);
+    let found = found.map(|(_, period)| (name, period));
+    found.ok_or_else(|| Problem::field("day", "the name of a day of the event"))
+}
+
+/// An admission with its first use.
+type Visitor<'a> = (&'a Expected, Option<Use>);
+
+/// The admissions of one day or of all.
+fn visitors<'a>(
+    expected: &'a [Expected],
+    day: Option<&'a (String, Period)>,
+) -> impl Iterator<Item = Visitor<'a>> {
+    let is_listed = move |it: &&Expected| {
+        !it.is_extra && day.is_none_or(|(name, _)| it.days.is_empty() || it.days.contains(name))
+    };
+    let period = day.map(|(_, period)| *period);
+    expected
+        .iter()
+        .filter(is_listed)
+        .map(move |it| (it, it.came(period)))
+}
+
+fn attendee((expected, came): Visitor<'_>) -> Attendee {
     Attendee {
         ticket_id: text::id(expected.ticket.0),
         order_id: expected.order.map(|order| text::id(order.0)),
@@ -63,8 +92,8 @@ fn attendee(expected: &Expected) -> Attendee {
         section: expected.section.clone(),
         ticket_type: expected.ticket_type.clone(),
         code_end: code_end(expected).to_owned(),
-        came_at: expected.came.as_ref().map(|(at, _)| text::time(*at)),
-        door: expected.came.as_ref().map(|(_, door)| door.clone()),
+        came_at: came.as_ref().map(|it| text::time(it.at)),
+        door: came.map(|it| it.door),
     }
 }
 
@@ -84,9 +113,8 @@ fn seat_in_words(seat: &str) -> String {
 }
 
 /// Times are those of the clock at the venue.
-fn table(expected: &[Expected], time_zone: &str) -> Table {
-    let line = |expected: &Expected| {
-        let came = expected.came.as_ref();
+fn table<'a>(visitors: impl Iterator<Item = Visitor<'a>>, time_zone: &str) -> Table {
+    let line = |(expected, came): Visitor<'_>| {
         let texts = [
             // To tick with a pen.
             None,
@@ -95,8 +123,9 @@ fn table(expected: &[Expected], time_zone: &str) -> Table {
             expected.section.clone(),
             expected.ticket_type.clone(),
             Some(code_end(expected).to_owned()),
-            came.map(|(at, _)| LocalTime::new(*at, time_zone).clock(Language::EN)),
-            came.map(|(_, door)| door.clone()),
+            came.as_ref()
+                .map(|it| LocalTime::new(it.at, time_zone).clock(Language::EN)),
+            came.map(|it| it.door),
         ];
         texts
             .map(|text| Cell::from(text.unwrap_or_default()))
@@ -113,6 +142,6 @@ fn table(expected: &[Expected], time_zone: &str) -> Table {
             "came at",
             "door",
         ],
-        lines: expected.iter().map(line).collect(),
+        lines: visitors.map(line).collect(),
     }
 }

@@ -10,9 +10,10 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::EventRecord;
 use catalogue::feed::FeedLine;
 use ledger::change::Change;
+use ledger::events::AreaKind;
 use ledger::scan::DoorNo;
 use ledger::seats::ticket_id;
-use ledger::{EventId, ShardId, TicketId};
+use ledger::{EventId, SectionNo, ShardId, TicketId};
 use sale::tickets::forms::{CodeForms, code_forms, refuses_old_codes};
 use sale::tickets::scans::change_by;
 use serde_json::{Value, json};
@@ -20,6 +21,7 @@ use serde_json::{Value, json};
 use super::door::{Door, Passed};
 use super::imported_details::open_details;
 use super::list::{cursor_text, parse_cursor};
+use super::terms::Terms;
 use crate::history::feed::ShardPage;
 
 /// Lines of a shard's feed that one request reads. Sales are among them.
@@ -38,7 +40,10 @@ pub async fn list(
     let event = Door::of(context, &caller, &door)?.event;
     let refuses_old = refuses_old_codes(context, &event);
     let mut cursor = parse_cursor(&asked.after, refuses_old)?;
-    let known = super::door::shards(&event);
+    let (known, has_days) = (
+        super::door::shards(&event),
+        !Terms::of(&event).days.is_empty(),
+    );
     let (mut changes, mut more) = (Vec::new(), false);
     for (shard, next) in &mut cursor {
         let (of, from) = (*shard, *next);
@@ -55,7 +60,7 @@ pub async fn list(
             more |= *next < page.kept.end;
         }
         for change in page.lines.iter().filter_map(FeedLine::change) {
-            add(context, &event, of, change, &mut changes)?;
+            add(context, (&event, has_days), of, change, &mut changes)?;
         }
     }
     let passed = Passed::read(context, &event)?;
@@ -82,7 +87,7 @@ pub(super) fn counts(passed: &Passed) -> Vec<DoorCount> {
 /// Adds what a change of `event` means for its tickets.
 fn add(
     context: &Context,
-    event: &EventRecord,
+    (event, has_days): (&EventRecord, bool),
     shard: ShardId,
     change: &Change,
     changes: &mut Vec<Value>,
@@ -92,11 +97,13 @@ fn add(
         return Ok(());
     }
     let forms = |ticket: TicketId| code_forms(context, event, ticket);
+    let area = |ticket: TicketId| area_of(context, event, ticket);
     match change {
         Change::SeatsSold(seats) => {
             for ordinal in 0..seats.seats.count() as u8 {
-                let forms = forms(ticket_id(shard, seats.leg, ordinal))?;
-                add_sold(forms, forms.revision, changes);
+                let ticket = ticket_id(shard, seats.leg, ordinal);
+                let forms = forms(ticket)?;
+                add_sold(forms, forms.revision, area(ticket)?, changes);
             }
         }
         Change::SaleRevoked(seats) => {
@@ -115,7 +122,8 @@ fn add(
             let own = || (!forms.is_void).then(|| forms.short(forms.revision));
             let short = imported_code(context, id, *ticket)?.or_else(own);
             let door = door_name(context, id, shard, scan.door)?;
-            changes.extend(short.and_then(|short| change_by(short.hash(), scan, || door)));
+            changes
+                .extend(short.and_then(|short| change_by(short.hash(), scan, has_days, || door)));
         }
         Change::TicketRenewed {
             ticket, revision, ..
@@ -125,7 +133,7 @@ fn add(
         } => {
             let forms = forms(*ticket)?;
             add_refused(forms, revision.saturating_sub(1), "renewed", changes);
-            add_sold(forms, *revision, changes);
+            add_sold(forms, *revision, area(*ticket)?, changes);
         }
         Change::TicketImported {
             ticket, is_void, ..
@@ -139,21 +147,40 @@ fn add(
     Ok(())
 }
 
-fn add_sold(forms: CodeForms, revision: u16, changes: &mut Vec<Value>) {
+/// The section of a ticket and its kind, if it is an area.
+fn area_of(
+    context: &Context,
+    event: &EventRecord,
+    ticket: TicketId,
+) -> Result<Option<(SectionNo, AreaKind)>, Problem> {
+    if !event.plan.has_areas() {
+        return Ok(None);
+    }
+    context.read(ticket.shard(), |ledger, _| {
+        let section = ledger.tickets().get(ticket)?.section.section;
+        Some((section, event.plan.area(section)?.kind))
+    })
+}
+
+fn add_sold(
+    forms: CodeForms,
+    revision: u16,
+    area: Option<(SectionNo, AreaKind)>,
+    changes: &mut Vec<Value>,
+) {
     if forms.is_void {
         return add_refused(forms, revision, "void", changes);
     }
     let hash = URL_SAFE_NO_PAD.encode(forms.short(revision).hash());
-    changes.push(match forms.signed_only(revision) {
-        // Scanners read the third and fourth value as door and time.
-        Some(signed) => json!([
-            hash,
-            "sold",
-            null,
-            null,
-            URL_SAFE_NO_PAD.encode(signed.link())
-        ]),
-        None => json!([hash, "sold"]),
+    let link = forms
+        .signed_only(revision)
+        .map(|it| URL_SAFE_NO_PAD.encode(it.link()));
+    // Scanners read the third and fourth value as door and time.
+    changes.push(match (area, link) {
+        (Some((_, AreaKind::Donation)), _) => return,
+        (Some((section, _)), link) => json!([hash, "sold", null, null, link, section.0]),
+        (None, Some(link)) => json!([hash, "sold", null, null, link]),
+        (None, None) => json!([hash, "sold"]),
     });
 }
 

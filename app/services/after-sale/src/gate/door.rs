@@ -10,10 +10,11 @@ use base::auth::Task;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
 use ledger::limits::DOOR_NAME_BYTES_MAX;
-use ledger::scan::DoorNo;
+use ledger::scan::{DoorNo, Period};
 use ledger::{EventId, Ledger, ShardId};
 
 use super::door_rules::is_door_name;
+use super::terms::Terms;
 
 pub struct Door {
     pub event: Arc<EventRecord>,
@@ -83,6 +84,7 @@ impl DoorNames {
 /// How many people have passed the doors of an event.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Passed {
+    /// At an event with days: on the current one.
     pub people_in: u32,
     /// By door.
     pub doors: std::collections::BTreeMap<String, ledger::gate::Door>,
@@ -92,13 +94,27 @@ pub(super) struct Passed {
 
 impl Passed {
     pub fn read(context: &Context, event: &EventRecord) -> Result<Self, Problem> {
+        Self::during(
+            context,
+            event,
+            Terms::of(event).period_at(context.backend.now()),
+        )
+    }
+
+    /// With the people of the day that has this period.
+    pub fn during(
+        context: &Context,
+        event: &EventRecord,
+        period: Option<Period>,
+    ) -> Result<Self, Problem> {
         let mut passed = Self::default();
         for shard in shards(event) {
             context.read(shard, |ledger: &Ledger, _| {
                 let Some(doors) = ledger.doors().of(event.plan.event) else {
                     return;
                 };
-                passed.people_in += doors.people_in();
+                passed.people_in +=
+                    period.map_or_else(|| doors.people_in(), |it| doors.people_in_during(it));
                 for door in &doors.doors {
                     let sum = passed.doors.entry(door.name.as_str().to_owned());
                     let sum = sum.or_default();

@@ -9,9 +9,11 @@ use base::keys::code::event_half;
 use base::keys::one_time::CodeKey;
 use catalogue::{EventRecord, text};
 use locale::format::known;
+use sale::events::areas::day_view;
 use sale::tickets::shown_code::code_key;
 
 use super::door::Door;
+use super::terms::Terms;
 
 /// A month before and after, for a theatre that plays daily.
 const OTHER_DATES_MAX: usize = 60;
@@ -23,7 +25,7 @@ pub async fn show(
     query: DoorQuery,
 ) -> Result<GateEvent, Problem> {
     let Door { event, name: door } = Door::of(context, &caller, &query)?;
-    let details = &event.details;
+    let (details, terms) = (&event.details, Terms::of(&event));
     let sections = event.plan.sections.iter();
     let special_types = details.ticket_types.iter().skip(1);
     Ok(GateEvent {
@@ -50,6 +52,8 @@ pub async fn show(
         special_ticket_types: special_types.map(|kind| kind.name.clone()).collect(),
         has_imported_tickets: super::imported::has_valid(context, &event)?,
         other_dates: other_dates(context, &event),
+        days: terms.days.iter().map(day_view).collect(),
+        areas: terms.areas,
     })
 }
 

@@ -7,12 +7,12 @@ use base::Context;
 use base::collation::Collation;
 use base::halls::Places;
 use catalogue::EventRecord;
-use sale::tickets::scans::use_of;
 use sale::tickets::words::order_name;
 
 use super::known_tickets::{EventCopy, Opener, shared_list};
-use super::list_cache::{Expected, TicketLists};
+use super::list_cache::{Expected, TicketLists, Use};
 use super::matching::SearchTerms;
+use super::terms::{Terms, is_donation, is_extra};
 
 /// The valid tickets by last name, at most a few seconds old.
 pub async fn expected(
@@ -30,16 +30,25 @@ fn make(
 ) -> Result<Vec<Expected>, Problem> {
     let mut opener = Opener::new(context, places);
     let mut expected = Vec::new();
+    let rules = Terms::of(places.record());
     for known in copy.tickets().filter(|known| !known.is_void) {
+        let area = rules.area(known.section(places.record()));
+        if area.is_some_and(is_donation) {
+            continue;
+        }
         let Some(opened) = opener.open(&known)? else {
             continue;
         };
         let holder = opened.holder;
         let order = known.order();
-        let used = use_of(&known.scans);
-        let came = used.map(|(_, first)| {
-            let door = copy.doors.get(known.id.shard(), first.door);
-            (first.at(), door.unwrap_or_default().to_owned())
+        let uses = rules.uses(&known.scans).map(|(state, first)| Use {
+            at: first.at(),
+            door: copy
+                .doors
+                .get(known.id.shard(), first.door)
+                .unwrap_or_default()
+                .to_owned(),
+            has_left: state == "left",
         });
         let name_of_order = order.map(order_name);
         let buyer = opened
@@ -57,8 +66,9 @@ fn make(
             section: holder.section,
             ticket_type: holder.ticket_type,
             code: opened.code,
-            came,
-            has_left: used.is_some_and(|(state, _)| state == "left"),
+            is_extra: area.is_some_and(is_extra),
+            days: area.map(|it| it.days.clone()).unwrap_or_default(),
+            uses: uses.collect(),
         });
     }
     let collation = Collation::default();

@@ -24,7 +24,8 @@ pub(crate) fn holder(places: &Places<'_>, ticket: &Ticket, ticket_type: u8) -> H
         section: Some(block.unwrap_or_else(|| record.section_name(section).to_owned())),
         entrance: places.entrance(section),
         name: None,
-        ticket_type: sale::orders::type_name(record, ticket_type),
+        ticket_type: sale::orders::type_name(record, ticket_type)
+            .filter(|_| !record.plan.is_extra(section)),
     }
 }
 

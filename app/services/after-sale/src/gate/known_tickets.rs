@@ -189,6 +189,7 @@ impl KnownTicket {
             id: scan.id,
             action: scan.action,
             is_offline: scan.is_offline,
+            period: scan.period,
             re_entry,
         };
         let is_refused = self.is_void || scan.revision != self.revision;
@@ -207,10 +208,11 @@ impl KnownTicket {
 
     /// The event's section. `None` if another system has sold the ticket.
     pub fn section<'a>(&self, event: &'a EventRecord) -> Option<&'a str> {
-        match &self.origin {
-            Origin::Sold { ticket, .. } => Some(event.section_name(ticket.section.section)),
-            Origin::Imported(_) => None,
-        }
+        self.section_number().map(|it| event.section_name(it))
+    }
+
+    pub(super) fn section_number(&self) -> Option<SectionNo> {
+        self.sold_here().map(|(ticket, _)| ticket.section.section)
     }
 
     /// The names by which rules for doors can mean the ticket's part of the hall.

@@ -20,12 +20,12 @@ use catalogue::EventRecord;
 use ledger::{ShardId, TicketId};
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use sale::tickets::forms::refuses_old_codes;
-use sale::tickets::scans::use_of;
 use serde_json::{Value, json};
 
 use super::door::{Door, DoorNames};
 use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
 use super::list_cache::{TicketList, TicketLists};
+use super::terms::{NO_SECTION, Terms, is_donation};
 
 /// Details end at this length, which one byte states. The tag belongs to it.
 const DETAILS_MAX: usize = 255;
@@ -68,6 +68,7 @@ struct Rows {
     hashes: Vec<u8>,
     links: Vec<u8>,
     details: Vec<u8>,
+    sections: Vec<u8>,
     states: Vec<Value>,
     by_hash: HashMap<[u8; 8], (TicketId, u16)>,
 }
@@ -77,12 +78,14 @@ impl Rows {
     fn add(
         &mut self,
         short: ShortCode,
-        of: (TicketId, u16),
+        (known, revision): (&KnownTicket, u16),
         link: Option<ShortCode>,
         sealed: &[u8],
     ) -> usize {
         let (hash, row) = (short.hash(), self.count());
-        self.by_hash.insert(hash, of);
+        self.by_hash.insert(hash, (known.id, revision));
+        let section = known.section_number().map_or(NO_SECTION, |it| it.0);
+        self.sections.extend(section.to_be_bytes());
         self.hashes.extend(hash);
         self.links.extend(link.map_or([0; 8], ShortCode::link));
         self.details.push(sealed.len() as u8);
@@ -106,11 +109,15 @@ fn make(
     let mut opener = Opener::new(context, places);
     let nonce: [u8; 12] = context.random_bytes();
     let mut rows = Rows::default();
+    let terms = Terms::of(record);
     for known in copy.tickets() {
+        if terms.area(known.section(record)).is_some_and(is_donation) {
+            continue;
+        }
         let Some(opened) = opener.open(&known)? else {
             continue;
         };
-        let (forms, newest) = (opened.forms, (known.id, known.revision));
+        let (forms, newest) = (opened.forms, (&known, known.revision));
         let refused = |revision| {
             forms
                 .into_iter()
@@ -119,7 +126,7 @@ fn make(
         let seal = |short| seal(short, nonce, &opened.holder, known.section(record));
         for revision in ledger::shard_generation::revisions_before(known.revision) {
             for short in refused(revision) {
-                let row = rows.add(short, (known.id, revision), None, &[]);
+                let row = rows.add(short, (&known, revision), None, &[]);
                 rows.states.push(json!([row, "renewed"]));
             }
         }
@@ -137,7 +144,8 @@ fn make(
         }
         let link = forms.and_then(|forms| forms.signed_only(known.revision));
         let row = rows.add(opened.short_code, newest, link, &seal(opened.short_code));
-        rows.states.extend(state_of(row, &known, &copy.doors));
+        rows.states
+            .extend(states_of(row, &known, &copy.doors, &terms));
     }
     let document = TicketsDocument {
         cursor: cursor_text(&copy.cursor, refuses_old),
@@ -146,6 +154,10 @@ fn make(
         hashes: URL_SAFE_NO_PAD.encode(rows.hashes),
         links: URL_SAFE_NO_PAD.encode(rows.links),
         details: URL_SAFE_NO_PAD.encode(rows.details),
+        sections: record
+            .plan
+            .has_areas()
+            .then(|| URL_SAFE_NO_PAD.encode(rows.sections)),
         states: rows.states,
     };
     let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
@@ -155,14 +167,20 @@ fn make(
     })
 }
 
-/// `None` for a ticket that was not used.
-fn state_of(row: usize, known: &KnownTicket, doors: &DoorNames) -> Option<Value> {
+/// None for a ticket that was not used.
+fn states_of(row: usize, known: &KnownTicket, doors: &DoorNames, terms: &Terms) -> Vec<Value> {
     if known.is_void {
-        return Some(json!([row, "void"]));
+        return vec![json!([row, "void"])];
     }
-    let (state, first) = use_of(&known.scans)?;
-    let door = doors.get(known.id.shard(), first.door);
-    Some(json!([row, state, door, first.at_s]))
+    let uses = terms.uses(&known.scans).map(|(state, first)| {
+        json!([
+            row,
+            state,
+            doors.get(known.id.shard(), first.door),
+            first.at_s
+        ])
+    });
+    uses.collect()
 }
 
 /// `section` is the event's section, which is the last line if the holder's part of the hall has another name.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use base::pools::SharedResults;
 use bytes::Bytes;
+use ledger::scan::Period;
 use ledger::{EventId, OrderId, TicketId, Timestamp};
 
 use super::matching::SearchTerms;
@@ -46,11 +47,32 @@ pub struct Expected {
     pub ticket_type: Option<String>,
     /// As people read it on the ticket.
     pub code: String,
-    /// When the ticket was used first, and at which door.
-    pub came: Option<(Timestamp, String)>,
-    /// Whether the holder has gone out since.
-    pub has_left: bool,
+    pub is_extra: bool,
+    /// Names of the days on which it admits. Empty: once, at any time.
+    pub days: Vec<String>,
+    /// One for each day on which the ticket was used, oldest first.
+    pub uses: Vec<Use>,
     /// The buyer's name, if the ticket has another one.
     pub buyer: Option<String>,
     pub terms: SearchTerms,
+}
+
+/// The first scan of a ticket on one day.
+#[derive(Clone)]
+pub struct Use {
+    pub at: Timestamp,
+    pub door: String,
+    /// Whether the holder has gone out since.
+    pub has_left: bool,
+}
+
+impl Expected {
+    /// The first use. That of a ticket with days is looked for within `day`, if it is given.
+    pub fn came(&self, day: Option<Period>) -> Option<Use> {
+        let day = day.filter(|_| !self.days.is_empty());
+        let is_meant = |it: &&Use| day.is_none_or(|day| day.contains(it.at));
+        let has_left = self.uses.iter().rfind(is_meant)?.has_left;
+        let first = self.uses.iter().find(is_meant)?.clone();
+        Some(Use { has_left, ..first })
+    }
 }

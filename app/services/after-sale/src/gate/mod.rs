@@ -4,7 +4,7 @@
 //! event's tickets once (`list`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
 //! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
 //! finds people who have no ticket at hand. `imported` looks up tickets that another system has sold. The house lists and
-//! revokes its `scanners`, sees their last `contact`, and turns `old_codes` off.
+//! revokes its `scanners`, sees their last `contact`, and turns `old_codes` off. `terms` has the rules for days and extras.
 
 pub mod attendance;
 pub mod attendees;
@@ -29,6 +29,7 @@ pub mod scanners;
 pub mod scans;
 pub mod search;
 pub mod setups;
+pub mod terms;
 
 pub use door::DoorNames;
 pub use known_tickets::{KnownTicket, Opener};

@@ -7,19 +7,20 @@ use api_types::problem::Problem;
 use base::halls::Places;
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use futures::future::join_all;
 use ledger::command::{Command, RecordScans, Scan};
 use ledger::outcome::{Acceptance, ScanResult};
 use ledger::scan::{ScanAction, ScanId};
-use ledger::{ShardId, Timestamp, version};
-use sale::tickets::scans::{COPIED, refusal_of, result_name, scan_id};
+use ledger::{ShardId, TicketId, Timestamp, version};
+use sale::tickets::scans::{COPIED, result_name, scan_id};
 use sale::tickets::shown_code::code_key;
 
 use super::door::{Door, Passed, shards};
 use super::known_tickets::{KnownTicket, Opener};
 use super::list_cache::TicketLists;
 use super::read_code::{self, CodeContent};
+use super::terms::{Terms, is_extra};
 
 const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
 
@@ -91,7 +92,7 @@ impl Batch {
         let mut opener = Opener::new(context, &places);
         let (details, now) = (&door.event.details, context.backend.now());
         let (plan, re_entry) = (details.door_plan(), details.re_entry);
-        let code_key = code_key(context, &door.event);
+        let (code_key, terms) = (code_key(context, &door.event), Terms::of(&door.event));
         let mut batch = Self {
             results: Vec::with_capacity(scans.len()),
             undecided: BTreeMap::new(),
@@ -118,7 +119,10 @@ impl Batch {
                     short,
                     digits,
                 } => {
-                    let known = KnownTicket::find(context, &door.event, ticket)?;
+                    let known = find_ticket(context, &door.event, ticket).await?;
+                    let area = terms.area(known.as_ref().and_then(|it| it.section(&door.event)));
+                    view.extra = area.filter(|it| is_extra(it)).map(|it| it.name.clone());
+                    let recorded_at = terms.time_of_scan(scanned_at, request.offline, now);
                     let mut parts = Vec::new();
                     if let Some(known) = &known
                         && let Some(opened) = opener.open(known)?
@@ -131,9 +135,9 @@ impl Batch {
                         ticket,
                         revision,
                         action,
-                        // Clocks of phones can be ahead.
-                        at: scanned_at.min(now),
+                        at: recorded_at,
                         is_offline: request.offline,
+                        period: terms.period_for(area, recorded_at),
                     };
                     // Other systems print their codes.
                     let is_ours = known
@@ -151,11 +155,10 @@ impl Batch {
                     let wants_in = action == ScanAction::Entry
                         && !request.offline
                         && known.is_none_or(|known| known.would_admit(&scan, re_entry));
-                    let refusal = plan.refusal(&door.name, &parts, now);
+                    let refusal = terms.refusal(plan, &door.name, (parts, area), now);
                     match refusal.filter(|_| wants_in) {
                         _ if wants_in && is_copied => view.result = COPIED.into(),
-                        Some(refusal) => {
-                            let (result, instead) = refusal_of(refusal);
+                        Some((result, instead)) => {
                             (view.result, view.instead) = (result.into(), instead);
                         }
                         None => {
@@ -202,6 +205,21 @@ impl Batch {
         }
         Ok(self.results)
     }
+}
+
+/// Without the ticket's section, its days and its kind would not be checked. So at an event with areas, a replica that lags catches up.
+async fn find_ticket(
+    context: &Context,
+    event: &EventRecord,
+    id: TicketId,
+) -> Result<Option<KnownTicket>, Problem> {
+    let known = KnownTicket::find(context, event, id)?;
+    if known.is_some() || !event.plan.has_areas() || !shards(event).contains(&id.shard()) {
+        return Ok(known);
+    }
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(id.shard(), deadline).await?;
+    KnownTicket::find(context, event, id)
 }
 
 fn set_result(view: &mut ScanView, result: ScanResult) {

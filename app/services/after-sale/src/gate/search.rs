@@ -7,12 +7,14 @@ use base::identity::Caller;
 use base::keys::code::ShortCode;
 use base::keys::one_time::CodeKey;
 use catalogue::text;
+use ledger::scan::Period;
 use sale::tickets::shown_code::code_key;
 
 use super::door::Door;
 use super::expected::expected;
 use super::list_cache::{Expected, TicketLists};
 use super::matching::SearchText;
+use super::terms::Terms;
 
 /// Valid tickets by the holder's or buyer's name, email address, order number or seat.
 pub async fn find(
@@ -29,18 +31,23 @@ pub async fn find(
     let wanted = SearchText::parse(&query.text)?;
     let expected = expected(context, lists, &event).await?;
     let code_key = code_key(context, &event);
+    let today = Terms::of(&event).period_at(context.backend.now());
     let (found, more) = wanted.select(&expected[..], |expected| &expected.terms);
-    let tickets = found.into_iter().map(|it| view(it, code_key)).collect();
+    let tickets = found
+        .into_iter()
+        .map(|it| view(it, code_key, today))
+        .collect();
     Ok(FoundTickets { tickets, more })
 }
 
-fn view(expected: &Expected, code_key: Option<CodeKey>) -> FoundTicket {
+fn view(expected: &Expected, code_key: Option<CodeKey>, today: Option<Period>) -> FoundTicket {
     // With rotating codes, the steward admits people with the digits of a printed ticket.
     let short = ShortCode::parse(&expected.code).filter(|_| expected.order.is_some());
     let code = match code_key.zip(short) {
         Some((key, short)) => format!("{}-{}", expected.code, key.secret(short).printed()),
         None => expected.code.clone(),
     };
+    let came = expected.came(today);
     FoundTicket {
         name: expected.name.clone(),
         buyer: expected.buyer.clone(),
@@ -48,8 +55,8 @@ fn view(expected: &Expected, code_key: Option<CodeKey>) -> FoundTicket {
         section: expected.section.clone(),
         ticket_type: expected.ticket_type.clone(),
         code,
-        first_at: expected.came.as_ref().map(|(at, _)| text::time(*at)),
-        first_door: expected.came.as_ref().map(|(_, door)| door.clone()),
-        has_left: expected.has_left,
+        first_at: came.as_ref().map(|it| text::time(it.at)),
+        has_left: came.as_ref().is_some_and(|it| it.has_left),
+        first_door: came.map(|it| it.door),
     }
 }

@@ -1,8 +1,8 @@
-//! Arrivals by door and by quarter of an hour.
+//! Arrivals by day, by door and by quarter of an hour.
 
 use std::collections::BTreeMap;
 
-use api_types::gate::{Attendance, DoorCount};
+use api_types::gate::{Attendance, DayAttendance, DoorCount};
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{LocalTime, fill, number};
@@ -17,6 +17,8 @@ pub struct Arrivals {
     pub summary: String,
     /// Each door's name, with its entries, exits and conflicts.
     pub doors: Vec<(String, [String; 3])>,
+    /// Each day's name, with its tickets, those that were scanned, and the people inside.
+    pub days: Vec<(String, [String; 3])>,
     pub has_clashes: bool,
     /// The latest ones with arrivals, oldest first.
     pub quarters: Vec<Quarter>,
@@ -38,7 +40,15 @@ impl Arrivals {
                 counts.map(|count| number(language, count.into())),
             )
         };
+        let day = |day: &DayAttendance| {
+            let counts = [day.tickets, day.tickets - day.missing, day.people_in.into()];
+            (
+                day.name.clone(),
+                counts.map(|count| number(language, count)),
+            )
+        };
         Self {
+            days: attendance.days.iter().map(day).collect(),
             summary: summary(language, attendance),
             doors: attendance.doors.iter().map(door).collect(),
             has_clashes: attendance.doors.iter().any(|door| door.clashes > 0),

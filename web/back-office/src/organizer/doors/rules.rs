@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use api_types::events::{DoorRules, EventView, SectionView};
+use api_types::events::{AreaKind, DoorRules, EventView, SectionView};
 use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::fill;
@@ -20,12 +20,14 @@ pub struct Rules {
     doors_at: Option<String>,
     pub doors: Vec<DoorRules>,
     pub re_entry: bool,
-    /// The blocks of the hall plan or the sections, and any other names that rules have.
+    /// The blocks of the hall plan, the sections or the areas, and any other names that rules have.
     pub parts: Vec<String>,
     /// The blocks or sections that no rule names.
     unnamed: Vec<String>,
     /// Names of the doors that refuse those.
     exclusive: Vec<String>,
+    /// The extras that no rule names, and so no door accepts.
+    unnamed_extras: BTreeSet<String>,
     /// The parts that are ticked in the form.
     selected: Vec<String>,
 }
@@ -33,18 +35,30 @@ pub struct Rules {
 impl Rules {
     pub fn new(language: Language, event: &EventView) -> Self {
         let doors = event.about.doors.clone().unwrap_or_default();
+        let kind = |section: &SectionView| event.area_of(section).map(|area| area.kind);
         let sections = event.sections.iter();
-        let parts = sections.map(|section| section.block.as_ref().unwrap_or(&section.name));
+        let parts = sections
+            .filter(|it| kind(it) != Some(AreaKind::Donation))
+            .map(part_name);
         let parts = parts.chain(doors.iter().flat_map(|door| &door.sections));
-        let is_named = |section: &&SectionView| {
-            let is_own =
-                |name: &String| *name == section.name || section.block.as_ref() == Some(name);
-            doors
-                .iter()
-                .any(|door| door.sections.is_empty() || door.sections.iter().any(is_own))
+        let is_in_rule = |section: &SectionView| {
+            let is_own = |name: &String| *name == section.name || name == part_name(section);
+            doors.iter().any(|door| door.sections.iter().any(is_own))
         };
-        let unnamed = event.sections.iter().filter(|it| !is_named(it));
-        let unnamed = unnamed.map(|section| section.block.as_ref().unwrap_or(&section.name));
+        let serves_all = doors.iter().any(|door| door.sections.is_empty());
+        let unnamed = event
+            .admissions()
+            .filter(|it| !serves_all && !is_in_rule(it))
+            .map(part_name);
+        let extras = event
+            .sections
+            .iter()
+            .filter(|it| kind(it) == Some(AreaKind::Extra));
+        let unnamed_extras = extras
+            .filter(|it| !is_in_rule(it))
+            .map(part_name)
+            .cloned()
+            .collect();
         let (mut seen, mut seen_unnamed) = (BTreeSet::new(), BTreeSet::new());
         Self {
             language,
@@ -56,6 +70,7 @@ impl Rules {
                 .filter(|part| seen_unnamed.insert(*part))
                 .cloned()
                 .collect(),
+            unnamed_extras,
             exclusive: event.exclusive_doors.clone(),
             doors,
             selected: Vec::new(),
@@ -95,6 +110,13 @@ impl Rules {
                 &[&self.unnamed.join(", ")],
             )
         })
+    }
+
+    /// A note about the extras that no door accepts.
+    pub fn uncovered_extras(&self) -> Option<String> {
+        let names = Vec::from_iter(self.unnamed_extras.iter().cloned());
+        let note = DoorTexts::of(self.language).extras_uncovered;
+        (!names.is_empty()).then(|| fill(note, &[&names.join(", ")]))
     }
 
     pub fn edit_query(door: &DoorRules) -> String {
@@ -157,6 +179,12 @@ impl Rules {
         }
         time.map(text::time)
     }
+}
+
+/// The name by which a rule means a section: that of its area, of its block, or its own.
+fn part_name(section: &SectionView) -> &String {
+    let area = section.area.as_ref().map(|area| &area.name);
+    area.or(section.block.as_ref()).unwrap_or(&section.name)
 }
 
 /// The form's field and the text for a rule that the API has refused; `None` for other refusals.

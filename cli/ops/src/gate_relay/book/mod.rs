@@ -2,8 +2,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use api_types::gate::FoundTicket;
-use api_types::tickets::TicketKeySet;
+use after_sale::gate::terms::{NO_SECTION, is_extra};
+use api_types::gate::{FoundTicket, GateArea};
+use api_types::tickets::{Instead, TicketKeySet};
 use base::keys::code::{ShortCode, event_half};
 use base::keys::code_reader::{Code, CodeReader};
 use base::keys::one_time::{CodeKey, digits_behind, typed_with_digits};
@@ -13,13 +14,16 @@ use catalogue::text;
 use ledger::Timestamp;
 use ledger::gate::{Effect, Question, decide};
 use ledger::outcome::ScanResult;
-use ledger::scan::{DoorNo, FirstEntry, Movement, RecordedScan, ScanAction, ScanId};
-use sale::tickets::scans::{COPIED, change_by, refusal_of, result_name, scan_id, use_of};
+use ledger::scan::{DoorNo, FirstEntry, Movement, Period, RecordedScan, ScanAction, ScanId};
+use sale::tickets::scans::{COPIED, change_by, result_name, scan_id, use_during};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::details::{self, Details};
 use super::doors::Doors;
+
+/// The result for a ticket of an area that was added after the event was loaded. It could be an extra.
+const NEW_AREA: &str = "new_area";
 
 /// A scan as phones send it, see `POST /api/v1/gate/scans`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -64,7 +68,7 @@ impl ScanRequest {
         invalid.map_or(Ok(()), |(_, problem)| Err(problem))
     }
 
-    fn question(&self, re_entry: bool) -> Question {
+    fn question(&self, re_entry: bool, period: Option<Period>) -> Question {
         let id = |text: &str| scan_id(text).unwrap_or(ScanId(0));
         Question {
             id: id(&self.scan_id),
@@ -74,6 +78,7 @@ impl ScanRequest {
                 _ => ScanAction::Entry,
             },
             is_offline: self.offline,
+            period,
             re_entry,
         }
     }
@@ -85,7 +90,7 @@ struct FoundCode {
     /// Of the ticket's row.
     hash: Hash,
     /// The event's section, if the code has it.
-    section: Option<String>,
+    section: Option<u16>,
     /// What stands behind the code; `None` for codes that never change.
     digits: Option<String>,
 }
@@ -98,6 +103,8 @@ struct Row {
     is_listed: bool,
     refusal: Option<ScanResult>,
     sealed: Vec<u8>,
+    /// Known at events with areas.
+    section: Option<u16>,
     scans: Vec<RecordedScan>,
 }
 
@@ -221,6 +228,8 @@ impl Book {
         let links = self.links.as_chunks::<8>().0.iter().copied();
         self.linked = links.zip(hashes.iter().copied()).collect();
         self.forget_unlisted();
+        let sections = bytes("sections")?;
+        let mut sections = sections.as_chunks::<2>().0.iter();
         let mut left = &details[..];
         for hash in hashes {
             let (length, more) = left.split_first().ok_or("details: the end is missing")?;
@@ -230,6 +239,7 @@ impl Book {
             left = more;
             let row = self.rows.entry(*hash).or_default();
             row.sealed = sealed.to_vec();
+            row.section = sections.next().map(|it| u16::from_be_bytes(*it));
             row.refusal = None;
             row.is_listed = true;
         }
@@ -281,6 +291,13 @@ impl Book {
         let text = |at: usize| state.get(at).and_then(Value::as_str).unwrap_or_default();
         let door = self.door(text(1));
         let at_s = state.get(2).and_then(Value::as_u64).unwrap_or(0) as u32;
+        // Each day is learned separately. An undone entry without a time is meant for all.
+        let day = self
+            .rules
+            .terms
+            .period_at(Timestamp(u64::from(at_s) * 1_000));
+        let day = day.filter(|_| at_s > 0);
+        let is_of_day = |scan: &&RecordedScan| scan.is_within(day);
         let row = self.rows.entry(hash).or_default();
         row.is_listed = true;
         // Of scans that the cluster has reported.
@@ -295,11 +312,16 @@ impl Book {
                 return;
             }
             "valid" => {
-                let learned = row.scans.iter_mut().filter(|scan| scan.id == id(scan.at_s));
+                let learned = row
+                    .scans
+                    .iter_mut()
+                    .filter(|it| it.id == id(it.at_s) && it.is_within(day));
                 learned.for_each(|scan| scan.is_undone = true);
                 return;
             }
             "sold" => {
+                let section = state.get(4).and_then(Value::as_u64);
+                row.section = section.and_then(|it| it.try_into().ok()).or(row.section);
                 row.refusal = row.refusal.take().filter(|why| *why != ScanResult::Void);
                 return;
             }
@@ -315,10 +337,14 @@ impl Book {
             is_undone: false,
         };
         let is_undone = |scan: &RecordedScan| scan.is_undone && scan.id == id(scan.at_s);
-        if row.scans.iter().all(is_undone) {
+        if row.scans.iter().filter(is_of_day).all(is_undone) {
             row.scans.push(scan(Movement::Entry));
         }
-        let last = row.scans.iter().rfind(|scan| !scan.is_undone);
+        let last = row
+            .scans
+            .iter()
+            .filter(is_of_day)
+            .rfind(|scan| !scan.is_undone);
         let is_new = last.is_some_and(|last| match movement {
             Movement::Exit => last.movement != movement,
             // Somebody who has left came in again. Older news is of an entry before that.
@@ -357,13 +383,12 @@ impl Book {
                 section,
                 ..
             } => {
-                let section = section.and_then(|section| self.event["sections"][section].as_str());
                 let short = ShortCode::of(ticket, revision);
                 let linked = self.linked.get(&short.link()).copied();
                 Ok(FoundCode {
                     short,
                     hash: linked.unwrap_or_else(|| short.hash()),
-                    section: section.map(str::to_owned),
+                    section: section.and_then(|it| it.try_into().ok()),
                     digits: Some(digits_behind(code).unwrap_or_default().to_owned()),
                 })
             }
@@ -404,6 +429,20 @@ impl Book {
         !times.any(|at| secret.accepts(digits, at))
     }
 
+    /// At an event with days, gives a scan the time that is recorded, before it is decided and stored.
+    pub fn correct_time(&self, request: &mut ScanRequest, now: Timestamp) {
+        let terms = &self.rules.terms;
+        if let Some(at) = text::parse_time(&request.at).filter(|_| !terms.days.is_empty()) {
+            request.at = text::time(terms.time_of_scan(at, request.offline, now));
+        }
+    }
+
+    fn area_of(&self, row: &Row) -> Option<&GateArea> {
+        self.rules
+            .terms
+            .area(section_name(&self.event, row.section))
+    }
+
     /// Decides about a scan and records it. Returns the answer for the phone. `now` is the time by which doors are open or closed;
     /// without it, each door admits everybody, as for scans that have counted already.
     pub fn scan(&mut self, door: &str, request: &ScanRequest, now: Option<Timestamp>) -> Value {
@@ -421,7 +460,6 @@ impl Book {
             section,
             ..
         } = code;
-        let question = request.question(self.event["re_entry"] == true);
         let number = self.door(door);
         let doors = &self.doors;
         let describe = |entry: &RecordedScan| FirstEntry {
@@ -430,20 +468,34 @@ impl Book {
         };
         // A ticket that was sold after the list was loaded has no row yet.
         let row = self.rows.entry(hash).or_default();
+        row.section = row.section.or(section);
+        let (terms, section) = (&self.rules.terms, section_name(&self.event, row.section));
+        let area = terms.area(section);
+        let question = request.question(self.event["re_entry"] == true, terms.period_for(area, at));
         let (result, effect) = decide(&question, row.refusal.clone(), &row.scans, describe);
         let details = details::open(&row.sealed, &self.nonce, short).unwrap_or_default();
         // Whoever is in already, or has no valid ticket, is not sent to another door.
         let wants_in = effect == Effect::Record(Movement::Entry) && !request.offline;
+        let is_unlisted = section.is_none() && row.section.is_some_and(|it| it != NO_SECTION);
         let refusal = now.filter(|_| wants_in).and_then(|now| {
-            let parts = details.parts(section.as_deref());
-            self.rules.refusal(door, &parts, now)
+            if is_unlisted {
+                return Some((NEW_AREA, Instead::default()));
+            }
+            self.rules
+                .refusal(door, (details.parts(section), area), now)
         });
+        if let Some(area) = area {
+            // A ticket that was sold after the list was loaded has no details.
+            answer["section"] = section.into();
+            if is_extra(area) {
+                answer["extra"] = area.name.as_str().into();
+            }
+        }
         describe_holder(&mut answer, details);
         if wants_in && is_copied {
             return with_result(answer, COPIED);
         }
-        if let Some(refusal) = refusal {
-            let (result, instead) = refusal_of(refusal);
+        if let Some((result, instead)) = refusal {
             add_fields(&mut answer, json!(instead));
             return with_result(answer, result);
         }
@@ -456,7 +508,7 @@ impl Book {
         });
         let change = changed.and_then(|scan| {
             let door = || Some(doors[usize::from(scan.door.0)].clone());
-            change_by(hash, &scan, door)
+            change_by(hash, &scan, !terms.days.is_empty(), door)
         });
         self.changes.extend(change);
         if let ScanResult::AlreadyIn(first) | ScanResult::Clash(first) = &result {
@@ -467,12 +519,15 @@ impl Book {
     }
 
     /// A search result with the scans that are known here. `None` if its code is no longer valid.
-    pub fn with_scans(&self, mut ticket: FoundTicket) -> Option<FoundTicket> {
+    pub fn with_scans(&self, mut ticket: FoundTicket, now: Timestamp) -> Option<FoundTicket> {
         let code = self.find(&ticket.code).ok();
         let Some(row) = code.and_then(|code| self.rows.get(&code.hash)) else {
             return Some(ticket);
         };
-        let used = use_of(&row.scans);
+        let used = use_during(
+            &row.scans,
+            self.rules.terms.period_for(self.area_of(row), now),
+        );
         ticket.first_at = used.map(|(_, first)| text::time(first.at()));
         ticket.first_door = used.map(|(_, first)| self.doors[usize::from(first.door.0)].clone());
         ticket.has_left = used.is_some_and(|(state, _)| state == "left");
@@ -481,27 +536,32 @@ impl Book {
 
     /// What phones load.
     pub fn tickets(&self) -> Value {
-        let (mut details, mut states) = (Vec::new(), Vec::new());
+        let (mut details, mut states, mut sections) = (Vec::new(), Vec::new(), Vec::new());
         for (number, hash) in self.order.iter().enumerate() {
             let row = &self.rows[hash];
             details.push(row.sealed.len() as u8);
             details.extend(&row.sealed);
+            sections.extend(row.section.unwrap_or(NO_SECTION).to_be_bytes());
             match &row.refusal {
                 Some(ScanResult::Void) => states.push(json!([number, "void"])),
                 Some(_) => states.push(json!([number, "renewed"])),
                 None => {
-                    if let Some((state, first)) = use_of(&row.scans) {
+                    for (state, first) in self.rules.terms.uses(&row.scans) {
                         let door = &self.doors[usize::from(first.door.0)];
                         states.push(json!([number, state, door, first.at_s]));
                     }
                 }
             }
         }
-        json!({
+        let mut list = json!({
             "cursor": self.cursor(), "nonce": URL_SAFE_NO_PAD.encode(&self.nonce), "count": self.order.len(),
             "hashes": URL_SAFE_NO_PAD.encode(self.order.as_flattened()), "details": URL_SAFE_NO_PAD.encode(details),
             "links": URL_SAFE_NO_PAD.encode(&self.links), "states": states,
-        })
+        });
+        if !self.rules.terms.areas.is_empty() {
+            list["sections"] = URL_SAFE_NO_PAD.encode(sections).into();
+        }
+        list
     }
 
     /// The number of the next change.
@@ -510,7 +570,7 @@ impl Book {
     }
 
     /// The changes after a cursor; `None` if this relay has not made it.
-    pub fn changes(&self, after: &str) -> Option<Value> {
+    pub fn changes(&self, after: &str, now: Timestamp) -> Option<Value> {
         let from: usize = after.strip_prefix("r-")?.parse().ok()?;
         let changes = self
             .changes
@@ -519,23 +579,35 @@ impl Book {
         let doors = self.doors.iter().zip(self.entered());
         let doors = doors.map(|(name, entered)| json!({"name": name, "entered": entered}));
         Some(json!({
-            "cursor": self.cursor(), "more": false, "event_version": self.event["version"], "people_in": self.people_in(),
+            "cursor": self.cursor(), "more": false, "event_version": self.event["version"], "people_in": self.people_in(now),
             "doors": doors.collect::<Vec<_>>(), "changes": changes,
         }))
     }
 
+    /// The scans of people: those of extras are left out.
+    fn counted_scans(&self) -> impl Iterator<Item = &RecordedScan> {
+        let rows = self.rows.values().filter(|row| !row.scans.is_empty());
+        let people = rows.filter(|row| !self.area_of(row).is_some_and(is_extra));
+        people
+            .flat_map(|row| &row.scans)
+            .filter(|scan| !scan.is_undone)
+    }
+
     fn entered(&self) -> Vec<u32> {
         let mut entered = vec![0; self.doors.len()];
-        let scans = self.rows.values().flat_map(|row| &row.scans);
-        for scan in scans.filter(|scan| !scan.is_undone && scan.movement != Movement::Exit) {
+        for scan in self
+            .counted_scans()
+            .filter(|scan| scan.movement != Movement::Exit)
+        {
             entered[usize::from(scan.door.0)] += 1;
         }
         entered
     }
 
-    pub fn people_in(&self) -> u32 {
-        let scans = self.rows.values().flat_map(|row| &row.scans);
-        let counted = scans.filter(|scan| !scan.is_undone);
+    /// At an event with days: on the current one.
+    pub fn people_in(&self, now: Timestamp) -> u32 {
+        let today = self.rules.terms.period_at(now);
+        let counted = self.counted_scans().filter(|scan| scan.is_within(today));
         let change = |scan: &RecordedScan| match scan.movement {
             Movement::Exit => -1,
             Movement::Entry | Movement::Clash => 1,
@@ -547,6 +619,10 @@ impl Book {
     pub fn event(&self) -> &Value {
         &self.event
     }
+}
+
+fn section_name(event: &Value, number: Option<u16>) -> Option<&str> {
+    event["sections"][usize::from(number?)].as_str()
 }
 
 fn read_hash(text: &Value) -> Option<Hash> {
@@ -579,159 +655,4 @@ fn describe_holder(answer: &mut Value, details: Details) {
 }
 
 #[cfg(test)]
-mod tests {
-    use ledger::{ShardId, TicketId};
-
-    use super::*;
-
-    struct Doors {
-        book: Book,
-        code: ShortCode,
-        scans: u8,
-    }
-
-    impl Doors {
-        /// A relay that knows one ticket, of an event where people may come in again.
-        fn open() -> Self {
-            let event = json!({"event_id": text::id(1), "keys": [], "re_entry": true});
-            let code = ShortCode::of(TicketId::new(ShardId(1), 7), 0);
-            let list = json!({
-                "nonce": "", "hashes": URL_SAFE_NO_PAD.encode(code.hash()), "details": URL_SAFE_NO_PAD.encode([0]),
-                "states": [],
-            });
-            let mut book = Book::new(event).expect("an event");
-            book.load(&list).expect("a list");
-            Self {
-                book,
-                code,
-                scans: 0,
-            }
-        }
-
-        /// The answer to a scan a minute after the one before.
-        fn scan(&mut self, kind: &str, undoes: Option<u8>) -> Value {
-            self.scans += 1;
-            let id = |number: u8| text::id(number.into());
-            let request = ScanRequest {
-                scan_id: id(self.scans),
-                kind: kind.to_owned(),
-                code: self.code.text(),
-                at: text::time(Timestamp(u64::from(self.scans) * 60_000)),
-                offline: false,
-                undoes: undoes.map(id),
-            };
-            self.book.scan("Door 1", &request, None)["result"].clone()
-        }
-
-        /// Another door has reported to the cluster.
-        fn hear(&mut self, state: &str, at_s: u32) {
-            let hash = URL_SAFE_NO_PAD.encode(self.code.hash());
-            self.book
-                .apply_change(&json!([hash, state, "Door 2", at_s]));
-        }
-    }
-
-    #[test]
-    fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
-        let key = base::config::TicketKey {
-            key_id: "k".to_owned(),
-            seed: [1; 32],
-        };
-        let keys = base::keys::TicketKeys::new(&[key]).expect("a key");
-        let mut doors = Doors::open();
-        let event = json!({"event_id": text::id(1), "keys": keys.published().keys});
-        doors.book.set_event(event).expect("an event");
-        let ticket = TicketId::new(ShardId(1), 7);
-        let token = keys.sign(&base::keys::TicketFacts {
-            ticket,
-            order: ledger::OrderId(2),
-            event: ledger::EventId(1),
-            label: "A-1-2",
-        });
-        // The house turns old typed codes off: the ticket gets another row.
-        let (old, keyed) = (doors.code, ShortCode([9; 10]));
-        let list = json!({
-            "hashes": URL_SAFE_NO_PAD.encode(keyed.hash()), "links": URL_SAFE_NO_PAD.encode(old.link()),
-            "details": URL_SAFE_NO_PAD.encode([0]),
-        });
-        doors.book.load(&list).expect("a list");
-        assert_eq!(doors.book.changes("r-0"), None, "phones load it again");
-        assert_eq!(doors.scan("entry", None), "unknown");
-        let request = ScanRequest {
-            scan_id: text::id(99),
-            kind: entry(),
-            code: token,
-            at: text::time(Timestamp(0)),
-            offline: false,
-            undoes: None,
-        };
-        assert_eq!(
-            doors.book.scan("Door 1", &request, None)["result"],
-            "admitted"
-        );
-        doors.code = keyed;
-        assert_eq!(doors.scan("entry", None), "already_in");
-    }
-
-    #[test]
-    fn a_picture_of_a_code_that_changes_admits_nobody() {
-        let mut doors = Doors::open();
-        let key = CodeKey([7; 32]);
-        let event = json!({"event_id": text::id(1), "keys": [], "code_key": key.text()});
-        doors.book.set_event(event).expect("an event");
-        let (secret, now) = (key.secret(doors.code), Timestamp(1_800_000_000_000));
-        let short = doors.code.text();
-        let mut scan = |digits: &str, scan_id: u8, offline| {
-            let request = ScanRequest {
-                scan_id: text::id(scan_id.into()),
-                kind: "entry".to_owned(),
-                code: format!("{short}{digits}"),
-                at: text::time(now),
-                offline,
-                undoes: None,
-            };
-            doors.book.scan("Door 1", &request, Some(now))["result"].clone()
-        };
-        assert_eq!(scan("", 1, false), "copied");
-        let earlier = secret.digits(Timestamp(now.0 - 600_000));
-        assert_eq!(scan(&earlier, 2, false), "copied");
-        assert_eq!(scan(&secret.digits(now), 3, false), "admitted");
-        assert_eq!(scan(&secret.printed(), 4, false), "already_in");
-        assert_eq!(scan(&earlier, 5, true), "clash", "the person is in");
-    }
-
-    /// Phones were told that the ticket was unused, and let a copy in while they had no connection.
-    #[test]
-    fn phones_learn_that_somebody_is_inside_whose_exit_was_undone() {
-        let mut doors = Doors::open();
-        assert_eq!(doors.scan("entry", None), "admitted");
-        assert_eq!(doors.scan("exit", None), "left");
-        assert_eq!(doors.scan("undo", Some(2)), "undone");
-        let changes = doors.book.changes("r-0").expect("the first changes");
-        let changes = changes["changes"].as_array().expect("a list");
-        let states: Vec<&Value> = changes.iter().map(|change| &change[1]).collect();
-        assert_eq!(states, ["used", "left", "used"]);
-    }
-
-    /// A steward elsewhere had scanned the wrong phone and undone it. The relay refused the ticket all evening.
-    #[test]
-    fn an_entry_that_was_undone_elsewhere_does_not_use_the_ticket() {
-        let mut doors = Doors::open();
-        doors.hear("used", 10);
-        assert_eq!(doors.scan("entry", None), "already_in");
-        doors.hear("valid", 0);
-        assert_eq!(doors.scan("entry", None), "admitted");
-    }
-
-    /// The relay believed that the person was still outside, and admitted a copy.
-    #[test]
-    fn somebody_who_came_in_again_elsewhere_is_inside() {
-        let mut doors = Doors::open();
-        assert_eq!(doors.scan("entry", None), "admitted");
-        assert_eq!(doors.scan("exit", None), "left");
-        doors.hear("used", 60);
-        doors.hear("left", 120);
-        doors.hear("used", 130);
-        assert_eq!(doors.scan("entry", None), "already_in");
-    }
-}
+mod tests;
