@@ -2,6 +2,7 @@
 //!
 //! Method: a phone that follows Apple's protocol, and certificates as Apple issues them.
 
+use crate::festival::Festival;
 use crate::support;
 
 use std::io::{Cursor, Read};
@@ -120,6 +121,48 @@ fn pass(answer: &Answer) -> Value {
         "application/vnd.apple.pkpass"
     );
     serde_json::from_slice(&file(&answer.bytes, "pass.json")).expect("JSON")
+}
+
+#[tokio::test]
+async fn a_pass_names_its_own_days_and_no_block_and_a_donation_has_none() {
+    let Some(chain) = Chain::new() else { return };
+    let mut festival = Festival::planned().await;
+    festival.server = server(&chain).await;
+    festival.olga = festival.server.token("olga", "organizer").await;
+    festival.publish(|_| ()).await;
+    let (server, ann) = (
+        &festival.server,
+        festival.server.token("ann", "buyer").await,
+    );
+    let (order, _) = festival
+        .buy(&ann, &[("Saturday", 1), ("Donation", 1)])
+        .await;
+    let pass = pass(
+        &server
+            .get(&format!("/api/v1/orders/{order}/apple-wallet"), &ann)
+            .await,
+    );
+    let time = |value: &Value| catalogue::text::parse_time(value.as_str().expect("a time"));
+    let second = |value: &Value| time(value).map(|at| at.0 / 1_000);
+    assert_eq!(
+        second(&pass["relevantDate"]),
+        second(&festival.at_hour(124).into())
+    );
+    assert_eq!(
+        second(&pass["expirationDate"]),
+        second(&festival.at_hour(138).into())
+    );
+    let fields = pass["eventTicket"]["auxiliaryFields"]
+        .as_array()
+        .expect("fields");
+    let fields: Value = fields
+        .iter()
+        .map(|it| json!([it["label"], it["value"]]))
+        .collect();
+    assert_eq!(
+        fields,
+        json!([["Type", "Saturday – Adult"], ["Valid on", "Saturday"]])
+    );
 }
 
 /// A phone that has a ticket in Apple Wallet.

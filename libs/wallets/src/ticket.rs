@@ -10,6 +10,8 @@ pub struct Ticket {
     pub place: Place,
     /// Name of the ticket's type, if the event has several.
     pub kind: Option<String>,
+    /// Names of the days on which it admits, if it has some.
+    pub days: Option<String>,
     pub holder: String,
     /// The content of the QR code.
     pub code: String,
@@ -68,6 +70,7 @@ pub struct Order {
 pub struct Place {
     /// The door at which the ticket admits.
     pub door: Option<String>,
+    /// Empty for a ticket without a place in a hall.
     pub section: String,
     /// `None` in a standing section, like the next one.
     pub row: Option<String>,

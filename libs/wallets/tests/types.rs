@@ -17,7 +17,7 @@ use crate::common::{Chain, ENGLISH, NOW_S, changing_digits, pictures, ticket};
 
 const PACKAGES: &str = "typescript@5.9.3 @googleapis/walletobjects@18.0.0 passkit-generator@3.6.1";
 
-/// One with everything, one of a standing section of an event about which little is known, and one whose code changes.
+/// One with everything, one of a standing section of an event about which little is known, and a pass whose code changes.
 fn tickets() -> [Ticket; 3] {
     let mut plain = ticket();
     plain.place = Place {
@@ -33,6 +33,8 @@ fn tickets() -> [Ticket; 3] {
     plain.is_void = true;
     let mut changing = ticket();
     changing.changing = Some(changing_digits());
+    changing.place = Place::default();
+    changing.days = Some("Friday, Saturday".to_owned());
     [ticket(), plain, changing]
 }
 

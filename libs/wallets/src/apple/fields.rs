@@ -107,6 +107,7 @@ impl<'a> Fields<'a> {
                 announced(section, t.section_changed),
                 announced(seat, t.seat_changed),
                 Field::optional("kind", t.kind, &ticket.kind),
+                Field::optional("days", t.days, &ticket.days),
                 announced(holder, t.holder_changed),
             ]),
             back_fields: fields(vec![

@@ -28,6 +28,7 @@ labels! {
     section,
     seat,
     kind,
+    days,
     holder,
     doors,
     address,

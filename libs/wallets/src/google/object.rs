@@ -60,11 +60,14 @@ struct Object<'a> {
     barcode: Option<Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
     rotating_barcode: Option<Value>,
-    seat_info: Seat<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    seat_info: Option<Seat<'a>>,
     reservation_info: Value,
     ticket_holder_name: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     ticket_type: Option<Text<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text_modules_data: Option<Value>,
 }
 
 #[derive(Serialize)]
@@ -130,15 +133,19 @@ pub(super) fn ticket(issuer: &str, ticket: &Ticket, design: &Design<'_>) -> (Val
             .as_ref()
             .filter(|_| !ticket.is_void)
             .map(|changing| rotating(&ticket.code, changing)),
-        seat_info: Seat {
+        seat_info: (!place.section.is_empty()).then(|| Seat {
             section: text(&place.section),
             row: place.row.as_deref().map(text),
             seat: place.seat.as_deref().map(text),
             gate: place.door.as_deref().map(text),
-        },
+        }),
         reservation_info: json!({ "confirmationCode": ticket.order.name }),
         ticket_holder_name: &ticket.holder,
         ticket_type: ticket.kind.as_deref().map(text),
+        text_modules_data: ticket
+            .days
+            .as_ref()
+            .map(|days| json!([{ "id": "days", "body": days }])),
     };
     let object = with_id(issuer, &ticket.id, json!(object));
     (class, object)

@@ -7,7 +7,7 @@ use api_types::tickets::TicketView;
 use askama::Template;
 use catalogue::text;
 use sale::tickets::words::order_name;
-use web::shop::event_facts::EventFacts;
+use web::shop::event_facts::{EventFacts, ticket_kind, ticket_times};
 use web::shop::format::ticket_price;
 use web::shop::{Failure, Frame, Id, PageResult, Visitor, download, private_html};
 
@@ -27,6 +27,7 @@ struct RollPage {
 struct Printed {
     /// The QR code, as an SVG image.
     code: String,
+    when: Vec<String>,
     place: String,
     ticket_type: String,
     price: String,
@@ -57,6 +58,9 @@ pub async fn roll(visitor: &Visitor, Id(id): Id) -> PageResult {
     let mut tickets = Vec::new();
     for id in &order.ticket_ids {
         let ticket = caller.send(calls::ticket_show(id)).await?;
+        if ticket.is_donation() {
+            continue;
+        }
         // A code that changes is worthless on paper.
         let is_on_phone = ticket.changing_code.is_some();
         let code = match is_on_phone {
@@ -64,17 +68,16 @@ pub async fn roll(visitor: &Visitor, Id(id): Id) -> PageResult {
             false => caller.send(calls::ticket_qr(id)).await?,
         };
         tickets.push(Printed {
+            when: ticket_times(visitor.language, &event, &ticket),
+            ticket_type: ticket_kind(visitor.language, &ticket).unwrap_or_default(),
             price: take_seat(&mut seats, &ticket)
                 .map(price)
                 .unwrap_or_default(),
             code: String::from_utf8_lossy(&code).into_owned(),
             place: match &ticket.place {
                 Some(place) => t.place_name(place),
-                None => ticket.section,
+                None => ticket.area.unwrap_or(ticket.section),
             },
-            ticket_type: t
-                .type_label(ticket.ticket_type.as_deref(), ticket.complimentary)
-                .unwrap_or_default(),
             short_code: match is_on_phone {
                 true => f.on_phone.to_owned(),
                 false => ticket.short_code,

@@ -36,7 +36,7 @@ impl Keep {
         if self.0.len() == ORDERS_MAX {
             return;
         }
-        let mut codes: Vec<&str> = codes.collect();
+        let mut codes: Vec<&str> = codes.filter(|code| !code.is_empty()).collect();
         codes.sort_unstable();
         let facts = [
             language.code(),

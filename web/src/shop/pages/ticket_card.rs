@@ -4,11 +4,15 @@ use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
 use api_types::halls::PlaceView;
 use api_types::tickets::{TicketState, TicketView};
+use catalogue::text;
+use ledger::Timestamp;
+use locale::format::{known, list};
 
 use super::changing_codes::digits;
 use super::pass_on::offered_to;
 use super::ticket_past;
 use crate::shop::categories::letter_of;
+use crate::shop::event_facts::{ticket_kind, ticket_times};
 use crate::shop::format::{deadline, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::texts::fill;
@@ -22,6 +26,8 @@ pub struct TicketCard {
     pub letter: &'static str,
     pub stub: Stub,
     pub position: String,
+    /// The ticket's days, or the start of the event.
+    pub when: Vec<String>,
     pub state: &'static str,
     /// Time of the scan, or recipient of a pending transfer.
     pub state_detail: Option<String>,
@@ -34,6 +40,7 @@ pub struct TicketCard {
     /// The notice in place of the code.
     pub no_code: String,
     pub is_later: bool,
+    pub is_area: bool,
     /// The code for manual entry at the door.
     pub short_code: String,
     /// Text of the link to the ticket's history.
@@ -85,10 +92,12 @@ impl TicketCard {
         name: Option<String>,
     ) -> Result<Self, Failure> {
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
-        let ticket_type =
-            PageTexts::of(language).type_label(ticket.ticket_type.as_deref(), ticket.complimentary);
-        let t = NoCodeTexts::of(language);
-        let (mut state, tone) = state(language, event, &ticket);
+        let (t, s) = (NoCodeTexts::of(language), TicketStateTexts::of(language));
+        let ticket_type = ticket_kind(language, &ticket);
+        let (mut state, tone) = state(language, event, &ticket, visitor.shop.now());
+        let when = ticket_times(language, event, &ticket);
+        let days: Vec<String> = ticket.days.iter().map(|day| day.name.clone()).collect();
+        let days = known(&list(&days)).filter(|days| ticket.area.as_ref() != Some(days));
         let no_code = match (ticket.state(), &ticket.delivered_at) {
             (TicketState::PassedOn, _) => t.passed_on.to_owned(),
             (TicketState::Void, _) => {
@@ -108,13 +117,19 @@ impl TicketCard {
             state_detail: match &ticket.used_at {
                 Some(at) => {
                     let at = event_time(language, Some(at), zone);
-                    Some(fill(TicketStateTexts::of(language).used_at, &[&at]))
+                    let is_pass = ticket.days.len() > 1;
+                    Some(fill(
+                        if is_pass { s.first_used_at } else { s.used_at },
+                        &[&at],
+                    ))
                 }
                 None => offered_to(language, &ticket, zone.unwrap_or_default()),
             },
             letter: letter_of(event, &ticket.section),
             history: fill(PastTexts::of(language).link, &[&position]),
             position,
+            when,
+            is_area: ticket.area.is_some(),
             is_later: ticket.delivered_at.is_some(),
             short_code: match &ticket.changing_code {
                 Some(changing) => format!(
@@ -129,13 +144,21 @@ impl TicketCard {
                 .map(|changing| (ticket.code, ticket.short_code, changing.secret)),
             stub: Stub::new(
                 event,
-                ticket.section,
+                ticket.area.unwrap_or(ticket.section),
                 ticket.seat_id.zip(ticket.place),
-                name.into_iter().chain(ticket_type),
+                days.into_iter().chain(name).chain(ticket_type),
             ),
             id: ticket.ticket_id,
         })
     }
+}
+
+/// Whether a pass has a day that begins after its first use and has not ended.
+fn admits_again(ticket: &TicketView, now: Timestamp) -> bool {
+    let used_at = ticket.used_at.as_deref().and_then(text::parse_time);
+    ticket.days.iter().skip(1).any(|day| {
+        used_at < text::parse_time(&day.starts_at) && Some(now) < text::parse_time(&day.ends_at)
+    })
 }
 
 /// Name and class of a ticket's state.
@@ -143,6 +166,7 @@ fn state(
     language: Language,
     event: &EventView,
     ticket: &TicketView,
+    now: Timestamp,
 ) -> (&'static str, &'static str) {
     let t = TicketStateTexts::of(language);
     match ticket.state() {
@@ -152,6 +176,7 @@ fn state(
         }
         TicketState::Valid if ticket.offer.is_some() => (t.pending, "is-pending"),
         TicketState::Valid => (t.valid, "is-valid"),
+        TicketState::Used if admits_again(ticket, now) => (t.valid, "is-valid"),
         TicketState::Used => (t.used, "is-over"),
         TicketState::PassedOn => (t.transferred, "is-over"),
         _ => (t.void, "is-over"),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use after_sale::wallet::signing::google_wallet;
 use api_types::client::calls;
-use api_types::events::EventView;
+use api_types::events::{AreaKind, EventView};
 use api_types::orders::OrderView;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
@@ -47,6 +47,8 @@ struct TicketsPage {
     files: String,
     /// Whether a ticket is still the visitor's.
     has_own: bool,
+    /// Donations have no cards.
+    has_donation: bool,
     nothing_to_show: &'static str,
     /// Whether the visitor has valid tickets.
     has_files: bool,
@@ -165,7 +167,7 @@ impl TicketsPage {
         visitor: &Visitor,
         order: &str,
         event: &EventView,
-        tickets: Vec<TicketView>,
+        mut tickets: Vec<TicketView>,
         showing: Showing,
     ) -> Result<Self, Failure> {
         let shop = &visitor.shop;
@@ -173,8 +175,12 @@ impl TicketsPage {
         let (t, no_code) = (PageTexts::of(language), NoCodeTexts::of(language));
         let s = TicketStateTexts::of(language);
         let number = order_name(text::parse_order(order).ok_or(Failure::NotFound)?);
+        let mut ways = ways(language, order, event, &tickets);
+        ways.extend(super::seats::extras::link(visitor, event, &[]));
+        let has_donation = tickets.iter().any(|it| it.is_donation() && is_own(it));
+        tickets.retain(|ticket| !ticket.is_donation());
+        tickets.sort_by_key(|ticket| ticket.kind == Some(AreaKind::Extra));
         let has_own = tickets.iter().any(is_own);
-        let ways = ways(language, order, event, &tickets);
         let later = tickets.iter().find_map(|it| it.delivered_at.as_deref());
         let later = later.map(|at| fill(no_code.later_more, &[&deadline(language, at, zone)]));
         let past = TicketPast::of_chosen(visitor, event, &tickets, showing.past).await?;
@@ -207,16 +213,26 @@ impl TicketsPage {
         }
         let title = match has_own {
             true => t.you_have_seats,
+            false if has_donation => s.donation_thanks.trim_end_matches('.'),
             false => no_code.none_left,
         };
+        // The screen stays on during each day.
+        let starts = event
+            .days
+            .iter()
+            .filter_map(|day| text::parse_time(&day.starts_at));
+        let nearest = starts.min_by_key(|at| at.0.abs_diff(shop.now().0));
         let frame = visitor.frame(title).of_event(shop, event);
         let frame = refreshed(frame.with_script("kept.js"), event);
         Ok(Self {
             frame: if showing.is_kept { frame.kept() } else { frame },
             s,
             event: EventFacts::of(language, event),
+            has_donation,
             order_number: fill(s.order, &[&number]),
-            begins: begins.map_or(String::new(), |at| at.0.to_string()),
+            begins: nearest
+                .or(begins)
+                .map_or(String::new(), |at| at.0.to_string()),
             note: String::new(),
             apple_parts: super::wallets::apple_parts(code_count),
             tickets: cards,
@@ -272,7 +288,7 @@ fn ways(
 ) -> Vec<(&'static str, String)> {
     let has_valid = tickets
         .iter()
-        .any(|ticket| ticket.state() == TicketState::Valid);
+        .any(|ticket| ticket.state() == TicketState::Valid && !ticket.is_donation());
     let rules = event.about.after_sale.as_ref();
     let can_pass_on = has_valid && rules.is_none_or(|rules| rules.pass_on);
     let can_return = tickets.iter().any(|ticket| ticket.refund.is_some());

@@ -9,3 +9,6 @@ void = Ungültig
 edit-name = Namen ändern
 returned = Zurückgegeben
 resold = Weiterverkauft
+first-used-at = Zuerst gescannt am { $time }
+extra = Extra, keine Eintrittskarte
+donation-thanks = Vielen Dank für Ihre Spende.

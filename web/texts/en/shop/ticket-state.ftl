@@ -11,3 +11,6 @@ void = Not valid
 edit-name = Edit your name
 returned = Returned
 resold = Resold
+first-used-at = First scanned on { $time }
+extra = Extra, not an admission ticket
+donation-thanks = Thank you for your donation.

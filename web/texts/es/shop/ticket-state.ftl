@@ -9,3 +9,6 @@ void = No válida
 edit-name = Editar tu nombre
 returned = Devuelta
 resold = Revendida
+first-used-at = Primer escaneo: { $time }
+extra = Extra, no es una entrada
+donation-thanks = Gracias por tu donación.

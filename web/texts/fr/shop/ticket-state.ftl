@@ -9,3 +9,6 @@ void = Non valable
 edit-name = Modifier votre nom
 returned = Rendu
 resold = Revendu
+first-used-at = Premier scan le { $time }
+extra = Option, pas un billet d’entrée
+donation-thanks = Merci pour votre don.

@@ -14,6 +14,7 @@ use base::read_model::{OrderLine, PageRequest, parse_limit};
 use catalogue::archive::HeldTicket;
 use catalogue::text;
 use cluster::route::Router;
+use ledger::events::AreaKind;
 use ledger::outcome::OrderPhase;
 use ledger::seats::{Ticket, TicketState};
 use ledger::{EventId, OrderId, TicketId};
@@ -193,6 +194,10 @@ async fn summaries(
         let (ticket, is_own) = (&held.ticket, !held.is_passed_on);
         let section = ticket.section.section;
         let later = delivered_later(context, ticket.order, &record);
+        let is_donation = record
+            .plan
+            .area(section)
+            .is_some_and(|it| it.kind == AreaKind::Donation);
         Ok(TicketSummary {
             ticket_id: text::id(ticket.id.0),
             order_id: text::id(ticket.order.0),
@@ -205,7 +210,7 @@ async fn summaries(
                 false => PASSED_ON.into(),
             },
             delivered_at: later.filter(|_| is_own).map(text::time),
-            short_code: match is_own && later.is_none() {
+            short_code: match is_own && later.is_none() && !is_donation {
                 true => code_forms(context, &record, ticket.id)?
                     .short(held.revision)
                     .text(),

@@ -10,11 +10,12 @@ use base::people::profile::Profile;
 use catalogue::{EventRecord, House, text};
 use ledger::events::Sale;
 use locale::Language;
-use locale::format::{LocalTime, chair_name};
+use locale::format::{LocalTime, chair_name, known, list};
 use sale::events::about::place_line;
 use sale::mails::holder_rules;
 use sale::orders::answers::stored::answers_of;
 use sale::orders::type_label;
+use sale::tickets::days::Schedule;
 use sale::tickets::show::{FoundTicket, describe};
 use sale::tickets::words::{Words, order_name};
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
@@ -40,6 +41,7 @@ pub async fn content(
     let shop = context.config.shop.public_url.as_ref();
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
     let place = match view.place {
+        None if view.area.is_some() => Place::default(),
         None => Place {
             section: view.section,
             ..Place::default()
@@ -56,20 +58,30 @@ pub async fn content(
             seat: Some(place.seat_label),
         },
     };
+    let schedule = Schedule::of(&record.details, &[ticket.section.section]);
+    let mut terms = schedule.lines(profile.language);
+    terms.push(rules(context, found, &profile)?);
+    let mut event = event(context, record, profile.language, terms.join("\n"));
+    if let Some((start, end)) = schedule.span() {
+        let time = |at| Some(LocalTime::new(at, &record.details.time_zone).rfc3339());
+        (event.starts_at, event.doors_at, event.ends_at) = (time(start), None, time(end));
+    }
+    let kind = match record.plan.is_extra(ticket.section.section) {
+        true => Some(t.extra.to_owned()),
+        false => type_label(profile.language, view.ticket_type, view.complimentary),
+    };
+    let kind: Vec<String> = view.area.into_iter().chain(kind).collect();
+    let days: Vec<String> = view.days.into_iter().map(|day| day.name).collect();
     let content = Ticket {
         id: text::id(ticket.id.0),
-        event: event(
-            context,
-            record,
-            profile.language,
-            rules(context, found, &profile)?,
-        ),
+        event,
         order: Order {
             name: order_name(ticket.order),
             page: shop.map(|url| format!("{url}/o/{}", text::id(ticket.order.0))),
         },
         place,
-        kind: type_label(profile.language, view.ticket_type, view.complimentary),
+        kind: known(&kind.join(" – ")),
+        days: known(&list(&days)),
         holder: holder.or(profile.name).unwrap_or(profile.email),
         code: view.code,
         short_code: view.short_code,

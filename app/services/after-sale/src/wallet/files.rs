@@ -8,12 +8,13 @@ use base::auth::Task;
 use base::identity::Caller;
 use base::{Context, blocking};
 use catalogue::{EventRecord, text};
+use ledger::events::AreaKind;
 use ledger::outcome::OrderPhase;
 use locale::Language;
 use sale::orders::FoundOrder;
 use sale::orders::held_tickets::{find_with_tickets, held_tickets};
 use sale::tickets::delivery::check_delivered;
-use sale::tickets::show::{FoundTicket, find_any, find_visible};
+use sale::tickets::show::{FoundTicket, donation_has_no_code, find_any, find_visible};
 use sha2::{Digest, Sha256};
 use wallets::apple::{self, BUNDLE_PASSES_MAX, UpdateService};
 use wallets::{Ticket, google};
@@ -138,6 +139,7 @@ pub(super) struct UnsignedPass {
     content: Ticket,
     language: Language,
     record: Arc<EventRecord>,
+    is_donation: bool,
     /// See [`base::keys::PassTokens`].
     token: String,
 }
@@ -145,7 +147,9 @@ pub(super) struct UnsignedPass {
 impl UnsignedPass {
     pub async fn new(context: &Context, found: &FoundTicket) -> Result<Self, Problem> {
         let (content, language) = content(context, found).await?;
+        let area = found.record.plan.area(found.ticket.section.section);
         Ok(Self {
+            is_donation: area.is_some_and(|it| it.kind == AreaKind::Donation),
             content,
             language,
             record: found.record.clone(),
@@ -178,6 +182,7 @@ impl UnsignedPass {
     fn valid(self) -> Result<Self, Problem> {
         match (self.content.is_void, self.content.code.is_empty()) {
             (true, _) => Err(Problem::new(Code::ORDER_OVER, "this ticket is void")),
+            _ if self.is_donation => Err(donation_has_no_code()),
             (false, true) => {
                 let detail = "the box office has printed this ticket, and only the paper admits";
                 Err(Problem::new(Code::TICKET_PRINTED, detail))

@@ -16,6 +16,7 @@ pub fn labels(language: Language) -> Labels {
         section: t.section,
         seat: t.seat,
         kind: t.kind,
+        days: t.days,
         holder: t.holder,
         doors: t.doors,
         address: t.address,

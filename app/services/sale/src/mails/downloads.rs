@@ -37,7 +37,9 @@ pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<St
         };
         // A buyer who has transferred all tickets does not attend.
         let has_event = !tickets.is_empty() || words.is_cancelled();
-        Ok(has_event.then(|| calendar_file(context, words, &tickets)))
+        has_event
+            .then(|| calendar_file(context, words, &tickets))
+            .transpose()
     };
     let written = file(context, caller, id, has_entry, write).await?;
     let written = written.ok_or_else(no_tickets)?;

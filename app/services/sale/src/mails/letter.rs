@@ -12,12 +12,13 @@ use ticket_files::Page;
 
 use super::holder_rules;
 use super::refund::MailMoney;
-use super::tickets::pages;
+use super::tickets::{held_schedule, held_sections, pages};
 use crate::orders::held_tickets::held_tickets;
 use crate::orders::refund_notice::paragraph;
 use crate::texts::ReservationTexts;
+use crate::tickets::days::Schedule;
 use crate::tickets::delivery::delivered_later;
-use crate::tickets::words::Words;
+use crate::tickets::words::{Words, name_with_days};
 
 pub struct Letter {
     pub language: &'static str,
@@ -47,7 +48,8 @@ impl Letter {
     pub fn new(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<Self, Problem> {
         let t = words.texts();
         let record = words.places.record();
-        let name = words.dated_name();
+        let days = held_schedule(context, words)?;
+        let name = name_with_days(record, &days, words.profile.language);
         let is_paid = words.order.phase() == OrderPhase::Paid;
         let money = MailMoney::of(context, words)?;
         let later = delivered_later(context, words.order.id, record);
@@ -59,9 +61,20 @@ impl Letter {
             false => Vec::new(),
         };
         let has_tickets = !pages.is_empty();
+        // Donations have no pages.
+        let has_only_donations = !has_tickets && !held_sections(context, words)?.is_empty();
+        let none_left = match has_only_donations {
+            true => t.donation_thanks,
+            false => t.all_passed_on,
+        };
+        let none_left = (!has_tickets).then_some(none_left);
         let opening = match reason {
             _ if words.is_cancelled() => money.cancelled(),
             _ if !is_paid => money.returned(reason),
+            MailReason::Tickets | MailReason::Again if has_only_donations => (
+                fill(t.later_subject, &[&name]),
+                t.donation_thanks.to_owned(),
+            ),
             MailReason::Tickets | MailReason::Again if !has_tickets => (
                 fill(t.transferred_subject, &[&name]),
                 t.all_passed_on.to_owned(),
@@ -76,19 +89,16 @@ impl Letter {
             ),
             MailReason::Change => (
                 fill(t.change_subject, &[&name]),
-                changed(context, words, has_tickets)?,
+                changed(context, words, none_left)?,
             ),
             MailReason::Refund | MailReason::Resold => {
                 let (subject, returned) = money.returned(reason);
-                let rest = match has_tickets {
-                    true => stay_valid(words, pages.len()),
-                    false => t.all_passed_on.to_owned(),
-                };
+                let rest = none_left.map_or_else(|| stay_valid(words, pages.len()), str::to_owned);
                 (subject, paragraph([Some(returned), Some(rest)]))
             }
             MailReason::RefundAndChange => {
                 let (_, returned) = money.returned(reason);
-                let opening = format!("{returned} {}", changed(context, words, has_tickets)?);
+                let opening = format!("{returned} {}", changed(context, words, none_left)?);
                 (fill(t.change_subject, &[&name]), opening)
             }
         };
@@ -105,14 +115,14 @@ impl Letter {
             closing.push(paragraph([money.paid(), Some(order)]));
             let rules = holder_rules::text(context, words)?;
             closing.push(format!("{} {rules}", t.cannot_come));
-        } else if money.has_earlier_refunds() {
+        } else if money.has_earlier_refunds() || has_only_donations && !words.is_cancelled() {
             closing.extend(money.paid());
         }
         Ok(Self::framed(
             context,
             words,
             money.with_open_refunds(reason, opening),
-            event_lines(words, reason),
+            event_lines(words, reason, &days),
             (pages, closing),
         ))
     }
@@ -143,7 +153,7 @@ impl Letter {
         let opening = (subject, paragraph([before, Some(later)]));
         let opening = money.with_open_refunds(reason, opening);
         let closing = vec![format!("{}.", fill(t.order, &[&words.order_name()]))];
-        let event = event_lines(words, reason);
+        let event = event_lines(words, reason, &words.schedule());
         Self::framed(context, words, opening, event, (Vec::new(), closing))
     }
 
@@ -163,7 +173,7 @@ impl Letter {
     pub fn change_before_payment(context: &Context, words: &Words<'_>) -> Self {
         let (t, r) = (words.texts(), ReservationTexts::of(words.profile.language));
         let subject = fill(t.change_subject, &[&words.dated_name()]);
-        let event = event_lines(words, MailReason::Change);
+        let event = event_lines(words, MailReason::Change, &words.schedule());
         let closing = vec![
             fill(r.stays_valid, &[&words.order_name()]),
             words.reserved_until(),
@@ -248,18 +258,22 @@ fn has_transferred(context: &Context, words: &Words<'_>) -> Result<bool, Problem
     Ok(words.is_for_buyer() && held.len() < words.order.tickets().count())
 }
 
-/// The sentences about other seats and other facts of the event.
-fn changed(context: &Context, words: &Words<'_>, has_tickets: bool) -> Result<String, Problem> {
+/// The sentences about other seats and other facts of the event. `none_left` is the one for a recipient without tickets.
+fn changed(
+    context: &Context,
+    words: &Words<'_>,
+    none_left: Option<&str>,
+) -> Result<String, Problem> {
     let t = words.texts();
     let [own, others] = words.changed_seats(context)?;
     let mut sentences = Vec::new();
-    if !own.is_empty() {
+    if !own.is_empty() && words.places.record().plan.has_areas() {
+        sentences.push(fill(t.tickets_changed, &[&own]));
+    } else if !own.is_empty() {
         sentences.push(fill(t.seats_changed, &[&own]));
         sentences.push(t.new_tickets.to_owned());
-    } else if has_tickets {
-        sentences.push(t.changed_more.to_owned());
     } else {
-        sentences.push(t.all_passed_on.to_owned());
+        sentences.push(none_left.unwrap_or(t.changed_more).to_owned());
     }
     if words.is_for_buyer() && !others.is_empty() {
         sentences.push(fill(t.others_moved, &[&others]));
@@ -283,16 +297,16 @@ fn stay_valid(words: &Words<'_>, count: usize) -> String {
 }
 
 /// Name, time and place of the event, with what applied before if the letter is about a change.
-fn event_lines(words: &Words<'_>, reason: MailReason) -> [String; 3] {
+fn event_lines(words: &Words<'_>, reason: MailReason, days: &Schedule<'_>) -> [String; 3] {
     match reason {
         MailReason::Change | MailReason::RefundAndChange => [
             words.changed_name(),
-            words.changed_when(),
+            words.changed_when(days),
             words.changed_place(),
         ],
         _ => [
             words.places.record().name.clone(),
-            words.when(),
+            words.when_of(days),
             words.place(),
         ],
     }

@@ -9,8 +9,9 @@ use ticket_files::{Document, Page, calendar, code_png, pdf};
 
 use super::html;
 use super::letter::Letter;
-use super::tickets::{pages, uid};
+use super::tickets::{held_schedule, pages, uid};
 use crate::orders::held_tickets::held_tickets;
+use crate::tickets::days::Schedule;
 use crate::tickets::words::Words;
 
 /// The tickets of an order as a PDF; `None` without valid tickets.
@@ -41,9 +42,17 @@ fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Docum
     }
 }
 
-/// The event as a calendar file, with the seats of the valid tickets; `None` if it has no date.
-pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> Option<String> {
-    calendar_entry(context, words, tickets).map(|entry| entry.file(calendar_time))
+/// The event as a calendar file, with the seats and days of the valid tickets; `None` if it has no date.
+///
+/// # Errors
+/// A shard cannot be read.
+pub fn calendar_file(
+    context: &Context,
+    words: &Words<'_>,
+    tickets: &[Page],
+) -> Result<Option<String>, Problem> {
+    let entry = calendar_entry(context, words, tickets, &held_schedule(context, words)?);
+    Ok(entry.map(|entry| entry.file(calendar_time)))
 }
 
 /// The file that cancels the entry of a holder whose last ticket was exchanged, refunded or resold. `title` says why, because some
@@ -53,7 +62,7 @@ pub(super) fn calendar_removal(
     words: &Words<'_>,
     title: &str,
 ) -> Option<Attachment> {
-    let entry = calendar_entry(context, words, &[])?;
+    let entry = calendar_entry(context, words, &[], &words.schedule())?;
     let removal = calendar::Entry {
         sequence: entry.sequence + 1,
         title: title.to_owned(),
@@ -73,15 +82,19 @@ fn calendar_attachment(file: String) -> Attachment {
     }
 }
 
+/// One entry spans all days, so that each later version of an order replaces it.
 fn calendar_entry(
     context: &Context,
     words: &Words<'_>,
     tickets: &[Page],
+    days: &Schedule<'_>,
 ) -> Option<calendar::Entry> {
     let record = words.places.record();
-    let starts_at_ms = record.details.starts_at?.0;
+    let (start, end) = days.span().unzip();
+    let starts_at_ms = start.or(record.details.starts_at)?.0;
     let t = words.texts();
     let mut description: Vec<String> = words.doors().into_iter().collect();
+    description.extend(days.lines(words.profile.language));
     description.extend(tickets.iter().map(|ticket| ticket.line.clone()));
     let page = words.page.as_ref();
     description.extend(page.map(|page| format!("{}\n{page}", t.your_tickets)));
@@ -95,7 +108,7 @@ fn calendar_entry(
         place: words.address(),
         description: description.join("\n"),
         starts_at_ms,
-        ends_at_ms: record.details.ends_at.map(|end| end.0),
+        ends_at_ms: end.or(record.details.ends_at).map(|end| end.0),
         written_at_ms: context.backend.now().0,
         is_cancelled,
     })
@@ -135,7 +148,7 @@ pub fn message(
     }
     // The entry of a cancelled event replaces the one in the buyer's calendar.
     if !letter.pages.is_empty() || words.is_cancelled() {
-        let file = calendar_file(context, words, &letter.pages);
+        let file = calendar_file(context, words, &letter.pages)?;
         attachments.extend(file.map(calendar_attachment));
     } else if has_lost_all(context, words, reason)? {
         attachments.extend(calendar_removal(context, words, &letter.subject));

@@ -8,6 +8,7 @@ use locale::format::{LocalTime, fill, list};
 
 use super::holders::holder_at;
 use crate::orders::type_name;
+use crate::tickets::days::Schedule;
 use crate::tickets::words::Words;
 
 impl Words<'_> {
@@ -87,13 +88,17 @@ impl Words<'_> {
         self.instead_of(record.name.clone(), &record.details.previous_name)
     }
 
-    pub fn changed_when(&self) -> String {
+    /// The event's earlier start says nothing about a ticket's days.
+    pub fn changed_when(&self, days: &Schedule<'_>) -> String {
         let details = &self.places.record().details;
-        let before = details.previous_starts_at.map(|at| {
-            let time = LocalTime::new(at, &details.time_zone);
-            time.date_and_clock(self.profile.language)
-        });
-        self.instead_of(self.when(), &before.unwrap_or_default())
+        let before = details
+            .previous_starts_at
+            .filter(|_| details.days.is_empty())
+            .map(|at| {
+                let time = LocalTime::new(at, &details.time_zone);
+                time.date_and_clock(self.profile.language)
+            });
+        self.instead_of(self.when_of(days), &before.unwrap_or_default())
     }
 
     pub fn changed_place(&self) -> String {
@@ -101,7 +106,11 @@ impl Words<'_> {
         let details = &record.details;
         let place = self.instead_of(self.address(), &details.previous_place);
         let clock = |at| LocalTime::new(at, &details.time_zone).clock(self.profile.language);
-        let Some(doors) = details.doors_at.map(clock) else {
+        let Some(doors) = details
+            .doors_at
+            .filter(|_| details.days.is_empty())
+            .map(clock)
+        else {
             return place;
         };
         let before = details.previous_doors_at.map(clock).unwrap_or_default();

@@ -6,21 +6,23 @@ use base::Context;
 use base::halls::Places;
 use base::halls::seat_ids::seat_id;
 use base::keys::TicketFacts;
-use catalogue::text;
+use catalogue::{AreaDetails, text};
 use charts::{Hall, MarkKind, Point, Section};
+use ledger::events::AreaKind;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{SeatNo, SectionNo};
 use locale::Language;
-use locale::format::{chair_name, fill, has_number};
+use locale::format::{chair_name, fill, has_number, list};
 use ticket_files::{Drawing, Page};
 
 use super::holder_rules;
 use crate::orders::answers::stored::answers_of;
 use crate::orders::contact::{Contact, order_contact};
-use crate::orders::held_tickets::holder_and_revision;
+use crate::orders::held_tickets::{held_tickets, holder_and_revision};
 use crate::orders::{is_complimentary, type_label, type_name};
 use crate::texts::OrderMailTexts;
+use crate::tickets::days::Schedule;
 use crate::tickets::show::ticket_label;
 use crate::tickets::shown_code::{CodedTicket, ShownCode, shown_code_of};
 use crate::tickets::words::Words;
@@ -48,6 +50,11 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
     let answers = answers_of(context, words.holder, order.id).unwrap_or_default();
     let (mut pages, mut names) = (Vec::new(), Vec::new());
     for leg in order.held_legs() {
+        let area = record.details.area_of(leg.section);
+        if area.is_some_and(|area| area.kind == AreaKind::Donation) {
+            continue;
+        }
+        let is_extra = area.is_some_and(AreaDetails::is_extra);
         let number = usize::from(leg.leg);
         let returned = order.returned_seats(number);
         let tickets = (0u8..).zip(order.leg_tickets(number));
@@ -60,7 +67,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             let kind = type_name(record, cost.map_or(0, |cost| cost.ticket_type));
             let label = ticket_label(places, leg.section, seat, kind.as_deref());
             let is_free = cost.is_some_and(|cost| is_complimentary(record, cost));
-            let kind = type_label(words.profile.language, kind, is_free);
+            let kind = type_label(words.profile.language, kind, is_free).filter(|_| !is_extra);
             let (holder, revision) = holder_and_revision(context, order, ticket)?;
             let is_theirs = holder == words.holder;
             let facts = TicketFacts {
@@ -81,13 +88,19 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
                 // Its code belongs to another holder, who may have asked the box office for a printed ticket.
                 continue;
             }
-            let (code, hint) = words.code(&code);
+            let (code, hint) = words.code(&code, area);
             let place = seat.map(|seat| places.seat(leg.section, seat));
             let section = record.section_name(leg.section);
-            let written = WrittenPlace::new(t, section, place.as_ref());
+            let written = match area {
+                Some(area) => WrittenPlace::of_area(area),
+                None => WrittenPlace::new(t, section, place.as_ref()),
+            };
+            let days = area.filter(|it| !it.days.is_empty());
             let door = places.entrance(leg.section).map(|door| (t.enter_by, door));
             let others: Vec<_> = door
                 .into_iter()
+                .chain(is_extra.then(|| (t.extra, t.no_admission.to_owned())))
+                .chain(days.map(|area| (t.valid_on, list(&area.days))))
                 .chain(kind.map(|kind| (t.kind, kind)))
                 .collect();
             let line = others
@@ -101,7 +114,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             pages.push(Page {
                 event: words.event(),
                 seller: seller.clone(),
-                when: words.when(),
+                when: words.when_of(&words.schedule_of(&[leg.section])),
                 place: words.place(),
                 label: written.label,
                 line,
@@ -139,6 +152,33 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
     Ok(pages)
 }
 
+/// The sections of the holder's valid tickets, donations included. Empty at an event without areas.
+pub fn held_sections(context: &Context, words: &Words<'_>) -> Result<Vec<SectionNo>, Problem> {
+    let (order, mut sections) = (words.order, Vec::new());
+    if !words.places.record().plan.has_areas() || !order.is_paid() {
+        return Ok(sections);
+    }
+    let held = held_tickets(context, order, words.holder)?;
+    for leg in order.held_legs() {
+        if order
+            .leg_tickets(leg.leg.into())
+            .iter()
+            .any(|it| held.contains(it))
+        {
+            sections.push(leg.section);
+        }
+    }
+    Ok(sections)
+}
+
+/// The days of the holder's tickets, or else those of the order.
+pub fn held_schedule<'a>(context: &Context, words: &Words<'a>) -> Result<Schedule<'a>, Problem> {
+    Ok(match &held_sections(context, words)?[..] {
+        [] => words.schedule(),
+        sections => words.schedule_of(sections),
+    })
+}
+
 /// How a ticket names its seat or standing area.
 struct WrittenPlace {
     /// `F 12`.
@@ -156,6 +196,14 @@ pub fn seat_words(language: Language) -> [&'static str; 2] {
 }
 
 impl WrittenPlace {
+    fn of_area(area: &AreaDetails) -> Self {
+        Self {
+            label: area.name.clone(),
+            name: area.name.clone(),
+            facts: Vec::new(),
+        }
+    }
+
     fn new(t: &OrderMailTexts, section: &str, place: Option<&PlaceView>) -> Self {
         let Some(place) = place else {
             return Self {

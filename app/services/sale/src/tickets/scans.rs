@@ -5,7 +5,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::{DoorRefusal, text};
 use ledger::outcome::ScanResult;
-use ledger::scan::{Movement, RecordedScan, ScanId};
+use ledger::scan::{Movement, Period, RecordedScan, ScanId};
 use serde_json::{Value, json};
 
 /// The number of a scan, which its door has named with a random UUID.
@@ -43,13 +43,24 @@ pub fn refusal_of(refusal: DoorRefusal) -> (&'static str, Instead) {
         doors,
         opens_at: opens_at.map(text::time),
         closed_at: closed_at.map(text::time),
+        days: Vec::new(),
     };
     (result, instead)
 }
 
 /// Whether doors know a ticket as `used` or `left`, with its first scan. `None`: it was not used.
 pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
-    let counts = |scan: &&RecordedScan| !scan.is_undone && scan.movement != Movement::Clash;
+    use_during(scans, None)
+}
+
+/// [`use_of`] for the scans within a period.
+pub fn use_during(
+    scans: &[RecordedScan],
+    period: Option<Period>,
+) -> Option<(&'static str, &RecordedScan)> {
+    let counts = |scan: &&RecordedScan| {
+        !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(period)
+    };
     let first = scans.iter().find(counts)?;
     let last = scans.iter().rfind(counts)?;
     let state = match last.movement {
@@ -59,15 +70,18 @@ pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
     Some((state, first))
 }
 
-/// The change that doors receive for a scan that was recorded or undone. `None` if the ticket admits as before.
+/// The change that doors receive for a scan that was recorded or undone. `None` if the ticket admits as before. At an event
+/// that `has_days`, the time of an undone entry tells its day.
 pub fn change_by(
     hash: [u8; 8],
     scan: &RecordedScan,
+    has_days: bool,
     door: impl FnOnce() -> Option<String>,
 ) -> Option<Value> {
     let hash = URL_SAFE_NO_PAD.encode(hash);
     match (scan.movement, scan.is_undone) {
         (Movement::Clash, _) => None,
+        (Movement::Entry, true) if has_days => Some(json!([hash, "valid", door(), scan.at_s])),
         (Movement::Entry, true) => Some(json!([hash, "valid"])),
         (Movement::Exit, false) => Some(json!([hash, "left", door(), scan.at_s])),
         (Movement::Entry, false) | (Movement::Exit, true) => {

@@ -27,6 +27,7 @@ use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};
 
 use super::delivery::{check_delivered, delivered_later};
 use super::shown_code::{CodedTicket, ShownCode, shown_code_of};
+use crate::events::areas::{day_view, kind_view};
 use crate::events::holder_rules::{end_of_resale, have_returns_ended, stated_refund};
 use crate::orders::contact::contact;
 use crate::orders::held_tickets::reserved_until;
@@ -58,6 +59,9 @@ pub async fn qr_svg(context: &Context, caller: &Caller, id: &str) -> Result<Stri
     if ticket.status == "void" {
         return Err(Problem::new(Code::ORDER_OVER, "this ticket is void"));
     }
+    if ticket.is_donation() {
+        return Err(donation_has_no_code());
+    }
     ticket.check_holder()?;
     check_delivered(
         context,
@@ -86,6 +90,10 @@ impl VisibleTicket {
 
     pub fn order(&self) -> OrderId {
         self.ticket.order
+    }
+
+    pub fn section_no(&self) -> SectionNo {
+        self.ticket.section.section
     }
 
     pub fn event(&self) -> EventId {
@@ -149,13 +157,15 @@ async fn view_for(
         let view = with_holder_options(context, found, describe(context, found, false).await?)?;
         let order = found.ticket.order;
         let later = delivered_later(context, order, &found.record);
-        return Ok(match later.filter(|_| view.status != "void") {
-            None => view,
-            Some(at) => TicketView {
-                delivered_at: Some(text::time(at)),
-                ..view.without_code()
+        return Ok(
+            match later.filter(|_| view.status != "void" && !view.is_donation()) {
+                None => view,
+                Some(at) => TicketView {
+                    delivered_at: Some(text::time(at)),
+                    ..view.without_code()
+                },
             },
-        });
+        );
     }
     if found.bought_by != caller.person {
         return Err(unknown());
@@ -271,6 +281,10 @@ pub async fn find_visible(
         _ => context.rights(caller).may(task, &found.record),
     };
     is_visible.then_some(found).ok_or_else(unknown)
+}
+
+pub fn donation_has_no_code() -> Problem {
+    Problem::new(Code::NOT_FOUND, "a donation has no ticket code")
 }
 
 pub fn unknown() -> Problem {
@@ -431,7 +445,9 @@ fn view(
         } => (code, short, Some(secret)),
         ShownCode::Printed => (String::new(), String::new(), None),
     };
-    Ok(TicketView {
+    let area = record.details.area_of(ticket.section.section);
+    let kind = area.map(|area| kind_view(area.kind));
+    let view = TicketView {
         // It has no room for digits that change.
         token: match record.details.changing_codes {
             true => String::new(),
@@ -466,8 +482,20 @@ fn view(
         resale_refund: None,
         seat_id,
         place,
+        area: area.map(|area| area.name.clone()),
+        kind,
+        days: record
+            .details
+            .days_of(ticket.section.section)
+            .map(day_view)
+            .collect(),
         ticket_type,
         complimentary: price.is_some_and(|price| is_complimentary(record, price)),
+    };
+    Ok(if view.is_donation() {
+        view.without_code()
+    } else {
+        view
     })
 }
 

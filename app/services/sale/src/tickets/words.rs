@@ -4,14 +4,16 @@ use api_types::orders::currency;
 use base::Context;
 use base::halls::Places;
 use base::people::profile::Profile;
-use catalogue::{EventRecord, text};
+use catalogue::{AreaDetails, EventRecord, text};
 use ledger::events::Sale;
 use ledger::orders::Order;
-use ledger::{BuyerId, OrderId};
+use ledger::outcome::HeldLeg;
+use ledger::{BuyerId, OrderId, SectionNo};
 use locale::Language;
 use locale::format::{LocalTime, fill, price, ticket_price};
 use sha2::{Digest, Sha256};
 
+use super::days::Schedule;
 use super::shown_code::ShownCode;
 use crate::events::about::{end_of_event, place_line};
 use crate::texts::{OrderMailTexts, ReminderTexts};
@@ -36,19 +38,54 @@ pub fn order_page(context: &Context, order: &Order) -> Option<String> {
     shop.map(|url| format!("{url}/o/{}", text::id(order.id.0)))
 }
 
-/// An event's name with its start in venue time, for the subject of an email.
+/// An event's name with its start in venue time, or with its first and last day, for the subject of an email.
 pub fn dated_name(record: &EventRecord, language: Language) -> String {
-    let Some(start) = record.details.starts_at else {
-        return record.name.clone();
-    };
-    let start = LocalTime::new(start, &record.details.time_zone);
-    format!("{}, {}", record.name, start.short_with_year(language))
+    name_with_days(record, &Schedule::of(&record.details, &[]), language)
 }
 
-impl Words<'_> {
-    /// See [`dated_name`].
+/// [`dated_name`] for the tickets that have this schedule.
+pub(crate) fn name_with_days(
+    record: &EventRecord,
+    days: &Schedule<'_>,
+    language: Language,
+) -> String {
+    let start = record
+        .details
+        .starts_at
+        .map(|at| LocalTime::new(at, &record.details.time_zone));
+    match days
+        .dates(language)
+        .or_else(|| Some(start?.short_with_year(language)))
+    {
+        Some(date) => format!("{}, {date}", record.name),
+        None => record.name.clone(),
+    }
+}
+
+impl<'a> Words<'a> {
+    /// [`dated_name`] with the days of the order's tickets.
     pub fn dated_name(&self) -> String {
-        dated_name(self.places.record(), self.profile.language)
+        name_with_days(
+            self.places.record(),
+            &self.schedule(),
+            self.profile.language,
+        )
+    }
+
+    /// The days of the order's tickets that were not returned, or else of all.
+    pub fn schedule(&self) -> Schedule<'a> {
+        let legs = self.order.held_legs();
+        let has_places = |leg: &&HeldLeg| {
+            let returned = self.order.returned_seats(usize::from(leg.leg));
+            (0..leg.seats.count() as u8).any(|at| !returned.contains(at))
+        };
+        let has_any = legs.iter().any(|leg| has_places(&leg));
+        let legs = legs.iter().filter(|leg| !has_any || has_places(leg));
+        self.schedule_of(&legs.map(|leg| leg.section).collect::<Vec<_>>())
+    }
+
+    pub fn schedule_of(&self, sections: &[SectionNo]) -> Schedule<'a> {
+        Schedule::of(&self.places.record().details, sections)
     }
 
     pub fn texts(&self) -> &'static OrderMailTexts {
@@ -71,11 +108,16 @@ impl Words<'_> {
     }
 
     /// A ticket's code, and the instructions for using it. Codes that change are on phones only.
-    pub fn code(&self, code: &ShownCode) -> (String, String) {
+    pub fn code(&self, code: &ShownCode, area: Option<&AreaDetails>) -> (String, String) {
         let t = self.texts();
+        let hint = match area {
+            Some(area) if area.is_extra() => t.show_extra,
+            Some(area) if area.days.len() > 1 => t.show_pass,
+            _ => t.show_code,
+        };
         match code {
             // The code to type has a line of its own, because it must not be broken over two.
-            ShownCode::Fixed { code, short } => (code.clone(), format!("{}\n{short}", t.show_code)),
+            ShownCode::Fixed { code, short } => (code.clone(), format!("{hint}\n{short}")),
             ShownCode::Changing { .. } => (String::new(), self.code_on_phone()),
             ShownCode::Printed => (String::new(), t.code_printed.to_owned()),
         }
@@ -90,14 +132,21 @@ impl Words<'_> {
         }
     }
 
-    /// Date and time of the event; empty if they are not known.
+    /// Date and time of the event, or the days of the order; empty if they are not known.
     pub fn when(&self) -> String {
-        let details = &self.places.record().details;
+        self.when_of(&self.schedule())
+    }
+
+    /// The same for tickets that have this schedule.
+    pub fn when_of(&self, days: &Schedule<'_>) -> String {
+        let (details, language) = (&self.places.record().details, self.profile.language);
         let time = |at| LocalTime::new(at, &details.time_zone);
-        let begins = details
-            .starts_at
-            .map(|at| time(at).date_and_clock(self.profile.language));
-        begins.unwrap_or_default()
+        let begins = || {
+            details
+                .starts_at
+                .map(|at| time(at).date_and_clock(language))
+        };
+        days.text(language).or_else(begins).unwrap_or_default()
     }
 
     /// Venue, address and town.
@@ -107,10 +156,13 @@ impl Words<'_> {
         place_line([&record.venue, &details.address, &details.town].map(Some))
     }
 
-    /// When the doors open; `None` if that is not known.
+    /// When the doors open; `None` if that is not known, or if each day has its own time.
     pub fn doors(&self) -> Option<String> {
         let details = &self.places.record().details;
-        let doors = LocalTime::new(details.doors_at?, &details.time_zone);
+        let doors = LocalTime::new(
+            details.doors_at.filter(|_| details.days.is_empty())?,
+            &details.time_zone,
+        );
         let clock = doors.clock(self.profile.language);
         Some(format!("{} {clock}.", self.texts().doors))
     }

@@ -73,3 +73,10 @@ remaining-subject =
     }
 some-passed-on = Ein Teil dieser Bestellung wurde weitergegeben. Dies ist kein neuer Kauf. Sie haben noch:
 labelled = { $label }: { $value }
+valid-on = Gültig am
+extra = Extra
+no-admission = Kein Eintritt
+show-pass = Zeigen Sie dieses Ticket am Eingang, gedruckt oder auf dem Handy. Es gilt für eine Person, einmal an jedem seiner Tage.
+show-extra = Zeigen Sie diesen Code, wenn das Personal danach fragt. Er ist keine Eintrittskarte.
+donation-thanks = Vielen Dank für Ihre Spende.
+tickets-changed = Ihre Tickets haben sich geändert: { $tickets }. Bitte verwenden Sie die neuen im Anhang. Die bisherigen gelten nicht mehr.

@@ -88,3 +88,10 @@ remaining-subject =
 some-passed-on = Part of this order has been transferred. This is not a new purchase. You still have:
 # Variables: $label, $value
 labelled = { $label }: { $value }
+valid-on = Valid on
+extra = Extra
+no-admission = No admission
+show-pass = Show this ticket at the entrance, printed or on your phone. It admits one person, once on each of its days.
+show-extra = Show this code when staff ask for it. It is not an admission ticket.
+donation-thanks = Thank you for your donation.
+tickets-changed = Your tickets have changed: { $tickets }. Please use the new ones attached. The previous ones are no longer valid.

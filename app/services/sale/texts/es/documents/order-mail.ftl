@@ -73,3 +73,10 @@ remaining-subject =
     }
 some-passed-on = Se ha transferido parte de este pedido. No es una compra nueva. Aún tienes:
 labelled = { $label }: { $value }
+valid-on = Días de validez
+extra = Extra
+no-admission = No da acceso
+show-pass = Muestra esta entrada en el acceso, impresa o en el móvil. Es válida para una persona, una vez en cada uno de sus días.
+show-extra = Muestra este código cuando el personal lo pida. No es una entrada.
+donation-thanks = Gracias por tu donación.
+tickets-changed = Tus entradas han cambiado: { $tickets }. Usa las nuevas que se adjuntan. Las anteriores ya no son válidas.

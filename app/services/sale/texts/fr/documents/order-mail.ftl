@@ -73,3 +73,10 @@ remaining-subject =
     }
 some-passed-on = Une partie de cette commande a été transférée. Il ne s’agit pas d’un nouvel achat. Il vous reste :
 labelled = { $label } : { $value }
+valid-on = Jours de validité
+extra = Option
+no-admission = Ne donne pas accès
+show-pass = Présentez ce billet à l’entrée, imprimé ou sur votre téléphone. Il est valable pour une personne, une fois par jour de validité.
+show-extra = Présentez ce code à la demande du personnel. Ce n’est pas un billet d’entrée.
+donation-thanks = Merci pour votre don.
+tickets-changed = Vos billets ont changé : { $tickets }. Veuillez utiliser les nouveaux billets joints. Les précédents ne sont plus valables.

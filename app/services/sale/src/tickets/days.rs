@@ -1,0 +1,87 @@
+//! The days of tickets in words, for pages, emails, documents and passes.
+
+use catalogue::{Day, EventDetails};
+use ledger::{SectionNo, Timestamp};
+use locale::Language;
+use locale::format::LocalTime;
+
+const DAY_MS: u64 = 24 * 3_600_000;
+
+/// The days of some tickets. Empty at an event without days, whose own date applies.
+pub struct Schedule<'a> {
+    /// Start and end of each day, sorted.
+    days: Vec<(Timestamp, Timestamp)>,
+    /// The tickets have no days of their own, and admit once during these.
+    is_whole_event: bool,
+    zone: &'a str,
+}
+
+impl<'a> Schedule<'a> {
+    /// `own` are the tickets' days, and `all` those of the event.
+    pub fn new(
+        own: Vec<(Timestamp, Timestamp)>,
+        all: Vec<(Timestamp, Timestamp)>,
+        zone: &'a str,
+    ) -> Self {
+        let is_whole_event = own.is_empty();
+        Self {
+            days: if is_whole_event { all } else { own },
+            is_whole_event,
+            zone,
+        }
+    }
+
+    /// For tickets of these sections. The days of extras count only if there is no admission.
+    pub fn of(details: &'a EventDetails, sections: &[SectionNo]) -> Self {
+        let is_extra = |it: &SectionNo| details.area_of(*it).is_some_and(|area| area.is_extra());
+        let has_admission = !sections.iter().all(is_extra);
+        let counted = || sections.iter().filter(|it| !has_admission || !is_extra(it));
+        let all_have_days = counted().all(|it| details.days_of(*it).next().is_some());
+        let is_own = |day: &&Day| {
+            all_have_days && counted().any(|it| details.days_of(*it).any(|own| own == *day))
+        };
+        let times = |day: &Day| (day.starts_at, day.ends_at);
+        let own = details.days.iter().filter(is_own).map(times).collect();
+        Self::new(
+            own,
+            details.days.iter().map(times).collect(),
+            &details.time_zone,
+        )
+    }
+
+    /// From the start of the first day to the end of the last one.
+    pub fn span(&self) -> Option<(Timestamp, Timestamp)> {
+        Some((self.days.first()?.0, self.days.last()?.1))
+    }
+
+    /// One for each day, as in `Sat 3 Jul 2027, 12:00 – 02:00`.
+    pub fn lines(&self, language: Language) -> Vec<String> {
+        let line = |(start, end): &(Timestamp, Timestamp)| {
+            let [from, until] = [start, end].map(|at| LocalTime::new(*at, self.zone));
+            let until = match *end < start.plus_ms(DAY_MS) {
+                true => until.clock(language),
+                false => until.short_with_year(language),
+            };
+            format!("{} – {until}", from.short_with_year(language))
+        };
+        match self.is_whole_event {
+            true => self.span().iter().map(line).collect(),
+            false => self.days.iter().map(line).collect(),
+        }
+    }
+
+    /// [`Self::lines`] as one text.
+    pub fn text(&self, language: Language) -> Option<String> {
+        (!self.days.is_empty()).then(|| self.lines(language).join("; "))
+    }
+
+    /// The start of a single day, or else the dates of the first and the last day.
+    pub fn dates(&self, language: Language) -> Option<String> {
+        let start = |(at, _): &(Timestamp, Timestamp)| LocalTime::new(*at, self.zone);
+        let (first, last) = (start(self.days.first()?), start(self.days.last()?));
+        Some(match self.days.len() {
+            1 => first.short_with_year(language),
+            _ => format!("{} – {}", first.day(language), last.date(language)),
+        })
+    }
+}
