@@ -6,7 +6,8 @@ const RELOAD_MS = 1_000;
 function proposeOnTap(form) {
   const button = form.querySelector("[data-propose]");
   const propose = (control) => {
-    if (!form.querySelector("[name=rows], [name=zone]:checked")) return;
+    const isChosen = form.querySelector("[name=rows], [name=zone]:checked, [name=order]");
+    if (!isChosen && !control.matches("[name^=area-]")) return;
     // The fragment gives the focus back to the control on the next page.
     button.formAction = `${form.getAttribute("action")}#${control.id}`;
     form.requestSubmit(button);
@@ -19,7 +20,7 @@ function proposeOnTap(form) {
     if (target.name === "more") {
       for (const key of form.elements.count) key.checked = target.value === "";
     }
-    if (target.matches("[name=more], [name^=count-]")) propose(target);
+    if (target.matches("[name=more], [name^=count-], [name^=area-]")) propose(target);
   });
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use api_types::orders::{AnswersRequest, AnswersView};
 use api_types::questions::Question;
-use sale::orders::answers::is_text_answer;
+use sale::orders::answers::{is_date, is_text_answer};
 use web::shop::Language;
 
 use super::form_state::FormState;
@@ -34,14 +34,19 @@ pub struct Field {
 }
 
 impl AnswerFields {
-    /// `legends` has one heading for each ticket.
-    pub fn new(language: Language, questions: &[Question], legends: Vec<String>) -> Self {
+    /// `legends` has one heading for each ticket. `is_asked` gets the index of a ticket, or `None` for the order.
+    pub fn new(
+        language: Language,
+        questions: &[Question],
+        legends: Vec<String>,
+        is_asked: impl Fn(&Question, Option<usize>) -> bool,
+    ) -> Self {
         let (h, a) = (HolderTexts::of(language), AnswerTexts::of(language));
         let tickets = legends.len();
         let group = |(ticket, legend): (Option<usize>, String)| {
-            let asked = questions
-                .iter()
-                .filter(|question| question.per_order == ticket.is_none());
+            let asked = questions.iter().filter(|question| {
+                question.per_order == ticket.is_none() && is_asked(question, ticket)
+            });
             let fields = asked.map(|question| Field::new(h, question, ticket));
             Group {
                 legend,
@@ -142,6 +147,7 @@ impl Field {
             _ if answer.is_empty() => None,
             "choice" => (!is_option).then_some(a.no_option),
             "consent" => (answer != "yes").then_some(a.no_option),
+            "date" => (!is_date(answer)).then_some(a.no_date),
             _ => (!is_text_answer(answer)).then_some(a.too_long),
         }
     }

@@ -54,7 +54,12 @@ impl AnswersPage {
         let questions = [&view.questions[..], &view.order_questions[..]].concat();
         let legends = (1..).zip(&view.tickets);
         let legends = legends.map(|(number, ticket)| legend(language, number, ticket));
-        let mut answers = AnswerFields::new(language, &questions, legends.collect());
+        let mut answers = AnswerFields::new(
+            language,
+            &questions,
+            legends.collect(),
+            |question, ticket| ticket.is_none_or(|at| view.tickets[at].is_asked(question)),
+        );
         let a = AnswerTexts::of(language);
         Ok(Self {
             frame: visitor.frame(a.title).about(&visitor.shop, &order.event_id),

@@ -6,7 +6,7 @@ use ledger::Timestamp;
 use locale::format::{fill, price};
 use web::shop::Language;
 
-use crate::texts::OrganizerTexts;
+use crate::texts::{AreaSetupTexts, OrganizerTexts};
 
 /// A price below this part of the usual one may lack digits.
 const LOW: u64 = 10;
@@ -20,7 +20,8 @@ const COMPANION_WORDS: [&str; 3] = ["companion", "carer", "begleit"];
 pub fn warnings(language: Language, event: &EventView, now: Timestamp) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let mut found = prices(language, event);
-    found.extend(ticket_types(o, event));
+    let a = AreaSetupTexts::of(language);
+    found.extend(ticket_types(o, a, event));
     let time = |at: &Option<String>| at.as_deref().and_then(text::parse_time);
     let about = &event.about;
     let opens_at = text::parse_time(&event.opens_at);
@@ -28,9 +29,20 @@ pub fn warnings(language: Language, event: &EventView, now: Timestamp) -> Vec<St
         None => found.push(o.no_date.to_owned()),
         Some(starts) => {
             let doors = time(&about.doors_at);
+            let first_day = event
+                .days
+                .first()
+                .and_then(|it| text::parse_time(&it.starts_at));
             let checks = [
+                (
+                    first_day.is_some_and(|it| it.0.abs_diff(starts.0) >= 24 * HOUR_MS),
+                    a.first_day_differs,
+                ),
                 (opens_at >= Some(starts), o.opens_late),
-                (time(&about.sale_ends_at) > Some(starts), o.sold_after_start),
+                (
+                    first_day.is_none() && time(&about.sale_ends_at) > Some(starts),
+                    o.sold_after_start,
+                ),
                 (
                     doors.is_some_and(|doors| starts.since_ms(doors) > 6 * HOUR_MS),
                     o.doors_early,
@@ -49,11 +61,11 @@ fn prices(language: Language, event: &EventView) -> Vec<String> {
     let currency = &*event.currency;
     let shown = |amount| price(language, amount, currency);
     let unit = 10u64.pow(locale::format::decimals(currency));
-    let mut all: Vec<u64> = event.sections.iter().map(|section| section.price).collect();
+    let mut all: Vec<u64> = event.admissions().map(|section| section.price).collect();
     all.sort_unstable();
     let usual = all.get(all.len() / 2).copied().unwrap_or(0);
     let mut found = Vec::new();
-    for section in &event.sections {
+    for section in event.admissions() {
         let name = section.category_name.as_ref().unwrap_or(&section.name);
         let full = section.price;
         if full > 0 && full < usual / LOW {
@@ -74,7 +86,7 @@ fn prices(language: Language, event: &EventView) -> Vec<String> {
 }
 
 /// Ticket types that more buyers can choose than the organizer may think, or none.
-fn ticket_types(o: &OrganizerTexts, event: &EventView) -> Vec<String> {
+fn ticket_types(o: &OrganizerTexts, a: &AreaSetupTexts, event: &EventView) -> Vec<String> {
     let sections = &event.sections;
     let has_wheelchair_spaces = sections.iter().any(|section| section.accessible > 0);
     let types = event.ticket_types.iter().skip(1).enumerate();
@@ -82,9 +94,14 @@ fn ticket_types(o: &OrganizerTexts, event: &EventView) -> Vec<String> {
         let is_free =
             |section: &SectionView| section.price > 0 && section.type_prices.get(at) == Some(&0);
         let name = kind.name.to_lowercase();
-        let warning = if kind.companion {
+        let warning = if sections
+            .iter()
+            .all(|it| it.excluded_types.contains(&kind.name))
+        {
+            Some(a.type_unsold)
+        } else if kind.companion {
             (!has_wheelchair_spaces).then_some(o.companion_impossible)
-        } else if sections.iter().any(is_free) {
+        } else if !kind.needs_adult && sections.iter().any(is_free) {
             Some(o.type_free)
         } else {
             let is_named_so = COMPANION_WORDS.iter().any(|word| name.contains(word));

@@ -27,7 +27,7 @@ use super::form_state::FormState;
 use super::limits::count;
 use super::times::{from_field, to_field};
 use super::{amounts, held_back, ticket_types};
-use crate::texts::{CorrectTexts, OrganizerTexts, TimelineTexts};
+use crate::texts::{AreaSetupTexts, CorrectTexts, OrganizerTexts, TimelineTexts};
 
 const PER_ORDER_MAX: u64 = 64;
 const PER_PERSON_MAX: u64 = 65_535;
@@ -40,6 +40,8 @@ struct CorrectPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     c: &'static CorrectTexts,
+    /// `None` without areas.
+    areas: Option<&'static AreaSetupTexts>,
     id: String,
     version: u64,
     input: FormState,
@@ -99,13 +101,13 @@ impl CurrentEvent {
         })
     }
 
-    /// Sections by price, with their fields in the form.
+    /// Sections by price, with their fields in the form. Areas have a page of their own.
     fn lines(&self) -> Vec<(usize, Vec<usize>)> {
         let at = |section: &&SectionView| {
             let mut sections = self.event.sections.iter();
             sections.position(|other| std::ptr::eq(other, *section))
         };
-        match self.event.chart_id {
+        let mut lines: Vec<(usize, Vec<usize>)> = match self.event.chart_id {
             Some(_) => zones(&self.event)
                 .iter()
                 .map(|(zone, sections)| (*zone, sections.iter().filter_map(at).collect()))
@@ -116,7 +118,12 @@ impl CurrentEvent {
                     .map(|(at, section)| (section.zone.into(), vec![at]))
                     .collect()
             }
+        };
+        for (_, sections) in &mut lines {
+            sections.retain(|at| self.event.sections[*at].area.is_none());
         }
+        lines.retain(|(_, sections)| !sections.is_empty());
+        lines
     }
 
     fn name(&self, section: usize) -> &str {
@@ -128,7 +135,11 @@ impl CurrentEvent {
     fn prices(&self, section: usize) -> Vec<(usize, u64)> {
         let (section, types) = (&self.event.sections[section], &self.event.ticket_types);
         let all = std::iter::once(&section.price).chain(&section.type_prices);
-        let is_on_sale = |(kind, _): &(usize, u64)| types.get(*kind).is_none_or(|it| !it.retired);
+        let is_on_sale = |(kind, _): &(usize, u64)| {
+            types
+                .get(*kind)
+                .is_none_or(|it| !it.retired && !section.excluded_types.contains(&it.name))
+        };
         all.copied().enumerate().filter(is_on_sale).collect()
     }
 
@@ -407,6 +418,7 @@ impl CorrectPage {
             frame: visitor.frame(c.title),
             o: OrganizerTexts::of(language),
             c,
+            areas: event.areas.first().map(|_| AreaSetupTexts::of(language)),
             id: event.event_id.clone(),
             version: event.version,
             input,

@@ -11,6 +11,7 @@ use web::shop::{Caller, Language, Refusal};
 /// Attempts to change a draft that others change.
 const ATTEMPTS_MAX: usize = 4;
 
+#[derive(Clone)]
 pub struct Draft {
     pub id: String,
     pub revision: u64,

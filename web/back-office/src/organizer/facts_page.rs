@@ -15,16 +15,19 @@ use web::shop::{
     form_status, private_html_with, redirect,
 };
 
+use super::areas::{self, wizard};
 use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
 use super::form_state::FormState;
 use super::times::to_field;
-use crate::texts::{OrganizerTexts, TimelineTexts};
+use crate::texts::{AreaSetupTexts, OrganizerTexts, TimelineTexts};
 
 /// Halls to choose from.
 const HALLS_MAX: usize = 60;
 /// People whom a new waiting room admits within a minute, until the page with the prices suggests a number.
 const ADMIT_PER_MINUTE: u32 = 600;
+/// The value of the field `hall` for an event that has only areas.
+const FESTIVAL: &str = "festival";
 
 #[derive(Template)]
 #[template(path = "organizer/facts.html")]
@@ -32,6 +35,8 @@ struct FactsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     t: &'static TimelineTexts,
+    a: &'static AreaSetupTexts,
+    offers_festival: bool,
     input: FormState,
     /// Path of the draft; `None` before it is begun.
     draft: Option<String>,
@@ -99,7 +104,10 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
         let shown = to_field(Some(draft.text("opens_at")), text_in(about, "time_zone"));
         input.set("opens", shown);
     }
-    input.set("hall", draft.text("chart"));
+    match wizard::is_festival(&draft.event) {
+        true => input.set("hall", FESTIVAL),
+        false => input.set("hall", draft.text("chart")),
+    }
     input.set("night_of", draft.text("night_of"));
     input.set("night", "1");
     let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
@@ -155,7 +163,9 @@ impl FactsPage {
         let o = OrganizerTexts::of(visitor.language);
         let mut halls = visitor.person()?.send(calls::charts_list()).await?.charts;
         let chosen = input.get("hall").to_owned();
-        let is_gone = !chosen.is_empty() && halls.iter().all(|hall| hall.chart_id != chosen);
+        let is_gone = !chosen.is_empty()
+            && chosen != FESTIVAL
+            && halls.iter().all(|hall| hall.chart_id != chosen);
         if is_gone {
             input.set("hall", "");
             input.refuse("hall", o.hall_gone);
@@ -170,6 +180,8 @@ impl FactsPage {
             frame: visitor.frame(o.new_event).with_script("organizer.js"),
             o,
             t: TimelineTexts::of(visitor.language),
+            a: AreaSetupTexts::of(visitor.language),
+            offers_festival: areas::are_ready(&visitor.shop),
             input,
             draft: None,
             revision: 0,
@@ -230,6 +242,7 @@ fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<
             put(about, field, value);
         }
     }
+    let was_festival = wizard::is_festival(event);
     let chart = text::parse_id(input.get("hall")).map(text::id);
     if chart.as_deref() != event.get("chart").and_then(Value::as_str) {
         // Prices and places belong to their hall.
@@ -238,6 +251,18 @@ fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<
         }
     }
     put(event, "chart", chart.map(Value::from));
+    match (was_festival, input.is("hall", FESTIVAL)) {
+        (false, true) => {
+            let a = AreaSetupTexts::of(language);
+            if input.text("starts").is_empty() {
+                input.refuse("starts", a.festival_needs_date);
+            }
+            event.remove("sections");
+            wizard::add_festival(a, event, now);
+        }
+        (true, false) => wizard::clear(event),
+        _ => {}
+    }
     if let Some(night) = text::parse_id(input.get("night_of")) {
         put(
             event,

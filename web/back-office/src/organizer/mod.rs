@@ -10,6 +10,8 @@
 //! | `picture` | the picture of a draft or an event |
 //! | `questions` | what the holder of each ticket is asked |
 //! | `prices`, `limits` | a draft's prices and ticket types; how many tickets a person can buy, and how fast |
+//! | `type_conditions` | there: where and with whom a ticket type is sold |
+//! | `areas` | days, tickets without seats, and extras of a draft or an event |
 //! | `preview` | the event as buyers will see it, what looks like a mistake, and `Publish` |
 //! | `houses` | selection of the current house |
 //! | `house`, `members`, `member_events` | the organizer profile; members, their roles and their events |
@@ -20,6 +22,7 @@
 //! | `refund`, `reserve_again` | the confirmation of a refund; a new reservation of its seats |
 //! | `exchange`, `move_seats` | other seats for tickets, at the same or another date |
 //! | `counter` | box office sales |
+//! | `offers` | the categories and areas that clerks choose from |
 //! | `seating` | blocking seats, moving all holders of a row, free tickets for a list of names |
 //! | `reservations` | reservations and groups: their list, changes and pro forma invoices |
 //! | `print` | the tickets of such an order, on sheets or on a roll |
@@ -38,7 +41,7 @@
 //! | `phases` | sale phases and nights of a tour; access lists |
 //! | `standby` | figures, people and rules of the waiting list |
 //! | `causes` | translations of the API's causes: faults of hall plans, and refusals of events |
-//! | `ticket_types` | adding and retiring ticket types |
+//! | `ticket_types` | adding, changing and retiring ticket types |
 //! | `all_dates` | the choice between one date and all, and the result for each |
 //! | `production` | the dates of a production |
 //! | `series` | copies of an event for other dates |
@@ -55,6 +58,7 @@ mod answer_fields;
 mod answers;
 mod archive;
 mod archive_texts;
+mod areas;
 pub(crate) mod causes;
 mod checks;
 mod closing;
@@ -84,6 +88,7 @@ mod member_events;
 mod members;
 mod money;
 mod move_seats;
+mod offers;
 mod order;
 pub(crate) mod order_history;
 mod order_mail;
@@ -115,6 +120,7 @@ mod tax;
 mod tax_form;
 mod ticket_types;
 pub(crate) mod times;
+mod type_conditions;
 mod voucher_form;
 mod vouchers;
 pub(crate) mod webhooks;
@@ -137,6 +143,10 @@ pub fn routes() -> Pages {
         .form(facts_page::save)
         .page("/organizer/drafts/{id}/prices", prices::show)
         .form(prices::save)
+        .page("/organizer/drafts/{id}/areas", areas::show)
+        .form(areas::act)
+        .page("/organizer/events/{id}/areas", areas::show)
+        .form(areas::act)
         .page("/organizer/drafts/{id}/preview", preview::show)
         .form(preview::publish)
         .page("/organizer/drafts/{id}/picture", picture::show)

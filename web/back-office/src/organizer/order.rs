@@ -189,6 +189,7 @@ impl OrderPage {
             "choose" => self.f.choose_first,
             "some" => self.f.split_some,
             "changed" => self.f.changed_meanwhile,
+            "extras" => self.f.extras_stay,
             _ => "",
         };
         self.warning = match done {
@@ -215,6 +216,11 @@ impl OrderPage {
             "delete_note" => self.f.note_deleted,
             done => ReservationPanel::message(self.frame.language, done),
         };
+    }
+
+    /// Extras can be neither moved nor exchanged.
+    fn has_admission(&self) -> bool {
+        self.tickets.iter().any(|ticket| !ticket.is_extra)
     }
 
     fn transfer_question(&self) -> String {
@@ -305,6 +311,11 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             caller.send(call).await?;
         }
         "move" | "exchange" => {
+            let order = caller.send(calls::order_show(&id)).await?;
+            let mut seats = order.ticket_ids.iter().zip(order.seat_of_each_ticket());
+            if seats.any(|(ticket, seat)| seat.is_extra() && ticket_ids.contains(ticket)) {
+                return Ok(redirect(&format!("{own}?done=extras#tickets")));
+            }
             let tickets = encode(&ticket_ids.join(","));
             return Ok(redirect(&format!("{own}/{action}?tickets={tickets}")));
         }

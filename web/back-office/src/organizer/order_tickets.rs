@@ -23,6 +23,7 @@ pub struct TicketLine {
     pub name: String,
     /// Its ticket type and answers.
     pub facts: Vec<String>,
+    pub is_extra: bool,
 }
 
 impl TicketLine {
@@ -43,6 +44,7 @@ fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
     let tickets = order.seat_of_each_ticket().map(|seat| TicketAnswers {
         ticket_id: None,
         transferred: false,
+        not_asked: Vec::new(),
         seat: seat.place().map(|place| t.chair_name(place)),
         section: seat
             .place()
@@ -95,6 +97,7 @@ pub async fn read(
             None => ticket.section,
         },
         name: ticket.name.unwrap_or_default(),
+        is_extra: seat.is_extra(),
         facts: PageTexts::of(visitor.language)
             .type_label(ticket.ticket_type.as_deref(), ticket.complimentary)
             .into_iter()

@@ -21,7 +21,7 @@ use web::shop::{
 use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
-use crate::texts::{OrganizerTexts, TimelineTexts};
+use crate::texts::{AreaSetupTexts, OrganizerTexts, TimelineTexts};
 
 /// The buyers' page, with a strip above it and without its button.
 #[derive(Template)]
@@ -34,6 +34,8 @@ struct PreviewPage<'a> {
     warnings: Vec<String>,
     /// The highest possible revenue.
     sum: String,
+    /// The text of the link to the draft's areas, if it has any.
+    change_areas: Option<&'static str>,
     /// When the sale opens, as markup.
     opens: String,
     /// How fast people are admitted; empty without a waiting room.
@@ -60,6 +62,7 @@ struct NotReadyPage {
     name: String,
     /// Where the missing field is.
     page: String,
+    link: &'static str,
     reason: Localized,
 }
 
@@ -107,7 +110,8 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
     let (language, now) = (visitor.language, visitor.shop.now());
     let o = OrganizerTexts::of(language);
     let t = TimelineTexts::of(language);
-    let sections = event.sections.iter();
+    let a = AreaSetupTexts::of(language);
+    let sections = event.admissions();
     let sums = sections.map(|section| section.price.saturating_mul(section.counts.available));
     let sum = price(language, sums.fold(0, u64::saturating_add), &event.currency);
     let places = number(language, event.counts.available);
@@ -126,7 +130,12 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
         draft: draft.path(""),
         revision: draft.revision,
         warnings: warnings(language, &event, now),
-        sum: fill(o.if_all_sold, &[&places, &sum]),
+        // With shared capacities, the revenue depends on what buyers choose.
+        sum: match event.admissions().any(|it| it.area.is_some()) {
+            true => fill(a.at_most_tickets, &[&places]),
+            false => fill(o.if_all_sold, &[&places, &sum]),
+        },
+        change_areas: (!event.areas.is_empty()).then_some(a.title),
         opens,
         rate: event.queue.as_ref().map_or(String::new(), |queue| {
             fill(
@@ -145,7 +154,7 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
 }
 
 /// The event that the draft would become.
-async fn check(caller: &Caller, draft: &Draft) -> Result<EventView, Refusal> {
+pub async fn check(caller: &Caller, draft: &Draft) -> Result<EventView, Refusal> {
     let call = calls::event_create_from_draft(&draft.event).query(&CreateQuery { check: true });
     let call = call.key(&draft.publish_key).answered_with();
     draft.publisher(caller).send(call).await
@@ -168,12 +177,19 @@ fn not_ready(visitor: &Visitor, draft: &Draft, refusal: &Refusal) -> Response {
         "held_back",
         "queue",
     ];
-    let is_of_prices = of_prices.iter().any(|start| field.starts_with(start));
+    let (page, link) = if field.starts_with("areas") || field.starts_with("days") {
+        ("/areas", AreaSetupTexts::of(visitor.language).title)
+    } else if of_prices.iter().any(|start| field.starts_with(start)) {
+        ("/prices", o.change_prices)
+    } else {
+        ("", o.change_facts)
+    };
     let page = NotReadyPage {
         frame: visitor.frame(o.preview),
         o,
         name: draft.heading(visitor.language),
-        page: draft.path(if is_of_prices { "/prices" } else { "" }),
+        page: draft.path(page),
+        link,
         reason: event_refusal(visitor.language, refusal),
     };
     invalid_form(&page)

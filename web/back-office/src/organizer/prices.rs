@@ -20,11 +20,12 @@ use web::shop::{
     redirect,
 };
 
+use super::areas::{self, wizard};
 use super::draft::{Draft, put, text_in};
 use super::facts::text_of;
 use super::form_state::FormState;
-use super::{amounts, held_back, limits};
-use crate::texts::{CorrectTexts, OrganizerTexts};
+use super::{amounts, held_back, limits, type_conditions};
+use crate::texts::{AreaSetupTexts, CorrectTexts, OrganizerTexts, TicketTypeTexts};
 
 /// The API's limit.
 const TYPES_MAX: usize = 8;
@@ -42,6 +43,8 @@ struct PricesPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     c: &'static CorrectTexts,
+    a: &'static AreaSetupTexts,
+    y: &'static TicketTypeTexts,
     input: FormState,
     /// Path of the draft.
     draft: String,
@@ -53,15 +56,20 @@ struct PricesPage {
     types: Vec<Column>,
     lines: Vec<Line>,
     has_queue: bool,
+    offers_areas: bool,
+    /// All prices are on the page for areas.
+    is_festival: bool,
     is_conflict: bool,
 }
 
 /// A ticket type.
 struct Column {
+    number: usize,
     field: String,
     label: String,
     /// The field that ties the type to wheelchair spaces; empty for the first type, which every seat has at first.
     companion: String,
+    adult: String,
 }
 
 /// A category of the hall, or places that the organizer names.
@@ -74,6 +82,8 @@ struct Line {
     count: String,
     /// Fields of the prices, by ticket type.
     prices: Vec<String>,
+    /// Fields that exclude each ticket type.
+    excluded: Vec<String>,
 }
 
 /// The categories or sections that the draft's prices apply to.
@@ -175,6 +185,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                         "later" => "/organizer".to_owned(),
                         "more" => draft.path("/prices"),
                         "facts" => draft.path(""),
+                        "areas" => draft.path("/areas"),
                         "tax" => draft.path("/tax"),
                         _ => draft.path("/preview"),
                     }));
@@ -195,17 +206,29 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 }
 
 impl PricesPage {
+    fn has_conditions(&self) -> bool {
+        let excluded = self.lines.iter().flat_map(|line| &line.excluded);
+        let mut fields = self
+            .types
+            .iter()
+            .map(|column| &column.adult)
+            .chain(excluded);
+        fields.any(|field| self.input.is(field, "1"))
+    }
+
     fn new(visitor: &Visitor, draft: &Draft, places: &Places, input: FormState) -> Self {
         let language = visitor.language;
         let o = OrganizerTexts::of(language);
         let types = columns(&input, draft);
         let column = |at: usize| Column {
+            number: at,
             field: format!("type-{at}"),
             label: fill(o.ticket_type, &[&(at + 1).to_string()]),
             companion: match at {
                 0 => String::new(),
                 _ => format!("companion-{at}"),
             },
+            adult: type_conditions::adult_field(at),
         };
         let line = |at: usize| Line {
             letter: letter(at),
@@ -216,9 +239,14 @@ impl PricesPage {
             prices: (0..types)
                 .map(|kind| format!("price-{at}-{kind}"))
                 .collect(),
+            excluded: (0..types)
+                .map(|kind| type_conditions::excluded_field(at, kind))
+                .collect(),
         };
+        let is_festival = wizard::is_festival(&draft.event);
         let count = |places| fill(o.places, &[&number(language, places)]);
         let lines: Vec<Line> = match places {
+            _ if is_festival => Vec::new(),
             Places::Hall(categories) => {
                 let categories = categories.iter().enumerate();
                 let category = |(at, (_, name, places)): (usize, &(String, String, u64))| Line {
@@ -252,6 +280,10 @@ impl PricesPage {
             frame: visitor.frame(o.prices).with_script("organizer.js"),
             o,
             c: CorrectTexts::of(language),
+            a: AreaSetupTexts::of(language),
+            y: TicketTypeTexts::of(language),
+            offers_areas: areas::are_ready(&visitor.shop),
+            is_festival,
             draft: draft.path(""),
             revision: draft.revision,
             name: draft.heading(language),
@@ -307,10 +339,14 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
         known => known,
     };
     input.set("currency", currency);
-    limits::show(&mut input, &draft.event, places.count());
+    limits::show(
+        &mut input,
+        &draft.event,
+        places.count() + wizard::places(&draft.event),
+    );
     let types = draft.event.get("ticket_types").and_then(Value::as_array);
     let types = types.into_iter().flatten().filter_map(Value::as_object);
-    for (at, kind) in types.enumerate() {
+    for (at, kind) in types.clone().enumerate() {
         input.set(&format!("type-{at}"), text_in(kind, "name"));
         if kind.get("companion") == Some(&Value::Bool(true)) {
             input.set(&format!("companion-{at}"), "1");
@@ -354,6 +390,16 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
             }
         }
     }
+    let lines: Vec<[&str; 2]> = match places {
+        Places::Hall(categories) => categories
+            .iter()
+            .map(|(key, name, _)| [&**key, name])
+            .collect(),
+        Places::Sections(sections) => sections.iter().map(|it| [text_in(it, "name"); 2]).collect(),
+    };
+    for (at, kind) in types.enumerate() {
+        type_conditions::show(&mut input, at, kind, &lines);
+    }
     input
 }
 
@@ -364,13 +410,13 @@ fn read(
     event: &mut Map<String, Value>,
     places: &Places,
 ) {
-    let is_finished = input.get("action") == "preview";
+    let is_finished = matches!(input.get("action"), "preview" | "areas");
     let currency = input.text("currency").to_owned();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
         input.refuse("currency", o.needed);
     }
     put(event, "currency", Some(json!(currency)));
-    let types = read_types(o, input, event);
+    let types = read_types(o, input, event, places);
     match places {
         Places::Hall(categories) => {
             let mut prices = Map::new();
@@ -391,7 +437,7 @@ fn read(
                 let section = read_section(o, input, at, before, &types, &currency);
                 kept.extend(section.map(Value::Object));
             }
-            if kept.is_empty() && is_finished {
+            if kept.is_empty() && input.is("action", "preview") && !wizard::is_festival(event) {
                 input.refuse("section-0", o.needed);
             }
             put(event, "sections", Some(Value::Array(kept)));
@@ -404,6 +450,7 @@ fn read(
         }
         _ => places.count(),
     };
+    let count = count + wizard::places(event);
     limits::read(o, input, event, count);
 }
 
@@ -412,7 +459,20 @@ fn read_types(
     o: &OrganizerTexts,
     input: &mut FormState,
     event: &mut Map<String, Value>,
+    places: &Places,
 ) -> Vec<usize> {
+    let lines: Vec<(usize, String)> = match places {
+        Places::Hall(categories) => categories
+            .iter()
+            .map(|(key, ..)| key.clone())
+            .enumerate()
+            .collect(),
+        Places::Sections(sections) => {
+            let name = |at| (at, input.text(&format!("section-{at}")).to_owned());
+            let lines = (0..LINES_MAX.max(sections.len())).map(name);
+            lines.filter(|(_, name)| !name.is_empty()).collect()
+        }
+    };
     let (mut columns, mut types): (Vec<usize>, Vec<Value>) = (Vec::new(), Vec::new());
     for at in 0..TYPES_MAX {
         let field = format!("type-{at}");
@@ -433,9 +493,19 @@ fn read_types(
         if is_companion {
             kind["companion"] = json!(true);
         }
+        type_conditions::read(input, at, &mut kind, &lines);
         columns.push(at);
         types.push(kind);
     }
+    let before = event
+        .get("ticket_types")
+        .and_then(Value::as_array)
+        .cloned()
+        .unwrap_or_default();
+    wizard::rename_types(event, |name| {
+        let column = before.iter().position(|it| it["name"] == name)?;
+        locale::format::known(input.text(&format!("type-{column}")))
+    });
     let types = Some(types).filter(|types| types.len() > 1);
     put(event, "ticket_types", types.map(Value::Array));
     columns
@@ -457,6 +527,10 @@ fn read_prices(
         match amounts::read(&amount, currency) {
             Some(price) => prices.push(price),
             None if !amount.is_empty() => input.refuse(&field, o.no_amount),
+            // The API needs a price also where a type is not sold.
+            None if type_conditions::is_excluded(input, line, *kind) => {
+                prices.extend(prices.first().copied())
+            }
             None if is_finished => input.refuse(&field, o.no_price),
             None => {}
         }

@@ -8,6 +8,7 @@ use locale::format::fill;
 use web::shop::{Failure, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html};
 
 use super::all_dates::DateChoice;
+use super::areas::{self, wizard};
 use super::form_state::FormState;
 use super::owner::{Detail, Owner};
 use crate::texts::{OrganizerTexts, QuestionTexts};
@@ -31,6 +32,9 @@ struct QuestionsPage {
     name: String,
     lines: Vec<Line>,
     has_room: bool,
+    /// Names of the event's areas.
+    areas: Vec<String>,
+    offers_dates: bool,
     /// The draft or the event.
     back: String,
 }
@@ -43,6 +47,8 @@ struct Line {
     options: String,
     optional: String,
     per_order: String,
+    /// Begins the name of the field for each area.
+    areas: String,
 }
 
 impl Line {
@@ -55,6 +61,7 @@ impl Line {
             options: field("options"),
             optional: field("optional"),
             per_order: field("per_order"),
+            areas: field("areas"),
         }
     }
 }
@@ -82,13 +89,47 @@ impl QuestionsPage {
             name: owner.heading(visitor.language),
             lines: (0..count.min(LINES_MAX)).map(Line::new).collect(),
             has_room: count < LINES_MAX,
+            areas: area_names(owner),
+            offers_dates: areas::are_ready(&visitor.shop),
             back: owner.path(),
         })
+    }
+
+    fn area_fields(&self, start: &str) -> Vec<(String, &String)> {
+        area_fields(start, &self.areas)
+    }
+
+    fn has_areas(&self, start: &str) -> bool {
+        !ticked_areas(&self.input, start, &self.areas).is_empty()
     }
 
     fn heading(&self, number: &usize) -> String {
         fill(self.q.question, &[&number.to_string()])
     }
+}
+
+fn area_names(owner: &Owner) -> Vec<String> {
+    match owner {
+        Owner::Draft(draft) => wizard::names(&draft.event),
+        Owner::Event(event) => event.areas.iter().map(|it| it.name.clone()).collect(),
+        Owner::House(_) => Vec::new(),
+    }
+}
+
+/// The checkbox of each area for one question, and the area's name.
+fn area_fields<'a>(start: &str, areas: &'a [String]) -> Vec<(String, &'a String)> {
+    (0..)
+        .map(|at: usize| format!("{start}_{at}"))
+        .zip(areas)
+        .collect()
+}
+
+fn ticked_areas(input: &FormState, start: &str, areas: &[String]) -> Vec<String> {
+    let fields = area_fields(start, areas).into_iter();
+    fields
+        .filter(|(field, name)| input.is(field, name))
+        .map(|(_, name)| name.clone())
+        .collect()
 }
 
 /// The present questions as they stand in the form.
@@ -109,13 +150,28 @@ fn fields(owner: &Owner) -> FormState {
         .into_iter()
         .partition(|question| question.kind == "name");
     let mut input = FormState::default();
+    let areas = area_names(owner);
+    let tick = |input: &mut FormState, start: &str, question: &Question| {
+        for (field, name) in area_fields(start, &areas) {
+            input.set(
+                &field,
+                if question.areas.contains(name) {
+                    name.as_str()
+                } else {
+                    ""
+                },
+            );
+        }
+    };
     if let Some(name) = names.first() {
+        tick(&mut input, "names_areas", name);
         input.set("names", if name.optional { "optional" } else { "needed" });
         input.set("names_id", name.id.clone().unwrap_or_default());
         input.set("names_text", name.text.clone());
     }
     for (number, question) in others.into_iter().enumerate() {
         let line = Line::new(number);
+        tick(&mut input, &line.areas, &question);
         input.set(&line.id, question.id.unwrap_or_default());
         input.set(&line.kind, question.kind);
         input.set(&line.text, question.text);
@@ -127,7 +183,11 @@ fn fields(owner: &Owner) -> FormState {
 }
 
 /// The questions in the form, and the lines in which they stand. Errors are noted at their fields.
-fn read(q: &QuestionTexts, input: &mut FormState) -> (Vec<Question>, Vec<Option<usize>>) {
+fn read(
+    q: &QuestionTexts,
+    input: &mut FormState,
+    areas: &[String],
+) -> (Vec<Question>, Vec<Option<usize>>) {
     let id = |text: &str| Some(text.to_owned()).filter(|id| !id.is_empty());
     let (mut questions, mut lines) = (Vec::new(), Vec::new());
     if matches!(input.get("names"), "needed" | "optional") {
@@ -138,6 +198,7 @@ fn read(q: &QuestionTexts, input: &mut FormState) -> (Vec<Question>, Vec<Option<
             options: Vec::new(),
             optional: input.get("names") == "optional",
             per_order: false,
+            areas: ticked_areas(input, "names_areas", areas),
         });
         lines.push(None);
     }
@@ -158,6 +219,7 @@ fn read(q: &QuestionTexts, input: &mut FormState) -> (Vec<Question>, Vec<Option<
         let kind = match input.get(&line.kind) {
             "consent" => "consent",
             "choice" => "choice",
+            "date" => "date",
             _ if !options.is_empty() => "choice",
             _ => "text",
         };
@@ -186,6 +248,7 @@ fn read(q: &QuestionTexts, input: &mut FormState) -> (Vec<Question>, Vec<Option<
             },
             optional: input.get(&line.optional) == "1",
             per_order: input.get(&line.per_order) == "1",
+            areas: ticked_areas(input, &line.areas, areas),
         });
         lines.push(Some(number));
     }
@@ -204,7 +267,7 @@ pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
         let page = QuestionsPage::new(visitor, &owner, input, 1).await?;
         return Ok(private_html(&page));
     }
-    let (questions, lines) = read(q, &mut input);
+    let (questions, lines) = read(q, &mut input, &area_names(&owner));
     let mut page = QuestionsPage::new(visitor, &owner, input, 0).await?;
     let back = owner.after_saving(&page.back, &page.frame);
     let change = owner.save(

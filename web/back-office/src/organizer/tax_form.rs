@@ -42,24 +42,25 @@ pub fn fields(tax: &Tax, currency: &str) -> FormState {
             input.set(field, value);
         }
     }
-    let mut show = |number: &str, rate: &TaxRate| {
-        let percent = amounts::write(rate.rate.into(), PERCENT);
-        input.set(&format!("rate-{number}"), percent);
-        let exemption = rate.exemption.clone().unwrap_or_default();
-        input.set(&format!("exemption-{number}"), exemption);
-    };
     for (at, rate) in tax.rates.iter().enumerate() {
-        show(&at.to_string(), rate);
+        show_rate(&mut input, &at.to_string(), rate);
     }
     if let Some(fee) = &tax.fee {
-        show("fee", &fee.tax);
+        show_rate(&mut input, "fee", &fee.tax);
         input.set("fee", amounts::write(fee.amount, currency));
     }
     input
 }
 
+pub fn show_rate(input: &mut FormState, number: &str, rate: &TaxRate) {
+    let percent = amounts::write(rate.rate.into(), PERCENT);
+    input.set(&format!("rate-{number}"), percent);
+    let exemption = rate.exemption.clone().unwrap_or_default();
+    input.set(&format!("exemption-{number}"), exemption);
+}
+
 /// The rate in these fields; `None` if there is none. Errors are noted at their fields.
-fn read_rate(t: &TaxTexts, input: &mut FormState, number: &str) -> Option<TaxRate> {
+pub fn read_rate(t: &TaxTexts, input: &mut FormState, number: &str) -> Option<TaxRate> {
     let (field, reason) = (format!("rate-{number}"), format!("exemption-{number}"));
     let percent = input.text(&field).trim_end_matches('%').trim().to_owned();
     let exemption = input.text(&reason).to_owned();

@@ -1,7 +1,7 @@
 //! `/organizer/events/{id}/vouchers`: the vouchers of an event, and a form for new ones.
 
 use api_types::client::calls;
-use api_types::events::{EventView, SaleState, SeatMap};
+use api_types::events::{AreaKind, Audience, EventView, SaleState, SeatMap};
 use api_types::problem::Code;
 use api_types::vouchers::{SingleCode, VoucherChange, VoucherView};
 use askama::Template;
@@ -36,8 +36,11 @@ struct VouchersPage {
     input: FormState,
     /// Names and values of the boxes that were ticked.
     ticked: Vec<(String, String)>,
-    /// Names of the categories, or of the sections.
+    /// Names of the categories or sections, and of the areas.
     categories: Vec<String>,
+    has_areas: bool,
+    /// Whether an area needs a code that names it.
+    has_hidden_areas: bool,
     rows: Vec<KeptRow>,
     dates: DateChoice,
     /// Whether holders can buy before the sale opens.
@@ -196,6 +199,8 @@ impl VouchersPage {
             ticked: Vec::new(),
             goes_on_until: sale_end(shop, &event),
             categories: categories(&event),
+            has_areas: !event.areas.is_empty(),
+            has_hidden_areas: event.areas.iter().any(|it| it.audience == Audience::Code),
             rows: KeptRow::all(shop, &event, &seats, v),
             dates: DateChoice::of(visitor, &event).await?,
             can_be_early: event.sale() == SaleState::Scheduled,
@@ -212,19 +217,29 @@ impl VouchersPage {
 /// When the sale ends; empty if it has ended, or if the event has no date.
 fn sale_end(shop: &Shop, event: &EventView) -> String {
     let about = &event.about;
-    let end = about.sale_ends_at.as_ref().or(about.starts_at.as_ref());
+    let last_day = event.days.last().map(|day| &day.ends_at);
+    let end = about
+        .sale_ends_at
+        .as_ref()
+        .or(last_day)
+        .or(about.starts_at.as_ref());
     let is_ahead = |at: &&String| text::parse_time(at).is_some_and(|at| at > shop.now());
     end.filter(is_ahead).cloned().unwrap_or_default()
 }
 
 fn categories(event: &EventView) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
-    for section in &event.sections {
+    for section in event.sections.iter().filter(|it| it.area.is_none()) {
         let name = section.category_name.as_ref().unwrap_or(&section.name);
         if !names.contains(name) {
             names.push(name.clone());
         }
     }
+    let areas = event
+        .areas
+        .iter()
+        .filter(|it| it.kind != AreaKind::Donation || it.audience == Audience::Code);
+    names.extend(areas.map(|it| it.name.clone()));
     names
 }
 

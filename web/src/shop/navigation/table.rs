@@ -81,6 +81,7 @@ pub const EVENT: &[Section] = &[
     ]),
     Section(|n| n.prices, &[
         page("/correct", |n| n.prices_and_limits, &[Right(Sale), NotArchived]),
+        page("/areas", |n| n.areas, &[Right(Sale), NotArchived, Version(version::AREAS)]),
         page("/ticket-types", |n| n.ticket_types, &[Right(Sale), NotArchived]),
         page("/vouchers", |n| n.promo_codes, &[Right(Sale)]),
         page("/tax", |n| n.tax, &[Right(Sale), NotArchived]),

@@ -66,3 +66,7 @@ program = API-Client
 transfer = Überweisung
 returned = { $amount } erstattet
 payments = Verkäufe: { $count }
+areas = Tickets und Extras
+propose-total = Summe anzeigen
+too-few = { $area }: { $count } zu einem Preis verfügbar.
+too-many-areas = Das ist zu viel für einen Verkauf. Teilen Sie ihn auf.

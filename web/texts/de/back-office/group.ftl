@@ -66,3 +66,7 @@ outdated = Die Reservierung wurde seit der Rechnung geändert. Stellen Sie eine 
 enter-answers = Antworten eintragen
 replaced = Diese Reservierung wurde geändert, nachdem Sie die Seite geöffnet hatten. Dies ist ihr aktueller Stand.
 after-event = Dieser Tag liegt nach der Veranstaltung.
+area = Ticket oder Extra
+choose = Bitte wählen
+choose-area = Wählen Sie ein Ticket oder ein Extra.
+type-not-here = Diese Ticketart wird für Ihre Auswahl unten nicht verkauft.

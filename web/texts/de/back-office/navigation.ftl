@@ -42,3 +42,4 @@ image = Bild
 questions = Fragen
 website = Website
 end = Beenden oder absagen
+areas = Tickets und Extras

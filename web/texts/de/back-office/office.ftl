@@ -94,3 +94,4 @@ refund-not = Zurück, nichts erstatten
 wrong-ticket = Falsches Ticket? Die Erstattung lässt sich nicht stoppen. Reservieren Sie die Plätze, bevor jemand anderes sie kauft, und kassieren Sie erneut.
 reserve-again = { $seats } wieder reservieren
 refund-begun = Die Erstattung hat begonnen.
+extras-stay = Ein Extra lässt sich weder umsetzen noch umtauschen. Erstatten Sie es, und verkaufen Sie es neu.

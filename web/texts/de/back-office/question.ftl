@@ -20,3 +20,6 @@ back = Zurück, ohne zu speichern
 no-text = Eine Frage mit höchstens 500 Zeichen.
 twice = Diese Frage gibt es zweimal.
 no-options = Mindestens eine Antwort, jede nur einmal, mit höchstens 100 Zeichen.
+kind-date = Datum
+areas = Nur bei bestimmten Tickets oder Extras fragen
+areas-more = Ohne Auswahl gilt die Frage für alle Tickets und für kein Extra.

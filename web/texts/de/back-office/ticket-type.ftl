@@ -15,3 +15,7 @@ tax = Die neue Art erhält den Steuersatz der Standardart.
 add = Ticketart hinzufügen
 taken = Eine Ticketart mit diesem Namen gibt es schon.
 full = Eine Veranstaltung kann 8 Ticketarten haben, eingestellte mitgezählt.
+edit = Bearbeiten
+conditions = Bedingungen der Ticketarten
+needs-adult = Nur mit dem Ticket eines Erwachsenen
+not-in = Nicht verkaufen in

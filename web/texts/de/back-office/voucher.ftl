@@ -62,3 +62,4 @@ no-share = Prozent von 1 bis 100.
 no-use = Legen Sie einen Rabatt, Plätze oder einen Presale fest.
 too-late = Vor dem Beginn des Verkaufs für alle.
 too-many = Eine Veranstaltung hat höchstens 200 Aktionscodes.
+where-areas = Ohne Auswahl: alle Tickets, die jeder kaufen kann. Für Extras und für Tickets, die einen Aktionscode brauchen, gilt der Code nur, wenn Sie sie ankreuzen.

@@ -68,3 +68,8 @@ program = API client
 transfer = Bank transfer
 returned = { $amount } refunded
 payments = Sales: { $count }
+areas = Tickets and extras
+propose-total = Show total
+# Variables: $area, $count
+too-few = { $area }: { $count } available at one price.
+too-many-areas = This is too much for one sale. Split it in two.

@@ -70,3 +70,7 @@ outdated = The reservation has changed since its invoice was issued. Issue a new
 enter-answers = Enter the answers
 replaced = This reservation was changed after you opened that page. This is its current state.
 after-event = This day is after the event.
+area = Ticket or extra
+choose = Please choose
+choose-area = Choose a ticket or an extra.
+type-not-here = This ticket type is not sold for your choice below.

@@ -44,3 +44,4 @@ image = Image
 questions = Questions
 website = Website
 end = Close or cancel
+areas = Tickets and extras

@@ -97,3 +97,4 @@ refund-not = Back without refunding
 wrong-ticket = Wrong ticket? The refund cannot be stopped. Reserve the seats before someone else buys them, and have the customer pay again.
 reserve-again = Reserve { $seats } again
 refund-begun = The refund has started.
+extras-stay = An extra cannot be moved or exchanged. Refund it and sell it again.

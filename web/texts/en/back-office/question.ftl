@@ -22,3 +22,6 @@ back = Back without saving
 no-text = Enter a question of at most 500 characters.
 twice = This question is a duplicate.
 no-options = Enter at least one choice, with no duplicates and up to 100 characters each.
+kind-date = Date
+areas = Ask only for certain tickets or extras
+areas-more = If you tick none, it is asked for all tickets and for no extra.

@@ -17,3 +17,8 @@ tax = The new type gets the tax rate of the default type.
 add = Add ticket type
 taken = A ticket type with this name exists already.
 full = An event can have 8 ticket types, including retired ones.
+edit = Edit
+conditions = Conditions of ticket types
+needs-adult = Only with an adult's ticket
+# Before the name of a category.
+not-in = Not sold in

@@ -64,3 +64,4 @@ no-share = Enter a percentage from 1 to 100.
 no-use = Add a discount, blocked seats or a presale.
 too-late = Must be before the general sale.
 too-many = An event can have up to 200 promo codes.
+where-areas = Leave blank for all tickets that everyone can buy. Extras, and tickets that need a promo code, count only if you tick them.

@@ -6,12 +6,14 @@
 //! | module | contents |
 //! |---|---|
 //! | `selection` | number, category and ticket types in the form |
+//! | `areas` | quantities of tickets without seats, and of extras |
 //! | `proposal` | holding and releasing the seats |
 //! | `pricing` | ticket types, promo code and credit |
 //! | `sale` | the payment, and undoing it |
 //! | `cash` | likely amounts, and the change |
 //! | `page`, `summary` | the screen |
 
+mod areas;
 pub(crate) mod cash;
 mod page;
 mod pricing;

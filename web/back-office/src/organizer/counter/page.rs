@@ -7,15 +7,17 @@ use askama::Template;
 use axum::response::Response;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use locale::format::{fill, price};
-use web::shop::categories::{Category, categories};
+use web::shop::categories::Category;
 use web::shop::format::{number, ticket_price};
 use web::shop::{Frame, Visitor, private_html_with};
 
-use super::selection::type_field;
+use super::areas::AreaRow;
+use super::selection::{outside_areas, type_field};
 use super::summary::{Outcome, Summary};
 use super::{Counter, cash};
 use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::form_state::FormState;
+use crate::organizer::offers::categories;
 use crate::texts::{CodeTexts, CounterTexts, OrganizerTexts};
 
 /// Numbers of tickets that have a key. Larger ones are in a menu.
@@ -35,6 +37,7 @@ struct CounterPage {
     counts: Vec<String>,
     more_counts: Vec<String>,
     zones: Vec<Zone>,
+    areas: Vec<AreaRow>,
     has_seats: bool,
     /// Seats that were chosen on the map.
     rows: Option<String>,
@@ -80,7 +83,7 @@ impl Counter<'_> {
         self.input.set("count", self.count().to_string());
         let status = self.input.status();
         let (language, event) = (self.language, &self.event);
-        let types = event.ticket_types.iter().enumerate().skip(1);
+        let types = order.into_iter().flat_map(|it| self.further_types(it));
         let types = types.filter(|(_, kind)| !kind.retired);
         let types = types.map(|(at, kind)| (type_field(at), kind.name.clone()));
         let answers = order.map(|order| self.answer_fields(order));
@@ -97,9 +100,10 @@ impl Counter<'_> {
             counts: numbers(1..=COUNT_KEYS),
             more_counts: numbers(COUNT_KEYS + 1..=SEATS_PER_LEG_MAX),
             zones: categories(event).iter().map(|it| self.zone(it)).collect(),
+            areas: self.area_rows(order),
             has_seats: event.has_seats(),
             types: types.collect(),
-            type_counts: numbers(0..=order.map_or(0, |it| it.seat_count().into())),
+            type_counts: numbers(0..=order.map_or(0, |it| outside_areas(it).count())),
             payments: order.map_or(Vec::new(), |it| self.payments(it, outcome.as_ref())),
             answers: answers.filter(|answers| !answers.is_empty()),
             needs_answers: questions.any(|question| !question.optional),

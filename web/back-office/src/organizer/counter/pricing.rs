@@ -3,9 +3,11 @@
 use api_types::after_sale::CreditRequest;
 use api_types::client::calls;
 use api_types::orders::{OrderView, TicketTypesRequest};
+use api_types::problem::Code;
 use api_types::vouchers::VoucherCodeRequest;
 use locale::format::known;
 use web::shop::Failure;
+use web::shop::texts::problem_text;
 
 use super::Counter;
 use super::proposal::is_held;
@@ -22,7 +24,7 @@ impl Counter<'_> {
     }
 
     async fn set_types(&mut self, order: &mut OrderView) -> Result<(), Failure> {
-        let Some(types) = self.types(order.seat_count().into()) else {
+        let Some(types) = self.types(order) else {
             self.input.refuse("types", self.k.more_than_seats);
             return Ok(());
         };
@@ -37,6 +39,9 @@ impl Counter<'_> {
             Ok(changed) => *order = changed,
             Err(refusal) => {
                 let why = match refusal.text("field") {
+                    _ if refusal.is(Code::ADULT_NEEDED) => {
+                        problem_text(self.language, refusal.code()).title
+                    }
                     Some("types") => PageTexts::of(self.language).companion_only,
                     Some(field) if field.starts_with("types[") => self.k.type_retired,
                     _ => return Err(refusal.into()),

@@ -10,6 +10,7 @@ use api_types::problem::Code;
 use catalogue::text;
 use locale::format::known;
 use sha2::{Digest, Sha256};
+use web::shop::texts::problem_text;
 use web::shop::{Failure, Refusal};
 
 use super::Counter;
@@ -54,6 +55,14 @@ impl Counter<'_> {
                 if is_usable(&kept, step) {
                     return Ok(Some(kept));
                 }
+            }
+            Some(shown) if shown.seats.iter().any(|it| it.area().is_some()) => {
+                self.release(Some(shown)).await?;
+                // Its places can be the last ones of their tier.
+                self.event = self
+                    .caller
+                    .send(calls::event_show(&self.event.event_id))
+                    .await?;
             }
             shown => self.release(shown).await?,
         }
@@ -103,6 +112,12 @@ impl Counter<'_> {
             self.input.refuse("zone", why);
             return Ok(None);
         }
+        if request.best_available.is_some()
+            && !request.general_admission.is_empty()
+            && let Err(refusal) = self.name_best_seats(&mut request).await
+        {
+            return self.explain(&request, refusal).map(|()| None);
+        }
         let key = match step {
             Step::Propose => self.key_of(&request),
             // As in earlier releases, so that a repetition across an upgrade sells once.
@@ -117,6 +132,27 @@ impl Counter<'_> {
             Ok(order) => Ok(Some(order)),
             Err(refusal) => self.explain(&request, refusal).map(|()| None),
         }
+    }
+
+    /// The API takes areas only beside named seats. So the best seats are found with an order of their own, which is released at once.
+    async fn name_best_seats(&self, request: &mut OfficeRequest) -> Result<(), Refusal> {
+        let search = OfficeRequest {
+            event_id: request.event_id.clone(),
+            best_available: request.best_available.clone(),
+            ..OfficeRequest::default()
+        };
+        let call = calls::office_reserve(&search).key(&self.shop.new_key());
+        let found = self.caller.send(call).await?;
+        self.caller
+            .send(calls::office_release(&found.order_id))
+            .await?;
+        request.seat_ids = found
+            .seats
+            .iter()
+            .filter_map(|it| Some(it.seat_id()?.to_owned()))
+            .collect();
+        request.best_available = None;
+        Ok(())
     }
 
     fn customer_request(&self, step: &Step) -> OfficeRequest {
@@ -136,7 +172,19 @@ impl Counter<'_> {
     /// The idempotency key: the same only if the same form is sent again with the same content.
     fn key_of(&self, request: &OfficeRequest) -> String {
         let form = (self.input.get("key"), self.selection());
-        let content = (form, customer_digest(request), &request.replaces);
+        // The same selection can lead to other seats, or to another tier.
+        let tiers: Vec<&String> = request
+            .general_admission
+            .iter()
+            .map(|it| &it.section)
+            .collect();
+        let content = (
+            form,
+            customer_digest(request),
+            &request.replaces,
+            &request.seat_ids,
+            tiers,
+        );
         digest(&format!("{content:?}"))
     }
 
@@ -158,6 +206,16 @@ impl Counter<'_> {
             _ if has_ended(&refusal) => ("sale", k.expired),
             (Some(Code::NOT_ENOUGH_SEATS | Code::SEAT_TAKEN), _) => ("zone", unavailable),
             (Some(Code::ORDER_NOT_REPLACEABLE), _) => ("email", k.customer_first),
+            (Some(Code::AREA_NOT_ON_SALE | Code::EXTRA_NEEDS_TICKET), _) => {
+                ("zone", problem_text(self.language, refusal.code()).title)
+            }
+            (code, field)
+                if !self.event.areas.is_empty()
+                    && (code == Some(Code::TOO_MANY_SEATS)
+                        || field.is_some_and(|it| it.starts_with("general_admission"))) =>
+            {
+                ("zone", k.too_many_areas)
+            }
             (_, Some("seat_ids")) => ("zone", k.too_many),
             (_, Some("until")) => ("until", k.no_day),
             (_, Some("email")) => ("email", k.no_email),

@@ -71,7 +71,19 @@ impl Counter<'_> {
             None => format!("{} {number}", seat.section()),
         });
         let questions = self.event.about.questions.as_deref().unwrap_or_default();
-        AnswerFields::new(self.language, questions, legends.collect())
+        AnswerFields::new(
+            self.language,
+            questions,
+            legends.collect(),
+            |question, ticket| {
+                let seats = order.seat_of_each_ticket().enumerate();
+                let mut seats = seats.filter(|(at, _)| ticket.is_none_or(|it| it == *at));
+                seats.any(|(_, seat)| match &question.areas[..] {
+                    [] => !seat.is_extra(),
+                    areas => areas.iter().any(|it| seat.area() == Some(it)),
+                })
+            },
+        )
     }
 
     /// Carries out the step, and returns the path of the next page. `None` if the form has to be shown again.

@@ -1,14 +1,14 @@
 //! The tickets that the counter's form asks for: their number, their category or seats, and their types.
 
-use api_types::events::EventView;
+use api_types::events::{EventView, TicketTypeView};
 use api_types::office::OfficeRequest;
-use api_types::orders::OrderView;
+use api_types::orders::{OrderView, SeatView};
 use api_types::reserve::{BestAvailable, StandingWant};
 use ledger::limits::SEATS_PER_LEG_MAX;
-use web::shop::categories::{categories, category};
 use web::shop::{Caller, Failure, Shop};
 
 use super::Counter;
+use crate::organizer::offers::categories;
 use crate::organizer::seating::EventSeats;
 
 /// Seats that the clerk has chosen on the map.
@@ -45,12 +45,17 @@ pub fn type_field(ticket_type: usize) -> String {
     format!("count-{ticket_type}")
 }
 
+/// The seat of each ticket that is not of an area.
+pub fn outside_areas(order: &OrderView) -> impl Iterator<Item = &SeatView> {
+    order.seat_of_each_ticket().filter(|it| it.area().is_none())
+}
+
 impl Counter<'_> {
-    fn number(&self, field: &str) -> Option<usize> {
+    pub(super) fn number(&self, field: &str) -> Option<usize> {
         self.input.get(field).parse::<u8>().ok().map(usize::from)
     }
 
-    /// The number of all tickets. The form of earlier releases has only a number for each type.
+    /// The number of all tickets outside of areas. The form of earlier releases has only a number for each type.
     pub(super) fn count(&self) -> usize {
         if let Some(chosen) = &self.chosen {
             return chosen.ids.len();
@@ -61,32 +66,73 @@ impl Counter<'_> {
         total.unwrap_or_else(|| by_type.sum())
     }
 
-    /// The ticket type of each of `seats` seats: the first type unless another is chosen. `None` if more are chosen than there are seats.
-    pub(super) fn types(&self, seats: usize) -> Option<Vec<String>> {
-        let mut types = Vec::new();
-        for (at, kind) in self.event.ticket_types.iter().enumerate().skip(1) {
-            let count = self.number(&type_field(at)).unwrap_or(0);
-            types.extend(vec![kind.name.clone(); count]);
-        }
-        let rest = seats.checked_sub(types.len())?;
-        if let Some(first) = self.event.ticket_types.first() {
-            types.splice(0..0, vec![first.name.clone(); rest]);
-        }
-        Some(types)
+    /// Number and description of each type but the first that is sold for one of the order's seats outside of areas.
+    pub(super) fn further_types(&self, order: &OrderView) -> Vec<(usize, &TicketTypeView)> {
+        let is_held = |name: &str| outside_areas(order).any(|it| it.section() == name);
+        let sections: Vec<_> = self
+            .event
+            .sections
+            .iter()
+            .filter(|it| is_held(&it.name))
+            .collect();
+        let types = self.event.ticket_types.iter().enumerate().skip(1);
+        types
+            .filter(|(_, kind)| {
+                sections
+                    .iter()
+                    .any(|it| !it.excluded_types.contains(&kind.name))
+            })
+            .collect()
+    }
+
+    /// The ticket type of each of the order's places: the first type unless another is chosen. `None` if more are chosen than there are
+    /// seats.
+    pub(super) fn types(&self, order: &OrderView) -> Option<Vec<String>> {
+        let chosen = |(at, _)| vec![at; self.number(&type_field(at)).unwrap_or(0)];
+        let mut outside: Vec<usize> = self
+            .further_types(order)
+            .into_iter()
+            .flat_map(chosen)
+            .collect();
+        let rest = outside_areas(order).count().checked_sub(outside.len())?;
+        outside.splice(0..0, vec![0; rest]);
+        let (mut outside, mut areas) = (outside.into_iter(), self.chosen_areas());
+        let types = order.seat_of_each_ticket().filter_map(|seat| {
+            let number = match areas.iter_mut().find(|(name, _)| seat.area() == Some(name)) {
+                Some((_, types)) => (!types.is_empty()).then(|| types.remove(0)),
+                None => outside.next(),
+            };
+            Some(
+                self.event
+                    .ticket_types
+                    .get(number.unwrap_or(0))?
+                    .name
+                    .clone(),
+            )
+        });
+        Some(types.collect())
     }
 
     /// A text that changes when the form asks for other seats.
     pub(super) fn selection(&self) -> String {
-        match &self.chosen {
+        let mut selection = match &self.chosen {
             Some(chosen) => chosen.ids.join("\n"),
             None => format!("{} {}", self.count(), self.input.get("zone")),
-        }
+        };
+        selection.extend(
+            self.chosen_areas()
+                .iter()
+                .map(|(name, types)| format!("\n{} {name}", types.len())),
+        );
+        selection
     }
 
-    /// Selects the number and the category of an order.
+    /// Selects the numbers and the category of an order.
     pub(super) fn select_as(&mut self, order: &OrderView) {
-        self.input.set("count", order.seat_count().to_string());
-        let name = order.seats.first().map(|seat| seat.section());
+        self.select_areas_as(order);
+        self.input
+            .set("count", outside_areas(order).count().to_string());
+        let name = outside_areas(order).next().map(|seat| seat.section());
         let mut all = categories(&self.event).into_iter();
         if let Some(category) =
             all.find(|it| name.is_some_and(|name| it.section_names().contains(&name)))
@@ -99,19 +145,31 @@ impl Counter<'_> {
     ///
     /// # Errors
     /// The message for the clerk if the selection is incomplete.
-    pub(super) fn add_seats(&self, request: &mut OfficeRequest) -> Result<(), &'static str> {
+    pub(super) fn add_seats(&self, request: &mut OfficeRequest) -> Result<(), String> {
+        request.general_admission = self.area_wants()?;
         if let Some(chosen) = &self.chosen {
             request.seat_ids.clone_from(&chosen.ids);
             return Ok(());
         }
+        if self.input.is("zone", "") && !self.event.areas.is_empty() {
+            return match request.general_admission.is_empty() {
+                true => Err(self.k.choose_first.to_owned()),
+                false => Ok(()),
+            };
+        }
         let count = match self.count() {
             count @ 1..=SEATS_PER_LEG_MAX => count as u8,
-            _ => return Err(self.k.too_many),
+            _ => return Err(self.k.too_many.to_owned()),
         };
-        let category = category(&self.event, self.input.get("zone")).ok_or(self.k.no_zone)?;
+        let mut all = categories(&self.event).into_iter();
+        let category = all
+            .find(|it| self.input.is("zone", &it.key))
+            .ok_or(self.k.no_zone)?;
         if category.first().seats_per_row.is_none() {
             let section = category.first().name.clone();
-            request.general_admission = vec![StandingWant { section, count }];
+            request
+                .general_admission
+                .insert(0, StandingWant { section, count });
         } else {
             request.best_available = Some(BestAvailable {
                 count,

@@ -7,6 +7,7 @@ use api_types::events::{SeatMap, SeatQuery};
 use web::shop::{Refusal, Visitor};
 
 use super::{Choice, Moving, no_seats};
+use crate::organizer::offers;
 
 impl Moving {
     pub(super) fn is_other_date(&self) -> bool {
@@ -32,11 +33,27 @@ impl Moving {
     /// The present seats, if the new date has them on sale. The API would also sell blocked ones.
     pub(super) async fn same_seats(&self, visitor: &Visitor) -> Result<Option<Choice>, Refusal> {
         let (mut choice, mut sections) = (no_seats(), BTreeSet::new());
+        let offers = offers::areas(&self.event, visitor.shop.now());
         for ticket in &self.tickets {
-            sections.insert(ticket.section.clone());
+            let origin = self.origin.iter().filter(|_| self.is_other_date());
+            let own = origin
+                .flat_map(|it| &it.sections)
+                .find(|it| it.name == ticket.section);
+            let section = match own.and_then(|it| it.area.as_ref()) {
+                None => &ticket.section,
+                // The other date can be at another tier.
+                Some(area) => {
+                    let same = offers.iter().find(|it| it.area.name == area.name);
+                    match same.and_then(|it| it.tier_for(self.tickets.len())) {
+                        Some(tier) => &tier.name,
+                        None => return Ok(None),
+                    }
+                }
+            };
+            sections.insert(section.clone());
             match &ticket.seat_id {
                 Some(seat) => choice.seats.push(seat.clone()),
-                None => *choice.standing.entry(ticket.section.clone()).or_default() += 1,
+                None => *choice.standing.entry(section.clone()).or_default() += 1,
             }
         }
         if !self.is_other_date() {
@@ -49,7 +66,7 @@ impl Moving {
                 .event
                 .sections
                 .iter()
-                .any(|it| it.name == name && it.counts.available >= wanted)
+                .any(|it| it.name == name && it.remaining() >= wanted)
             {
                 return Ok(None);
             }

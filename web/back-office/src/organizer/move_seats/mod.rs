@@ -30,6 +30,7 @@ use web::shop::pages::seats::wish::Wish;
 use web::shop::{Caller, Failure, Form, Frame, Id, PageResult, Params, Visitor, private_html};
 
 use self::difference::Decision;
+use super::offers;
 use crate::texts::{ExchangeTexts, MoveTexts, PageTexts};
 
 /// Choosing the new seats. The fields are those of the buyers' page.
@@ -175,7 +176,8 @@ impl Moving {
         choice: &Choice,
         error: String,
     ) -> PageResult {
-        let (language, event) = (visitor.language, &self.event);
+        let language = visitor.language;
+        let event = &offers::for_moves(&self.event, visitor.shop.now(), self.tickets.len());
         let m = MoveTexts::of(language);
         let own = self.tickets.iter().filter(|_| !self.is_other_date());
         let own: Vec<String> = own.filter_map(|ticket| ticket.seat_id.clone()).collect();
@@ -318,6 +320,6 @@ fn no_seats() -> Choice {
     Choice {
         wish: Wish::default(),
         seats: Vec::new(),
-        standing: Default::default(),
+        ..Choice::default()
     }
 }

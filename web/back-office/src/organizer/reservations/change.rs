@@ -50,7 +50,7 @@ impl ChangePage {
                 .iter()
                 .any(|it| it.ticket_type.as_deref() == Some(name))
         };
-        let (form, mut input) = (Fields::new(language, &event, has), FormState::default());
+        let (form, mut input) = (Fields::new(visitor, &event, has), FormState::default());
         form.fill(&mut input, &view.tickets);
         let is_expired = view.status == "expired";
         if is_expired {
@@ -170,7 +170,7 @@ async fn request(
     let caller = visitor.person()?;
     let order = caller.send(calls::order_show(id)).await?;
     let mut event = caller.send(calls::event_show(&order.event_id)).await?;
-    let tickets = Fields::new(visitor.language, &event, |_| true).tickets(input);
+    let tickets = Fields::new(visitor, &event, |_| true).tickets(input);
     let event_id = known(input.text("date"));
     if let Some(other) = &event_id {
         event = caller.send(calls::event_show(other)).await?;

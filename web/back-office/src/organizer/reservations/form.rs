@@ -6,12 +6,12 @@ use api_types::reservations::ReservedTickets;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::fill;
-use web::shop::categories::{categories, category};
 use web::shop::format::ticket_price;
 use web::shop::pages::explained;
 use web::shop::{Failure, Language, Refusal, Visitor};
 
 use crate::organizer::form_state::FormState;
+use crate::organizer::offers::{categories, choices};
 use crate::organizer::seating::EventSeats;
 use crate::organizer::times::{end_of_day, to_field};
 use crate::texts::{CorrectTexts, CounterTexts, GroupTexts, PageTexts};
@@ -23,9 +23,11 @@ const COMPLIMENTARY: &str = "complimentary";
 pub struct Fields {
     language: Language,
     pub counts: Vec<Count>,
-    /// Value and label of each price category.
+    /// Value and label of each price category and area.
     pub zones: Vec<(String, String)>,
     pub has_seats: bool,
+    /// Whether the event sells only areas, of which none is the best.
+    pub needs_choice: bool,
 }
 
 pub struct Count {
@@ -43,7 +45,8 @@ pub struct Seats {
 
 impl Fields {
     /// A retired ticket type has a field only if the reservation has it.
-    pub fn new(language: Language, event: &EventView, is_present: impl Fn(&str) -> bool) -> Self {
+    pub fn new(visitor: &Visitor, event: &EventView, is_present: impl Fn(&str) -> bool) -> Self {
+        let language = visitor.language;
         let g = GroupTexts::of(language);
         let types = event.ticket_types.iter().enumerate();
         let types = types.filter(|(_, it)| !it.retired || is_present(&it.name));
@@ -62,7 +65,8 @@ impl Fields {
             counts.push(untyped(FIRST_COUNT, g.count));
         }
         counts.push(untyped(COMPLIMENTARY, g.complimentary));
-        let zones = categories(event).into_iter().map(|it| {
+        let zones = choices(event, visitor.shop.now(), |it| vec![it.current()]);
+        let zones = zones.into_iter().map(|it| {
             let price = ticket_price(language, it.first().price, &event.currency);
             (it.key.clone(), format!("{}, {price}", it.label()))
         });
@@ -71,6 +75,7 @@ impl Fields {
             counts,
             zones: zones.collect(),
             has_seats: event.has_seats(),
+            needs_choice: categories(event).is_empty(),
         }
     }
 
@@ -161,9 +166,26 @@ pub async fn seats(
 ) -> Result<Seats, Failure> {
     let (g, mut seats) = (GroupTexts::of(visitor.language), Seats::default());
     if input.text("rows").is_empty() {
-        let chosen = category(event, input.text("zone"));
-        let sections = chosen.into_iter().flat_map(|it| it.sections);
-        seats.sections = sections.map(|it| it.name.clone()).collect();
+        let all = choices(event, visitor.shop.now(), |it| {
+            Vec::from_iter(it.tier_for(total(tickets)))
+        });
+        let chosen = all.into_iter().find(|it| it.key == input.text("zone"));
+        let sections = chosen.map_or(Vec::new(), |it| it.sections);
+        for line in tickets
+            .iter()
+            .filter(|it| it.count > 0 && !sections.is_empty())
+        {
+            let mut types = event.ticket_types.iter().enumerate();
+            if let Some((number, kind)) =
+                types.find(|(_, it)| line.ticket_type.as_ref() == Some(&it.name))
+                && sections
+                    .iter()
+                    .all(|it| it.excluded_types.contains(&kind.name))
+            {
+                input.refuse(&format!("count-{number}"), g.type_not_here);
+            }
+        }
+        seats.sections = sections.iter().map(|it| it.name.clone()).collect();
         if seats.sections.is_empty() && !input.text("zone").is_empty() {
             input.refuse("zone", g.not_together);
         }
@@ -182,6 +204,22 @@ pub async fn seats(
         ),
     }
     Ok(seats)
+}
+
+/// Keeps the search for the best seats of a new reservation out of the areas.
+pub fn avoid_areas(
+    language: Language,
+    event: &EventView,
+    seats: &mut Seats,
+    input: &mut FormState,
+) {
+    if seats.ids.is_empty() && seats.sections.is_empty() && !event.areas.is_empty() {
+        let sections = event.sections.iter().filter(|it| it.area.is_none());
+        seats.sections = sections.map(|it| it.name.clone()).collect();
+        if seats.sections.is_empty() {
+            input.refuse("zone", GroupTexts::of(language).choose_area);
+        }
+    }
 }
 
 /// The day that a new or renewed reservation gets, unless the clerk enters another.

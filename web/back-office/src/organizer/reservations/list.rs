@@ -64,7 +64,7 @@ impl ListPage {
             is_ready: super::are_ready(shop),
             can_mail: shop.state.config.shop.sends_mail,
             languages: Language::all().collect(),
-            form: Fields::new(language, &event, |_| false),
+            form: Fields::new(visitor, &event, |_| false),
             event,
             input: FormState::default(),
             key: shop.new_key(),
@@ -93,7 +93,8 @@ pub async fn create(visitor: &Visitor, form: Form, headers: HeaderMap, Id(id): I
     page.input = FormState::of(&form);
     let (event, input) = (&page.event, &mut page.input);
     let tickets = page.form.tickets(input);
-    let seats = form::seats(visitor, event, &tickets, input).await?;
+    let mut seats = form::seats(visitor, event, &tickets, input).await?;
+    form::avoid_areas(visitor.language, event, &mut seats, input);
     let language = Language::find(input.get("language")).unwrap_or(visitor.language);
     let request = ReservationRequest {
         tickets,

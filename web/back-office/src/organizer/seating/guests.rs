@@ -13,7 +13,7 @@ use axum::response::Response;
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use web::shop::categories::{Category, categories};
+use web::shop::categories::Category;
 use web::shop::places::{names_of_order, of_seat};
 use web::shop::texts::problem_text;
 use web::shop::{
@@ -26,6 +26,7 @@ use super::guest_list::{self, GuestList, tickets};
 use super::words::EventSeats;
 use crate::organizer::form_state::FormState;
 use crate::organizer::imports::upload::{Upload, forget_file, has_changed};
+use crate::organizer::offers::choices;
 use crate::texts::{ImportTexts, OrganizerTexts, PageTexts, SeatingTexts};
 
 /// Where the guests sit.
@@ -99,7 +100,7 @@ impl GuestsPage {
             list: GuestList::default(),
             is_outdated: false,
             id: event.event_id.clone(),
-            zones: categories(event).iter().map(zone).collect(),
+            zones: categories(visitor, event).iter().map(zone).collect(),
             key: Some(input.get("key").to_owned())
                 .filter(|key| !key.is_empty())
                 .unwrap_or_else(|| visitor.shop.new_key()),
@@ -111,6 +112,11 @@ impl GuestsPage {
             reasons: Vec::new(),
         }
     }
+}
+
+/// An area has all its tiers, of which each guest gets the first with room.
+fn categories<'a>(visitor: &Visitor, event: &'a EventView) -> Vec<Category<'a>> {
+    choices(event, visitor.shop.now(), |it| it.tiers.clone())
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<GuestsQuery>) -> PageResult {
@@ -128,7 +134,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
         Upload::read(visitor, &form, request, BodyRule::GUEST_LIST, &id).await?;
     let list = GuestList::read(visitor, &id, &mut input, file).await?;
     let (guests, count) = (&list.guests, tickets(&list.guests));
-    let Some(places) = places(language, &event, &seats, count, &mut input) else {
+    let Some(places) = places(visitor, &event, &seats, count, &mut input) else {
         let page = GuestsPage {
             list,
             ..GuestsPage::new(visitor, &event, input)
@@ -151,7 +157,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
     }
     let request = list_request(language, input.get("key"), guests, places);
     let outcome = match caller.send(calls::guest_list_issue(&id, &request)).await {
-        Ok(answer) => Outcome::of(language, guests, answer.orders),
+        Ok(answer) => Outcome::of(language, &event, guests, answer.orders),
         Err(refusal) => Outcome::refused(language, guests, &refusal),
     };
     Ok(result(visitor, &event, input, list, outcome))
@@ -180,15 +186,16 @@ fn list_request(
 
 /// The places for `count` tickets. `None` if something in the form is wrong, which is noted at its field.
 fn places(
-    language: Language,
+    visitor: &Visitor,
     event: &EventView,
     seats: &EventSeats,
     count: usize,
     input: &mut FormState,
 ) -> Option<Places> {
+    let language = visitor.language;
     let s = SeatingTexts::of(language);
     let places = if input.text("rows").is_empty() {
-        let all = categories(event);
+        let all = categories(visitor, event);
         match all
             .iter()
             .find(|it| all.len() == 1 || it.key == input.get("zone"))
@@ -268,7 +275,12 @@ struct Outcome {
 }
 
 impl Outcome {
-    fn of(language: Language, guests: &[GuestRequest], orders: Vec<GuestOrderResult>) -> Self {
+    fn of(
+        language: Language,
+        event: &EventView,
+        guests: &[GuestRequest],
+        orders: Vec<GuestOrderResult>,
+    ) -> Self {
         let (t, s) = (PageTexts::of(language), SeatingTexts::of(language));
         let mut outcome = Self::default();
         for result in orders {
@@ -285,7 +297,7 @@ impl Outcome {
             outcome.given_count += tickets(guests);
             outcome.given.push(Line {
                 who: names.collect::<Vec<_>>().join("; "),
-                seat: names_of_order(t, &order),
+                seat: names_of_order(t, event, &order),
                 way: way(s, first),
                 print: match first.email.is_none() {
                     true => order.order_id,

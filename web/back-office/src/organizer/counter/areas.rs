@@ -1,0 +1,163 @@
+//! Tickets without seats and extras at the counter: a quantity for each area and ticket type.
+
+use api_types::events::{AreaKind, SectionView};
+use api_types::orders::OrderView;
+use api_types::reserve::StandingWant;
+use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX};
+use locale::format::{fill, number, ticket_price};
+
+use super::Counter;
+use crate::organizer::offers::{self, AreaOffer};
+
+pub struct AreaRow {
+    pub name: String,
+    /// Its tier, and the places that are left.
+    pub note: String,
+    pub quantities: Vec<Quantity>,
+}
+
+pub struct Quantity {
+    pub field: String,
+    /// Ticket type and price.
+    pub label: String,
+    pub options: Vec<String>,
+}
+
+fn field(key: &str, ticket_type: usize) -> String {
+    format!("{key}-{ticket_type}")
+}
+
+impl Counter<'_> {
+    fn offers(&self) -> Vec<AreaOffer<'_>> {
+        offers::areas(&self.event, self.shop.now())
+    }
+
+    /// The number of the ticket type of each place that the form asks for in an area.
+    fn area_types(&self, offer: &AreaOffer<'_>) -> Vec<usize> {
+        let types = 0..self.event.ticket_types.len().max(1);
+        let places = |kind| vec![kind; self.number(&field(&offer.key, kind)).unwrap_or(0)];
+        types.flat_map(places).collect()
+    }
+
+    /// The same by the name of each area that the form asks for.
+    pub(super) fn chosen_areas(&self) -> Vec<(String, Vec<usize>)> {
+        let offers = self.offers();
+        let areas = offers
+            .iter()
+            .map(|it| (it.area.name.clone(), self.area_types(it)));
+        areas.filter(|(_, types)| !types.is_empty()).collect()
+    }
+
+    /// The places in each area's first tier that has them all.
+    ///
+    /// # Errors
+    /// The message for the clerk.
+    pub(super) fn area_wants(&self) -> Result<Vec<StandingWant>, String> {
+        let mut wants = Vec::new();
+        for offer in self.offers() {
+            let (name, count) = (&offer.area.name, self.area_types(&offer).len());
+            if count > SEATS_PER_LEG_MAX {
+                return Err(format!("{name}: {}", self.k.too_many));
+            } else if count > 0 {
+                let too_few = || {
+                    fill(
+                        self.k.too_few,
+                        &[name, &number(self.language, offer.remaining())],
+                    )
+                };
+                let section = offer.tier_for(count).ok_or_else(too_few)?.name.clone();
+                wants.push(StandingWant {
+                    section,
+                    count: count as u8,
+                });
+            }
+        }
+        match wants.len() > LEGS_PER_ORDER_MAX {
+            true => Err(self.k.too_many_areas.to_owned()),
+            false => Ok(wants),
+        }
+    }
+
+    /// Selects the quantities of an order.
+    pub(super) fn select_areas_as(&mut self, order: &OrderView) {
+        let mut fields = Vec::new();
+        for offer in self.offers() {
+            for seat in order
+                .seats
+                .iter()
+                .filter(|it| it.area() == Some(&offer.area.name))
+            {
+                let mut types = self.event.ticket_types.iter();
+                let kind = types.position(|it| Some(&*it.name) == seat.ticket_type());
+                fields.push((field(&offer.key, kind.unwrap_or(0)), seat.ticket_count()));
+            }
+        }
+        for (field, count) in fields {
+            let sum = self.number(&field).unwrap_or(0) + usize::from(count);
+            self.input.set(&field, sum.to_string());
+        }
+    }
+
+    /// An area of which `order` has places shows their tier, also if they were its last ones.
+    pub(super) fn area_rows(&self, order: Option<&OrderView>) -> Vec<AreaRow> {
+        let row = |offer: &AreaOffer<'_>| {
+            let seats = order.into_iter().flat_map(|it| &it.seats);
+            let own: Vec<_> = seats
+                .filter(|it| it.area() == Some(&offer.area.name))
+                .collect();
+            let is_own = |section: &&SectionView| own.iter().any(|it| it.section() == section.name);
+            let section = self
+                .event
+                .sections
+                .iter()
+                .find(is_own)
+                .unwrap_or(offer.current());
+            let held: u64 = own.iter().map(|it| u64::from(it.ticket_count())).sum();
+            let tier = self
+                .event
+                .tiers_of(offer.area)
+                .find(|(_, it)| it.name == section.name);
+            let left = match offer.remaining() {
+                _ if offer.area.capacity.is_none() && offer.area.kind != AreaKind::Ticket => None,
+                0 => Some(self.k.sold_out.to_owned()),
+                left => Some(fill(self.k.left, &[&number(self.language, left)])),
+            };
+            let notes = tier
+                .and_then(|(it, _)| it.name.clone())
+                .into_iter()
+                .chain(left);
+            let max = offer
+                .area
+                .max_per_order
+                .map_or(SEATS_PER_LEG_MAX as u64, u64::from);
+            AreaRow {
+                name: offer.area.name.clone(),
+                note: notes.collect::<Vec<_>>().join(" · "),
+                quantities: self.quantities(offer, section, max.min(offer.remaining() + held)),
+            }
+        };
+        self.offers().iter().map(row).collect()
+    }
+
+    /// One for each ticket type that is sold in `section`.
+    fn quantities(&self, offer: &AreaOffer<'_>, section: &SectionView, max: u64) -> Vec<Quantity> {
+        let prices = std::iter::once(&section.price).chain(&section.type_prices);
+        let quantity = |(at, price): (usize, &u64)| {
+            let price = ticket_price(self.language, *price, &self.event.currency);
+            let label = match self.event.ticket_types.get(at) {
+                Some(kind) if kind.retired || section.excluded_types.contains(&kind.name) => {
+                    return None;
+                }
+                Some(kind) if !offer.area.is_extra() => format!("{} {price}", kind.name),
+                _ => price,
+            };
+            let options = (0..=max).map(|it| it.to_string()).collect();
+            Some(Quantity {
+                field: field(&offer.key, at),
+                label,
+                options,
+            })
+        };
+        prices.enumerate().filter_map(quantity).collect()
+    }
+}
