@@ -22,6 +22,7 @@ const SHARED_MESSAGES: &[(&str, &str)] = &[
         "shop/receipt",
         "address company country for-programs look-again postcode reference town vat-id",
     ),
+    ("shop/ticket-state", "extra"),
 ];
 
 fn main() {

@@ -29,6 +29,7 @@ mod direct_routes;
 mod drafts;
 mod exchanges;
 mod feed;
+mod festival;
 mod finding_orders;
 mod free_orders;
 mod gate;

@@ -64,6 +64,23 @@ async fn resellers(server: &TestServer, event: &str) -> (String, Vec<String>) {
     (tokens.remove(0), orders)
 }
 
+/// Extras are no tickets, so this order changes nothing in a review.
+async fn buy_parking(server: &TestServer, event: &str, buyer: &str) {
+    let olga = server.token("olga", "organizer").await;
+    let areas = json!({"areas": [{"name": "Parking", "kind": "extra", "tiers": [{"price": 500}]}]});
+    let path = format!("/api/v1/events/{event}");
+    server.patch(&path, &olga, areas).await.expect(200);
+    let want =
+        json!({"event_id": event, "general_admission": [{"section": "Parking", "count": 4}]});
+    let order = server.post(RESERVE, buyer, want).await.expect(201);
+    let pay = format!(
+        "/api/v1/orders/{}/pay",
+        crate::tours::id(&order, "order_id")
+    );
+    let method = json!({"payment_method": "pm_card_7"});
+    server.post(&pay, buyer, method).await.expect(200);
+}
+
 async fn decide(server: &TestServer, event: &str, orders: &[String], decision: &str) -> Value {
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}/review");
@@ -84,6 +101,7 @@ async fn accounts_with_one_card_are_listed_together_until_somebody_releases_them
     let server = TestServer::start().await;
     let event = event(&server).await;
     let (buyer, orders) = resellers(&server, &event).await;
+    buy_parking(&server, &event, &buyer).await;
     let found = groups(&server, &event).await;
     let [group] = &found[..] else {
         panic!("one group: {found:?}");

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::parser::ValueSource;
 use workload::demo::report::Report;
-use workload::demo::{self, Error, Options};
+use workload::demo::{self, Error, Options, Show};
 use workload::local_cluster::{self, Cluster, Roles};
 use workload::one_thread::on_one_thread;
 use workload::progress::Progress;
@@ -41,7 +41,7 @@ pub struct Args {
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=64))]
     pub shards: u16,
     /// Seats of the stadium, including those that are not for sale. A debug build takes 3000 instead of the default.
-    #[arg(long, default_value_t = 70_000, value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
+    #[arg(long, default_value_t = 70_000, default_value_if("festival", "true", "60000"), value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
     pub seats: u32,
     /// Concurrent buyers. A buyer who has finished is replaced by a new one. A debug build takes 200 instead of the default.
     #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=50_000))]
@@ -50,6 +50,10 @@ pub struct Args {
     /// verifies the limit per person over all nights, and the shares of the phases.
     #[arg(long, conflicts_with_all = ["upgrade_from", "panic", "lose_shard"])]
     pub tour: bool,
+    /// Sell a festival: three days, each with --seats places (by default 60000), as day tickets and passes in price tiers, with extras.
+    /// Also verifies that no day or tier is oversold, and that no place is withheld.
+    #[arg(long, conflicts_with_all = ["tour", "upgrade_from", "panic", "lose_shard"])]
+    pub festival: bool,
     /// Kill leaders with SIGKILL during the sale, and finally all nodes at once.
     #[arg(long)]
     pub chaos: bool,
@@ -140,7 +144,11 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         },
         shards: args.shards,
         seats: args.seats,
-        is_tour: args.tour,
+        show: match (args.tour, args.festival) {
+            (true, _) => Show::Tour,
+            (_, true) => Show::Festival,
+            _ => Show::Stadium,
+        },
         buyers: args.buyers as usize,
         kills: if args.chaos { args.kills } else { 0 },
         provider_faults: match args.provider_faults {
@@ -247,6 +255,9 @@ mod tests {
         assert_eq!(size("demo"), (DEBUG_SEATS, DEBUG_BUYERS));
         assert_eq!(size("demo --seats 70000"), (70_000, DEBUG_BUYERS));
         assert_eq!(size("demo --buyers 2000"), (DEBUG_SEATS, 2_000));
+        assert_eq!(size("demo --festival").0, DEBUG_SEATS);
+        let festival = command.clone().get_matches_from(["demo", "--festival"]);
+        assert_eq!(festival.get_one("seats"), Some(&60_000_u32));
         for (option, size) in [("seats", DEBUG_SEATS), ("buyers", DEBUG_BUYERS)] {
             let argument = command.get_arguments().find(|it| it.get_id() == option);
             let help = argument.unwrap().get_help().unwrap().to_string();

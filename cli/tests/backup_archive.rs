@@ -2,7 +2,7 @@
 //! them.
 //!
 //! Method: one event with a hall plan and a picture is archived. Another is archived, restored and archived again, and has a
-//! chargeback after the backup. A second test restores a tour with an access list.
+//! chargeback after the backup. A second test restores a tour with an access list, and a festival.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -26,6 +26,7 @@ use workload::client::{ClusterClient, now_ms};
 use crate::support::in_process::{SHARDS, TestCluster, TestProvider, configs, successor_configs};
 use crate::support::{HALL, PICTURE, call, succeed};
 
+const RESERVE: &str = "/api/v1/seats/reserve";
 const TIMEOUT: Duration = Duration::from_secs(60);
 const PAUSE: Duration = Duration::from_millis(50);
 
@@ -152,11 +153,52 @@ impl User {
         assert_eq!(field(&answer, "status"), "archived");
     }
 
+    /// Reserves and pays so many places of each standing section.
+    async fn buy(&self, event: &str, places: &[(&str, u8)]) {
+        let order = self
+            .change(("POST", RESERVE), &standing(event, places))
+            .await;
+        let pay = format!("/api/v1/orders/{}/pay", field(&order, "order_id"));
+        self.change(("POST", &pay), &json!({"payment_method": "pm_ok"}))
+            .await;
+    }
+
     async fn assert_unchanged(&self, documents: &[(String, Vec<u8>)]) {
         for (path, bytes) in documents {
             assert!(self.get(path).await == *bytes, "{path} has changed");
         }
     }
+}
+
+fn standing(event: &str, places: &[(&str, u8)]) -> Value {
+    let places = places
+        .iter()
+        .map(|(section, count)| json!({"section": section, "count": count}));
+    json!({"event_id": event, "general_admission": places.collect::<Value>()})
+}
+
+/// Two days of 3 places. Two passes are sold, with the only parking space, which was added during the sale.
+async fn sell_festival(organizer: &User, buyer: &User) -> String {
+    let at = |hour: i64| rfc3339(now_ms() + hour * 3_600_000);
+    let day = |name, hour| json!({"name": name, "starts_at": at(hour), "ends_at": at(hour + 12), "capacity": 3});
+    let area = |name, days: &[&str]| json!({"name": name, "days": days, "tiers": [{"price": 900}]});
+    let festival = json!({
+        "name": "Festival", "venue": "Barn", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR", "max_per_order": 4,
+        "max_per_buyer": 4, "queue": null, "about": {"time_zone": "UTC"}, "days": [day("Friday", 24), day("Saturday", 48)],
+        "areas": [area("Friday", &["Friday"]), area("Weekend", &["Friday", "Saturday"])],
+    });
+    let event = field(
+        &organizer
+            .change(("POST", "/api/v1/events"), &festival)
+            .await,
+        "event_id",
+    );
+    let parking = json!({"areas": [{"name": "Parking", "kind": "extra", "capacity": 1, "tiers": [{"price": 300}]}]});
+    organizer
+        .change(("PATCH", &format!("/api/v1/events/{event}")), &parking)
+        .await;
+    buyer.buy(&event, &[("Weekend", 2), ("Parking", 1)]).await;
+    event
 }
 
 fn field(document: &[u8], name: &str) -> String {
@@ -430,8 +472,7 @@ fn assert_cuts_find_the_phase(chain: &Chain, phase: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_restored_tour_keeps_its_list_its_used_codes_and_its_limit() {
-    const RESERVE: &str = "/api/v1/seats/reserve";
+async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools() {
     let root = tempfile::tempdir().unwrap();
     let provider = TestProvider::start().await;
     let mut old = configs(&root.path().join("old"), 1, provider.address);
@@ -475,6 +516,7 @@ async fn a_restored_tour_keeps_its_list_its_used_codes_and_its_limit() {
                 .await;
         }
     }
+    let festival = sell_festival(&organizer, &User::new(config.http, "buyer").await).await;
     old.await_nothing_outstanding().await;
     let backup = root.path().join("backup");
     let manifest = create(&backup, &old.admin_names(), None)
@@ -500,5 +542,23 @@ async fn a_restored_tour_keeps_its_list_its_used_codes_and_its_limit() {
         ann.refusal(RESERVE, third.to_string().as_bytes()).await,
         "ALLOWANCE_EXCEEDED"
     );
+
+    cleo.buy(&festival, &[("Friday", 1)]).await;
+    for full in ["Friday", "Weekend", "Parking"] {
+        let wanted = standing(&festival, &[(full, 1)]).to_string();
+        assert_eq!(
+            ann.refusal(RESERVE, wanted.as_bytes()).await,
+            "NOT_ENOUGH_SEATS",
+            "{full}"
+        );
+    }
+    new.await_nothing_outstanding().await;
+    let data_dir = new.configs[0].data_dir.clone();
     new.stop().await;
+    let report = offline::verify(&[data_dir], None).await.unwrap();
+    assert!(
+        report.verdicts.held(Promise::P1) && !report.verdicts.is_broken(),
+        "{:?}",
+        report.lines()
+    );
 }

@@ -131,15 +131,24 @@ async fn a_sale_is_verified_while_it_runs_and_from_damaged_logs_afterwards() {
     assert_eq!(lost.verdicts.verdict(Promise::P3), Verdict::Broken);
 }
 
-/// The demo audits the tour from outside, and exits with 0 only if it has sold out.
+/// The demo audits a tour or a festival from outside, and exits with 0 only if it has sold out.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_demo_of_a_tour_keeps_its_limit_and_shares_and_its_log_is_verified() {
-    let root = tempfile::tempdir().unwrap();
-    let dir = root.path().to_str().unwrap();
-    let demo = "demo --tour --nodes 1 --shards 2 --seats 150 --buyers 12 --hold-seconds 5 --dir";
-    let demo: Vec<&str> = demo.split(' ').chain([dir]).collect();
-    for command in [&demo[..], &["verify", &format!("{dir}/node-1")]] {
-        let (code, text) = usher(command).await;
-        assert!(code == 0 && text.contains("P7 held"), "{text}");
-    }
+async fn the_demo_of_a_tour_or_a_festival_keeps_its_limits_and_its_log_is_verified() {
+    let sell = async |show: &str, audited: &str| {
+        let root = tempfile::tempdir().unwrap();
+        let dir = root.path().to_str().unwrap();
+        let demo = format!("demo {show} --nodes 1 --shards 2 --buyers 12 --hold-seconds 5 --dir");
+        let demo: Vec<&str> = demo.split(' ').chain([dir]).collect();
+        let (code, text) = usher(&demo).await;
+        assert!(code == 0 && text.contains(audited), "{text}");
+        let (code, text) = usher(&["verify", &format!("{dir}/node-1")]).await;
+        assert!(
+            code == 0 && text.contains("P1 held") && text.contains("P7 held"),
+            "{text}"
+        );
+    };
+    tokio::join!(
+        sell("--tour --seats 150", "P7 held"),
+        sell("--festival --seats 40", "Sunday: sold 40 of 40")
+    );
 }

@@ -73,7 +73,7 @@ pub fn registrar(plan: &EventPlan, claimant: Claimant) -> ShardId {
         Some(tour) => tour.registrars.get(chosen(tour.registrars.len())).copied(),
         None => plan
             .sections
-            .get(chosen(plan.sections.len()))
+            .get(chosen(plan.base_section_count()))
             .map(|it| it.shard),
     };
     shard.unwrap_or_else(|| plan.first_shard())
@@ -105,7 +105,7 @@ fn hash_number(label: &[u8], parts: &[[u8; 16]]) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use ledger::events::{Layout, Tour};
+    use ledger::events::{Area, Layout, NEVER, Tour};
     use ledger::{BuyerId, Instrument, examples};
 
     use super::*;
@@ -141,6 +141,22 @@ mod tests {
                     (EventId(9), Some(Tour::beginning_with(&first)));
                 assert_eq!(registrar(&member, claimant), registrar(&first, claimant));
             }
+        }
+    }
+
+    #[test]
+    fn an_added_area_changes_no_registrar() {
+        let (before, mut after) = (plan(&[3, 5, 8]), plan(&[3, 5, 8, 3]));
+        after.sections[3].area = Some(Box::new(Area {
+            kind: Default::default(),
+            audience: Default::default(),
+            opens_at: Default::default(),
+            ends_at: NEVER,
+            is_added: true,
+            pools: Vec::new(),
+        }));
+        for claimant in (0..50).map(|buyer| Claimant::Person(BuyerId(buyer))) {
+            assert_eq!(registrar(&after, claimant), registrar(&before, claimant));
         }
     }
 

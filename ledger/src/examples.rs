@@ -42,6 +42,7 @@ pub fn section(shard: ShardId, layout: Layout, price: u64) -> SectionPlan {
         price,
         tier: 1,
         type_prices: Vec::new(),
+        area: None,
     }
 }
 

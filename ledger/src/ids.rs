@@ -42,7 +42,7 @@ pub struct Instrument(pub u64);
 pub struct ShardId(pub u16);
 
 /// Index of a section in its event's list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SectionNo(pub u16);
 
 /// Index of a seat in its section, row by row from the front.

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::archive::MarkState;
 use crate::buyers::BuyerKey;
 use crate::due::Due;
-use crate::events::{EventState, Layout, Sale};
+use crate::events::{EventPlan, EventState, Layout, Pool, Sale};
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
 use crate::payments::{AttemptKey, AttemptState, PaymentKind};
@@ -136,8 +136,8 @@ impl Ledger {
             let planned = match planned.map(|plan| &plan.layout) {
                 // Places that were taken stay when their number is corrected.
                 Some(Layout::Standing { capacity }) => {
-                    let taken = counts.held + counts.pinned + counts.sold;
-                    taken.max(*capacity)
+                    let own = capacity.saturating_sub(counts.taken());
+                    counts.taken() + own.min(self.left_in_pools(&state.plan, section.key().section))
                 }
                 layout => layout.map_or(0, Layout::capacity),
             };
@@ -148,6 +148,19 @@ impl Ledger {
             )?;
         }
         Ok(())
+    }
+
+    /// The places that all pools of a section allow.
+    fn left_in_pools(&self, plan: &EventPlan, section: SectionNo) -> u32 {
+        let pools = |section| plan.area(section).map_or(&[][..], |area| &area.pools);
+        let left = |pool: &Pool| {
+            let members = self.seats.sections(plan.event);
+            let members = members.filter(|it| pools(it.key().section).contains(pool));
+            let listed = |it: &Section| self.seats.seats_on_sale(it.key()).count() as u32;
+            let taken = members.map(|it| it.counts().taken() + listed(it));
+            pool.capacity.saturating_sub(taken.sum())
+        };
+        pools(section).iter().map(left).min().unwrap_or(u32::MAX)
     }
 
     fn a_seat_that_is_not_for_sale_is_not_free(&self) -> Check {
@@ -323,7 +336,7 @@ impl Ledger {
                     event: order.event,
                     buyer: order.buyer,
                 };
-                *sums.entry(key).or_default() += u32::from(order.seat_count());
+                *sums.entry(key).or_default() += u32::from(self.admission_count(order));
             }
         }
         for (key, buyer) in self.buyers.sorted() {
@@ -335,7 +348,7 @@ impl Ledger {
             )?;
         }
         require(
-            sums.is_empty(),
+            sums.values().all(|sum| *sum == 0),
             "every buyer with an order is remembered",
             || format!("{sums:?}"),
         )

@@ -8,6 +8,11 @@ pub const SECTIONS_PER_EVENT_MAX: usize = 2_000;
 /// Numbered seats. A seat number has 16 bits.
 pub const SEATS_PER_SECTION_MAX: u32 = 60_000;
 pub const STANDING_CAPACITY_MAX: u32 = 1_000_000;
+/// Sections of an event that are areas. Each price tier is one.
+pub const AREAS_PER_EVENT_MAX: usize = 200;
+pub const DAYS_PER_EVENT_MAX: usize = 31;
+/// One for each day, and one for the product.
+pub const POOLS_PER_AREA_MAX: usize = DAYS_PER_EVENT_MAX + 1;
 /// Numbered seats of one event. Every node needs about 14 bytes of memory per seat before the sale.
 pub const SEATS_PER_EVENT_MAX: u64 = 1_000_000;
 /// Numbered seats of all events of one organizer.

@@ -310,6 +310,9 @@ pub enum Rejection {
         "the order has too many partial refunds and exchanges; refund or exchange all of its remaining tickets together"
     )]
     RefundsMax,
+    /// The area is outside its sale period, closed, for the box office, or hidden without a voucher that names it.
+    #[error("this area is not on sale")]
+    AreaNotOnSale { section: SectionNo },
 }
 
 impl Rejection {
@@ -386,6 +389,7 @@ impl Rejection {
             Self::Busy => 68,
             Self::Repairing => 69,
             Self::RefundsMax => 70,
+            Self::AreaNotOnSale { .. } => 71,
         }
     }
 }

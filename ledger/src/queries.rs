@@ -139,6 +139,11 @@ impl Ledger {
         self.orders.of_event(event, 0).map(|(_, order)| order)
     }
 
+    /// Those of [`Self::orders_of`] that belong to a buyer. Only events with areas have an index for this.
+    pub fn orders_of_buyer(&self, event: EventId, buyer: BuyerId) -> Vec<&Order> {
+        self.orders.of_buyer(event, buyer)
+    }
+
     /// A buyer's used allowance and session at an event. Only the buyer's home shard knows them.
     pub fn buyer(&self, event: EventId, buyer: BuyerId) -> Buyer {
         self.buyers.get(BuyerKey { event, buyer })
@@ -190,6 +195,24 @@ impl Ledger {
     /// Seats of an event in this shard, by status.
     pub fn counts(&self, event: EventId) -> Counts {
         self.seats.counts(event)
+    }
+
+    /// [`Self::counts`] without extras. A place that several areas share is available once.
+    pub fn admission_counts(&self, event: EventId) -> Counts {
+        let plan = self.event(event).map(|state| &state.plan);
+        let Some(plan) = plan.filter(|plan| plan.has_areas()) else {
+            return self.counts(event);
+        };
+        let (mut total, is_admission) = (Counts::default(), |it| !plan.is_extra(it));
+        let sections = self.seats.sections(event);
+        for section in sections.filter(|it| is_admission(it.key().section)) {
+            total.add(&section.counts());
+        }
+        let counts = self.seats.section_counts(event);
+        Counts {
+            available: plan.places_left(counts, crate::events::ALL_PERCENT, is_admission),
+            ..total
+        }
     }
 
     pub fn sizes(&self) -> Sizes {

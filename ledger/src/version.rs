@@ -131,3 +131,5 @@ pub const REFUNDS_LIMITED: u16 = 6;
 pub const UNVERIFIED_JOINS: u16 = 6;
 /// Events can be nights and sale phases of tours.
 pub const TOURS: u16 = 6;
+/// Standing sections can be areas with terms of sale and pools, a correction can add some, and scans can count for one day.
+pub const AREAS: u16 = 6;

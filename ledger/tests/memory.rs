@@ -152,6 +152,7 @@ fn check_in(ledger: &mut Ledger, n: u64) {
         action: ScanAction::Entry,
         at: Timestamp(9_000_000 + n),
         is_offline: false,
+        period: None,
     };
     let scans = order.tickets().map(scan).collect();
     let command = Command::RecordScans(Box::new(RecordScans {

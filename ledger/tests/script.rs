@@ -5,6 +5,7 @@
 //! Run with `LEDGER_SCRIPTS=write` to write the actual answers into the files; then review them.
 
 mod after_sale;
+mod areas;
 mod doors;
 mod journal;
 mod mails;
@@ -53,6 +54,31 @@ fn every_script_gets_the_expected_answers() {
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
+}
+
+#[test]
+#[cfg(all(debug_assertions, not(madsim)))]
+fn planted_bugs_of_areas_are_detected() {
+    use probes::Bug;
+    const SCRIPTS: [&str; 3] = [
+        include_str!("scripts/80_pools.txt"),
+        include_str!("scripts/81_tiers_and_hidden_areas.txt"),
+        include_str!("scripts/82_extras.txt"),
+    ];
+    let bugs = [
+        Bug::PassMissesADay,
+        Bug::EndedTierSells,
+        Bug::ExtraLiftsLimit,
+    ];
+    test_ledger::seeds::assert_detected(&bugs, 3, |number| {
+        let passes = || {
+            let mut wrong = String::new();
+            run_script(SCRIPTS[number as usize], &mut wrong, "");
+            wrong.is_empty()
+        };
+        // A broken invariant is a panic.
+        !std::panic::catch_unwind(passes).unwrap_or(false)
+    });
 }
 
 /// Runs a script, and returns it with the actual answers. Differences are described in `wrong`.
@@ -119,6 +145,7 @@ impl Story {
             Self::journal,
             Self::state,
             Self::tour,
+            Self::area,
         ];
         let mut answers = areas.iter();
         let answer = answers.find_map(|area| area(self, words[0], &words[1..]));

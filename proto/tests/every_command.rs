@@ -7,7 +7,7 @@
 
 use std::time::Duration;
 
-use ledger::{Command, Rejection, version};
+use ledger::{Command, Rejection, SectionNo, version};
 use test_ledger::seeds::{self, variable};
 
 use crate::sequences::Sequence;
@@ -41,12 +41,18 @@ commands! {
 }
 
 /// Limits and guards that show as rejections, with a command that reaches them.
-const LIMITS: [(&str, Rejection); 10] = [
+const LIMITS: [(&str, Rejection); 11] = [
     ("RecordPayment", Rejection::OrderMayBeArchived),
     ("InstallEvent", Rejection::EventInvalid),
     ("JoinQueue", Rejection::QueueFull),
     ("JoinUnverified", Rejection::QueueFull),
     ("OpenOrder", Rejection::Overloaded),
+    (
+        "OpenOrder",
+        Rejection::AreaNotOnSale {
+            section: SectionNo(3),
+        },
+    ),
     ("MoveTickets", Rejection::RefundsMax),
     ("RecordReturned", Rejection::RefundsMax),
     ("RecordPayment", Rejection::Overloaded),

@@ -13,6 +13,7 @@ use ledger::{Command, Ledger, ShardId};
 use proto::snapshot::{restore, save};
 
 use crate::examples::archive::{parts_with_archive, slice};
+use crate::examples::areas;
 use crate::examples::commands::{self, EVENT, outcomes};
 use crate::examples::exchanges::{parts_with_exchanges, parts_with_losses};
 use crate::examples::facts::changes;
@@ -39,7 +40,12 @@ fn read_parts(name: &str, count: usize) -> Vec<Bytes> {
 }
 
 fn commands() -> Vec<(&'static str, Command)> {
-    [commands::commands(), tours::commands().into()].concat()
+    [
+        commands::commands(),
+        tours::commands().into(),
+        areas::commands().into(),
+    ]
+    .concat()
 }
 
 /// Snapshots of later releases, by the name of their files.
@@ -66,6 +72,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_losses", parts_with_losses()),
         ("snapshot_claims", parts_with_claims()),
         ("snapshot_phase", parts_with_phase()),
+        ("snapshot_exits", areas::parts_with_exits()),
     ]
 }
 

@@ -230,6 +230,7 @@ fn plan() -> impl Strategy<Value = EventPlan> {
             price,
             tier,
             type_prices,
+            area: None,
         });
     (
         any::<u128>(),

@@ -6,10 +6,12 @@ use std::sync::Arc;
 
 use catalogue::EventRecord;
 use catalogue::seat_ids::seat_id;
+use ledger::events::EventPlan;
 use ledger::journal::{Account, PostingKind, Totals, unsigned};
+use ledger::limits::DAYS_PER_EVENT_MAX;
 use ledger::orders::Order;
 use ledger::seats::{Section, Shape, Ticket, TicketState};
-use ledger::{EventId, Ledger, SectionKey};
+use ledger::{EventId, Ledger, SectionKey, SectionNo};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -83,6 +85,40 @@ pub struct SectionView {
     #[serde(default)]
     pub on_sale: u32,
     pub sold_seats: Vec<SoldView>,
+    /// Of a price tier: its own capacity, and those of its area and its days.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub limits: Vec<LimitView>,
+}
+
+/// A maximum for the taken places of all sections of an event that state it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct LimitView {
+    /// Unique within the event, as in `day 2` or `section 5`.
+    pub name: String,
+    pub capacity: u32,
+    /// Whether the event was changed since its creation, which may have lowered the capacity below the taken places.
+    pub may_be_lowered: bool,
+}
+
+/// The limits of a price tier; none for another section. They are numbered, because the catalogue with their names can lag.
+pub fn limits(plan: &EventPlan, section: SectionNo) -> Vec<LimitView> {
+    let (Some(planned), Some(area)) = (plan.section(section), plan.area(section)) else {
+        return Vec::new();
+    };
+    let limit = |kind: &str, index: usize, capacity| LimitView {
+        name: format!("{kind} {}", index + 1),
+        capacity,
+        may_be_lowered: plan.version > 1,
+    };
+    let pools = area.pools.iter().map(|pool| {
+        let number = usize::from(pool.number);
+        match number.checked_sub(DAYS_PER_EVENT_MAX) {
+            Some(area) => limit("area", area, pool.capacity),
+            None => limit("day", number, pool.capacity),
+        }
+    });
+    let own = limit("section", section.0.into(), planned.layout.capacity());
+    pools.chain([own]).collect()
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -116,6 +152,9 @@ pub fn view(
             let tickets = sold.remove(&section.key()).unwrap_or_default();
             let mut view = section_view(section, &tickets, record.as_deref());
             view.on_sale = ledger.seats().tickets_on_sale(section.key()).count() as u32;
+            if let Some(state) = ledger.event(event) {
+                view.limits = limits(&state.plan, section.key().section);
+            }
             sections.push(view);
         }
     }
@@ -210,5 +249,6 @@ fn section_view(
         sold: counts.sold,
         blocked: counts.blocked,
         on_sale: 0,
+        limits: Vec::new(),
     }
 }

@@ -160,6 +160,15 @@ pub async fn run(plan: Plan) -> Verdict {
     tasks.extend(rush.map(|it| tokio::spawn(unverified::work(world.clone(), it, history.clone()))));
     tasks.extend(tour.map(|tour| tokio::spawn(tour.play())));
     tasks.extend(tour_sale.map(|sale| tokio::spawn(sale.play())));
+    tasks.extend(world.scenario.festival.then(|| {
+        let scenario = world.scenario.clone();
+        tokio::spawn(workload::festival::sell(
+            world.clone(),
+            history.clone(),
+            event.clone(),
+            scenario,
+        ))
+    }));
     tasks.extend(group.map(|group| tokio::spawn(group.play())));
     let sale = async {
         for task in tasks {
@@ -674,6 +683,9 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
             let ids = declined.map(|order| catalogue::text::id(order.id.0));
             evidence.declined.extend(ids);
             evidence.add_money(ledger);
+            evidence.add_areas(ledger, |it| {
+                event.published.contains(&catalogue::text::id(it.0))
+            });
             evidence.add_cancelled_events(ledger);
         });
         evidence.shards.insert(shard.0, view);

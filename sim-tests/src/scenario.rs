@@ -304,6 +304,9 @@ pub struct Scenario {
     /// Whether a tour is sold in phases (`world/phases.rs`). Reveals limits that hold only per night, and passes, shares and codes that
     /// depend on rules which a shard has not installed yet.
     pub phases: bool,
+    /// Whether a festival is sold (`workload/festival.rs`). Reveals pools that differ after a snapshot, and areas that a shard has not
+    /// installed yet.
+    pub festival: bool,
     /// Percentage of the entries of claims and transactions at which a leader is killed. Reveals steps that are lost or made twice.
     pub transaction_crash_percent: u64,
     /// Front nodes, which get most requests, and are killed and disconnected. Reveals views that understate their age, and
@@ -377,6 +380,7 @@ impl Default for Scenario {
             move_crash_percent: 0,
             tour: false,
             phases: false,
+            festival: false,
             transaction_crash_percent: 0,
             fronts: 0,
         }
@@ -524,8 +528,9 @@ impl Scenario {
         };
         scenario.draw_roles(without_faults);
         scenario.phases = !scenario.tour && Stream::new(seed, "phases").percent(70);
-        if scenario.phases {
-            // The tour's fans take their place, so that the run takes no longer.
+        scenario.festival = !scenario.tour && !scenario.phases;
+        if scenario.phases || scenario.festival {
+            // Fans take the place of other buyers, so that the run takes no longer.
             scenario.buyers -= (scenario.buyers / 2).min(12);
         }
         // Below cluster version 3 a secret decides the draw, which the simulated people cannot check.

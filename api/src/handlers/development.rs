@@ -8,5 +8,5 @@ use sale::mails::dev_mails::{MAILS_MAX, list};
 use crate::CoreState;
 
 pub async fn dev_mails(state: &CoreState) -> Result<axum::Json<MailList>, Problem> {
-    list(state, BallotMails::due_messages(state, MAILS_MAX)).map(axum::Json)
+    list(state, BallotMails::due_messages(state, MAILS_MAX)?).map(axum::Json)
 }

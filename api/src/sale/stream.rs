@@ -154,6 +154,10 @@ impl Comparison {
     /// The changes since the last comparison.
     fn changes(&mut self) -> Result<Vec<(SectionNo, Bytes)>, Problem> {
         let (event, mut changes) = (self.record.plan.event, Vec::new());
+        // Areas can be added while streams are open. Their shards are among the known ones.
+        if let Some(record) = self.state.backend.event(event) {
+            self.record = record;
+        }
         for (shard, index) in &mut self.shards {
             let (record, previous) = (&self.record, &mut self.previous);
             *index = self.state.read_seats(*shard, event, |seats, freshness| {
@@ -184,6 +188,8 @@ fn section_change(
     previous: &mut HashMap<SectionNo, SectionState>,
 ) -> Option<(SectionNo, Bytes)> {
     let number = section.key().section;
+    // The shard can have a new section before this node's catalogue.
+    record.plan.section(number)?;
     let name = record.section_name(number);
     let before = previous.get(&number);
     let revision = section.revision();
@@ -192,7 +198,7 @@ fn section_change(
     }
     let letters = section.states().map(|state| letter(state, is_kept) as u8);
     let states: Vec<u8> = letters.collect();
-    let data = before.and_then(|before| match section.shape() {
+    let data = match section.shape() {
         Shape::Standing => {
             let counts = shown_counts(section.counts(), is_kept);
             let mut counts = standing(name, revision, counts);
@@ -200,7 +206,11 @@ fn section_change(
             Some(counts)
         }
         Shape::Seated { seats_per_row, .. } => {
-            let pairs = before.states.iter().zip(&states).enumerate();
+            let pairs = before
+                .iter()
+                .flat_map(|it| &it.states)
+                .zip(&states)
+                .enumerate();
             let changes: Vec<Value> = pairs
                 .filter(|(_, (old, new))| old != new)
                 .map(|(at, (_, new))| {
@@ -212,7 +222,7 @@ fn section_change(
             (!changes.is_empty())
                 .then(|| json!({"section": name, "revision": revision, "changes": changes}))
         }
-    });
+    };
     let current = SectionState {
         revision,
         is_kept,

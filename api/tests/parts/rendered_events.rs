@@ -11,6 +11,7 @@ fn a_document_is_used_again_until_the_event_changes() {
     let rendered = RenderedEvents::default();
     let revision = |version, held| EventRevision {
         sells_in_phases: false,
+        next_area_change: None,
         version,
         sale: "open",
         has_hall: false,

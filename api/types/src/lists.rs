@@ -51,7 +51,8 @@ pub struct ListQuery {
     #[param(format = "date")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// Name of a category of the hall, or of a section of an event without a hall plan.
+    /// Name of a category of the hall, of an area, or of a section of an event without a hall plan. The attendee list has extras only if
+    /// this or `block` names them.
     #[param(max_length = 200)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,

@@ -65,12 +65,19 @@ pub struct LiveSale {
     /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub income: u64,
+    /// Without extras. A place that several areas share counts once, and as blocked unless everybody can buy it now.
     pub counts: CountsView,
     /// Seats that are being paid. `counts.held` contains them.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paying: u64,
-    /// The price zones, the best one first.
+    /// The price zones, the best one first, and then the areas with tickets. Areas can share places, so their capacities do not add up.
     pub categories: Vec<CategoryView>,
+    /// Extras and donations. Of the other figures, only `income` contains them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub extras: Vec<CategoryView>,
+    /// The days of the event, each with the tickets that admit on it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub event_days: Vec<NamedCounts>,
     /// Valid tickets by day of purchase, latest first.
     pub days: Vec<DayView>,
     /// Valid tickets that were bought in each of the last 60 minutes, the present one last.
@@ -94,10 +101,21 @@ pub struct CategoryView {
     /// Number of the price zone, from 0 for the best. Each standing area of a zone has an entry of its own.
     #[schema(minimum = 0, maximum = 255)]
     pub zone: u8,
-    /// Name of the category; null without a hall plan, and for a standing area that shares its zone.
+    /// Name of the category or area; null for other sections without a hall plan, and for a standing one that shares its zone.
     pub name: Option<String>,
     /// Names of its sections.
     pub sections: Vec<String>,
+    #[serde(flatten)]
+    pub counts: CountsView,
+    /// The price tiers of an area that has several, removed ones last.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tiers: Vec<NamedCounts>,
+}
+
+/// The places of a day or of a price tier.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct NamedCounts {
+    pub name: String,
     #[serde(flatten)]
     pub counts: CountsView,
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use catalogue::EventRecord;
 use serde::{Deserialize, Serialize};
 
+use crate::events::AreaKind;
 use crate::halls::PlaceView;
 use crate::questions::Question;
 use crate::schema::{IntoParams, ToSchema};
@@ -171,6 +172,11 @@ pub struct NumberedSeat {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct StandingPlaces {
     pub section: String,
+    /// Name of the area of which the section is a tier. Absent for other sections, as `kind`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub area: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<AreaKind>,
     #[schema(minimum = 1, maximum = 64)]
     pub count: u8,
     /// The door that leads to the section; null if it is not known.
@@ -422,6 +428,19 @@ pub struct TicketAnswers {
     pub name: Option<String>,
     /// By the id of the question. Consent is the answer `yes`.
     pub answers: BTreeMap<String, String>,
+    /// Ids of the `questions` that are not asked for this ticket, because of its area. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub not_asked: Vec<String>,
+}
+
+impl TicketAnswers {
+    pub fn is_asked(&self, question: &Question) -> bool {
+        question
+            .id
+            .as_ref()
+            .is_none_or(|id| !self.not_asked.contains(id))
+    }
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -535,6 +554,26 @@ impl SeatView {
             Self::Numbered(seat) => &seat.section,
             Self::Standing(places) => &places.section,
         }
+    }
+
+    /// Name of the area; `None` in other sections, as [`Self::kind`].
+    pub fn area(&self) -> Option<&str> {
+        match self {
+            Self::Numbered(_) => None,
+            Self::Standing(places) => places.area.as_deref(),
+        }
+    }
+
+    pub fn kind(&self) -> Option<AreaKind> {
+        match self {
+            Self::Numbered(_) => None,
+            Self::Standing(places) => places.kind,
+        }
+    }
+
+    /// Whether it is an extra or a donation.
+    pub fn is_extra(&self) -> bool {
+        self.kind().is_some_and(|it| it != AreaKind::Ticket)
     }
 
     pub fn ticket_type(&self) -> Option<&str> {

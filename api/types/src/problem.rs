@@ -249,6 +249,14 @@ codes! {
     NOT_ON_LIST = FORBIDDEN, "Your email address is not on the list";
     /// The phase has sold its share of this section. Other sections, other nights or a later phase may have seats.
     PHASE_SHARE_SOLD = CONFLICT, "No more seats of this section are sold in this phase";
+    /// The area or tier is outside its sale period, closed, for the box office, or needs a promo code that names it. The member `section` has its name.
+    AREA_NOT_ON_SALE = CONFLICT, "This ticket is not on sale";
+    /// The extra in the member `area` is sold only with a ticket, or to its holder.
+    EXTRA_NEEDS_TICKET = CONFLICT, "This extra needs a ticket";
+    /// The holder would keep extras that need a ticket, but no ticket. Return the extras too.
+    EXTRAS_REMAIN = CONFLICT, "Return your extras too";
+    /// A ticket of the type in the member `ticket_type` would have no adult's ticket for each of its days.
+    ADULT_NEEDED = CONFLICT, "This ticket type needs an adult's ticket";
     /// The caller has registered for the ballot, and their position is not among the winners.
     NOT_SELECTED = FORBIDDEN, "You were not selected in the ballot";
     /// Many people are joining or requesting sign-in codes. Solve the member `challenge`, and send the solution in the header `altcha`.
@@ -387,6 +395,19 @@ pub enum FieldCause {
     NightOfOtherHouse,
     NightInOtherCurrency { currency: String },
     TooFewSections { min: usize },
+    NameTaken,
+    CannotChange,
+    NotForThisKind,
+    CapacityMissing { area: String },
+    CapacityBelowSold { sold: u32 },
+    TierNeverEnds,
+    TierEndsTooEarly,
+    LastTierEnds,
+    DayUnknown { name: String },
+    DayInUse { name: String, area: String },
+    DayEndsBeforeStart,
+    DaysOverlap,
+    DaysSold,
 }
 
 impl fmt::Display for FieldCause {
@@ -404,6 +425,19 @@ impl fmt::Display for FieldCause {
             Self::NightOfOtherHouse => write!(f, "no event of the same house that is not archived"),
             Self::NightInOtherCurrency { currency } => write!(f, "all nights of the tour must be in {currency}"),
             Self::TooFewSections { min } => write!(f, "each night of this tour needs at least {min} sections, one for each of its shards"),
+            Self::NameTaken => write!(f, "this name is taken"),
+            Self::CannotChange => write!(f, "cannot be changed"),
+            Self::NotForThisKind => write!(f, "not possible for this kind of area"),
+            Self::CapacityMissing { area } => write!(f, "the area {area:?} needs a capacity, or a day that has one"),
+            Self::CapacityBelowSold { sold } => write!(f, "{sold} places are already sold or reserved"),
+            Self::TierNeverEnds => write!(f, "the tier would overlap the next one; give it a quantity or an end"),
+            Self::TierEndsTooEarly => write!(f, "the tier must end after the earlier tiers, and after the area's sale opens"),
+            Self::LastTierEnds => write!(f, "no price would follow; the last tier has neither a quantity nor an end"),
+            Self::DayUnknown { name } => write!(f, "the event has no day {name:?}"),
+            Self::DayInUse { name, area } => write!(f, "the area {area:?} includes the day {name:?}"),
+            Self::DayEndsBeforeStart => write!(f, "the day must end after it begins"),
+            Self::DaysOverlap => write!(f, "the day must not begin before the earlier one ends"),
+            Self::DaysSold => write!(f, "tickets for the present days are sold or reserved; close this area and add another one"),
             Self::TimeInPast => write!(f, "a time in the future"),
             Self::DateExists => write!(f, "the production has a date at this time in this hall already"),
             Self::EndsBeforeStart => write!(f, "the event must end after it begins"),

@@ -12,8 +12,8 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(pattern = "^[0-9a-f]{8}$")]
     pub id: Option<String>,
-    /// `name` (of the attendee; at most one such question), `text`, `choice` or `consent`.
-    #[schema(pattern = "^(name|text|choice|consent)$")]
+    /// `name` (of the attendee; at most one such question), `text`, `choice`, `consent` or `date` (answered as YYYY-MM-DD; needs cluster version 6).
+    #[schema(pattern = "^(name|text|choice|consent|date)$")]
     pub kind: String,
     /// May be empty for `name`.
     #[serde(default)]
@@ -30,4 +30,8 @@ pub struct Question {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub per_order: bool,
+    /// Names of the areas for which it is asked. By default it is asked for all admissions, and for no extra. Needs cluster version 6.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 200)]
+    pub areas: Vec<String>,
 }

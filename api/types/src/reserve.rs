@@ -29,11 +29,11 @@ pub struct ReserveRequest {
     pub general_admission: Vec<StandingWant>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub best_available: Option<BestAvailable>,
-    /// Needed when the event has a waiting room.
+    /// Needed when the event has a waiting room, except for extras and for areas that a promo code unlocks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub queue_token: Option<String>,
     /// An unpaid order of the same person for the same event. It ends when the new one has its seats, and stays as it is if the
-    /// reservation is refused.
+    /// reservation is refused. If only extras differ, ticket types and prices are kept.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,
@@ -55,7 +55,7 @@ impl ReserveRequest {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StandingWant {
-    /// Name of the section.
+    /// Name of the section. For an area, buyers name the section of its tier; the box office gets the present tier by any of its names.
     pub section: String,
     #[schema(minimum = 1, maximum = 16)]
     pub count: u8,

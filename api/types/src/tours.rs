@@ -50,7 +50,7 @@ pub struct PhaseView {
     pub ballot: Option<BallotTerms>,
     /// Whether people can join with an unverified email address.
     pub verify_at_turn: bool,
-    /// It sells a section until this part is taken: its share and those of the phases that open no later.
+    /// It sells a section until this part is taken: its share and those of the phases that open no later, or 100 without a share.
     #[schema(minimum = 0, maximum = 100)]
     pub ceiling_percent: u8,
     /// The seats of each night that the phase can sell now, in the order of `nights`.

@@ -105,8 +105,12 @@ pub struct OfferQuery {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct VoucherOfferView {
     pub discount: DiscountView,
-    /// Categories to which it applies; all if empty.
+    /// Categories and areas to which it applies; all admissions if empty.
     pub categories: Vec<String>,
+    /// The areas among `categories` that are sold only with a code. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub unlocks: Vec<String>,
     /// Available seats that are reserved for holders of the code.
     pub seats: Vec<String>,
     /// Remaining number of tickets for the code. A shared code may have a lower limit per buyer.
@@ -133,7 +137,7 @@ pub struct VoucherCodeRequest {
     pub code: Option<String>,
 }
 
-/// One of the three fields, or none if the code only unlocks seats or a presale.
+/// One of the three fields, or none if the code only unlocks seats, areas or a presale.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DiscountView {

@@ -280,6 +280,16 @@ impl CatalogueCommand {
             Self::RegisterDocument { file, .. } if file.format == DocumentFormat::AccessList => {
                 version::TOURS
             }
+            Self::CreateEvent(it) if it.details.has_area_fields() || it.plan.has_areas() => {
+                version::AREAS
+            }
+            Self::ChangeDetails(it) if it.details.has_area_fields() => version::AREAS,
+            Self::CorrectEvent(it)
+                if it.change.details.has_area_fields()
+                    || it.sections.iter().any(|section| section.area.is_some()) =>
+            {
+                version::AREAS
+            }
             Self::CreateEvent(record) if record.details.access.is_some() => version::TOURS,
             Self::ChangeDetails(change) if change.details.access.is_some() => version::TOURS,
             Self::CorrectEvent(it) if it.change.details.access.is_some() => version::TOURS,

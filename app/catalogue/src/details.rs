@@ -1,10 +1,12 @@
 //! What people read about an event.
 
-use ledger::Timestamp;
 use ledger::events::AfterSale;
 use ledger::limits::EARLIER_TERMS_MAX;
+use ledger::{SectionNo, Timestamp};
 
-use super::{DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax};
+use super::{
+    AreaDetails, Day, DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax,
+};
 
 /// See [`EventDetails::over_at`].
 pub(crate) fn over_at(start: Option<Timestamp>, end: Option<Timestamp>) -> Option<Timestamp> {
@@ -14,7 +16,7 @@ pub(crate) fn over_at(start: Option<Timestamp>, end: Option<Timestamp>) -> Optio
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventDetails {
-    /// The hall, whose sections are those of the event in the same order. `None` for an event with rectangular sections.
+    /// The hall, whose sections are the first ones of the event, in the same order. `None` for an event with rectangular sections.
     pub chart: Option<DocumentId>,
     pub picture: Option<DocumentId>,
     pub starts_at: Option<Timestamp>,
@@ -76,6 +78,9 @@ pub struct EventDetails {
     pub production: Option<ProductionId>,
     /// Of a phase that not everybody may join. Since cluster version 6.
     pub access: Option<PhaseAccess>,
+    /// Since cluster version 6, as the next one.
+    pub areas: Vec<AreaDetails>,
+    pub days: Vec<Day>,
 }
 
 /// Shared by the events of one house that are dates of the same show (ADR 0110).
@@ -91,6 +96,24 @@ pub struct TicketType {
     pub is_retired: bool,
     /// The ordinary type of an event that was published without types. Invoices leave its name out, so that issued ones do not change.
     pub is_named_later: bool,
+    /// The sections in which it is not sold, sorted. Since cluster version 6, as the next one.
+    pub excluded: Vec<SectionNo>,
+    /// Sold only with a ticket of a type without this condition, or to its holder.
+    pub needs_adult: bool,
+}
+
+impl TicketType {
+    pub fn is_sold_in(&self, section: SectionNo) -> bool {
+        self.excluded.binary_search(&section).is_err()
+    }
+
+    pub fn set_sold_in(&mut self, section: SectionNo, is_sold: bool) {
+        match self.excluded.binary_search(&section) {
+            Ok(at) if is_sold => _ = self.excluded.remove(at),
+            Err(at) if !is_sold => self.excluded.insert(at, section),
+            _ => {}
+        }
+    }
 }
 
 /// The end of returns that an event has offered to its buyers for a time.
@@ -142,11 +165,11 @@ impl EventDetails {
         self.order_questions().next().is_some()
     }
 
-    /// When tickets are no longer sold online: when the event begins, unless the organizer says otherwise. A sale that opens later
+    /// When tickets are no longer sold online: when the event begins or its last day ends, unless the organizer says otherwise. A sale that opens later
     /// than that has no end.
     pub fn sale_end(&self, opens_at: Timestamp) -> Option<Timestamp> {
-        let start = self.starts_at.filter(|start| *start > opens_at);
-        self.sale_ends_at.or(start)
+        let default = self.days.last().map(|day| day.ends_at).or(self.starts_at);
+        self.sale_ends_at.or(default.filter(|end| *end > opens_at))
     }
 
     /// When the event is over; `None` without a date. An event without an end is over one day after its start.

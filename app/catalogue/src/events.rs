@@ -303,9 +303,18 @@ impl Catalogue {
         {
             return Err(CatalogueRejection::EventInvalid);
         }
+        let names = change
+            .details
+            .section_names(&known.section_names, sections.len());
+        let names = names.filter(|it| it.iter().collect::<BTreeSet<_>>().len() == it.len());
+        if !is_repetition && sections.len() > before.sections.len() {
+            self.check_added_sections(known, sections.len() - before.sections.len())?;
+        }
+        let names = names.ok_or(CatalogueRejection::EventInvalid)?;
         let saved = self.replace_details(change, Some(sections))?;
         if !is_repetition {
             let record = self.event_mut(change.event)?;
+            record.section_names = names;
             record.plan.rules = EventRules {
                 notice: record.plan.rules.notice,
                 ..plan.rules
@@ -314,6 +323,30 @@ impl Catalogue {
             record.plan.sections = plan.sections;
         }
         Ok(saved)
+    }
+
+    fn check_added_sections(
+        &self,
+        record: &EventRecord,
+        added: usize,
+    ) -> Result<(), CatalogueRejection> {
+        let mut usage = Usage {
+            own: added,
+            total: added,
+        };
+        for event in self.events.values() {
+            usage.total += event.plan.sections.len();
+            if event.organizer == record.organizer {
+                usage.own += event.plan.sections.len();
+            }
+        }
+        let max = self.capacity.sections;
+        if usage.total > max {
+            return Err(CatalogueRejection::ClusterSectionsMax { max: max as u64 });
+        }
+        self.allows(usage, max)
+            .then_some(())
+            .ok_or(CatalogueRejection::HouseShareMax)
     }
 
     pub(super) fn record_installed(

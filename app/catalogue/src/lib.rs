@@ -11,6 +11,7 @@
 pub mod archive;
 mod archive_command;
 mod archived_event;
+mod areas;
 mod audit_log;
 pub mod backend;
 pub mod blobs;
@@ -59,6 +60,7 @@ use cluster::route::Router;
 use ledger::{EventId, ShardId, Timestamp};
 use probes::planted;
 
+pub use self::areas::{AreaDetails, Day, Tier};
 pub use self::audit_log::{
     AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, AuditLog, AuditRecord,
 };
@@ -89,7 +91,7 @@ pub use self::scanners::{
     SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
 };
 use self::subscriptions::Subscriptions;
-pub use self::tax::{Fee, InvoiceFacts, Seller, Tax, TaxRate};
+pub use self::tax::{Fee, InvoiceFacts, InvoicedArea, Seller, Tax, TaxRate};
 pub use self::tours::{AccessFile, ListKind, PhaseAccess};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -14,6 +14,8 @@ pub struct Question {
     pub is_optional: bool,
     /// Whether the buyer answers once for the order, instead of for each ticket.
     pub is_per_order: bool,
+    /// Names of the areas for which it is asked. Empty: for all admissions. Since cluster version 6.
+    pub areas: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,4 +26,6 @@ pub enum QuestionKind {
     Choice,
     /// Something to agree to.
     Consent,
+    /// A calendar date. Since cluster version 6.
+    Date,
 }

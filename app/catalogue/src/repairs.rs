@@ -121,7 +121,10 @@ impl Catalogue {
                 && let Some(record) = self.events.get_mut(&measure.event())
                 && let Some(version) = record.plan.version.checked_add(1)
             {
-                let plan = &mut Arc::make_mut(record).plan;
+                let EventRecord { plan, details, .. } = Arc::make_mut(record);
+                if let Measure::Block { section, seats, .. } = measure {
+                    details.lower_capacities(section, seats.count().into());
+                }
                 if matches!(measure, Measure::Pause { .. }) && plan.rules.sale == Sale::Scheduled {
                     self.repairs.paused_unopened.insert(plan.event);
                 }

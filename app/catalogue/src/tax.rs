@@ -80,4 +80,16 @@ pub struct InvoiceFacts {
     /// Who sells the tickets, if no tax is stated. Empty: the shop as it is configured now.
     pub seller: String,
     pub tax: Option<Tax>,
+    /// In the order of the event's areas. Since cluster version 6.
+    pub areas: Vec<InvoicedArea>,
+}
+
+/// The facts of an area that can change.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct InvoicedArea {
+    /// Names of its days.
+    pub days: Vec<String>,
+    /// Of its first day.
+    pub starts_at: Option<Timestamp>,
+    pub tax_rate: Option<TaxRate>,
 }

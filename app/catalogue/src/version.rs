@@ -130,5 +130,7 @@ pub const REPAIRS: u16 = ledger::version::REPAIRS;
 pub const REPLICA_CHECKS: u16 = 6;
 /// The version that introduced tours and sale phases.
 pub const TOURS: u16 = ledger::version::TOURS;
+/// The version that introduced areas, days, conditions of ticket types and questions for a date.
+pub const AREAS: u16 = ledger::version::AREAS;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

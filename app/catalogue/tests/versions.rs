@@ -126,6 +126,7 @@ fn a_question_per_order_waits_for_nodes_that_store_it() {
                 options: Vec::new(),
                 is_optional: false,
                 is_per_order,
+                areas: Vec::new(),
             });
         }
         assert_eq!(command.min_version(), version);

@@ -95,7 +95,18 @@ async fn the_document_has_no_error() {
     api.cluster.stop().await;
 }
 
-/// Sends generated requests to every route. What a role may not do is answered with 403, which ends a test case early.
+/// The operations that only other roles can call. They refuse a request before they read it.
+fn operations_of_others(role: &str) -> impl Iterator<Item = &'static str> {
+    const ROUTES: &str = include_str!("../../../api/tests/routes.txt");
+    ROUTES.lines().filter_map(move |line| {
+        let (operation, row) = line.split_once(": ")?;
+        let roles: Vec<_> = row.split(", ").nth(2)?.split(' ').collect();
+        let needs_role = roles.contains(&"buyer") || roles.contains(&"organizer");
+        (needs_role && !roles.contains(&role)).then_some(operation)
+    })
+}
+
+/// Sends generated requests to every route that a role can call.
 async fn compare_answers(role: &str) {
     let schemathesis = install(|| test_programs::python("schemathesis", "schemathesis==4.32.5"));
     let Some(schemathesis) = schemathesis.await else {
@@ -112,6 +123,9 @@ async fn compare_answers(role: &str) {
     let examples = std::env::var("OPENAPI_EXAMPLES").unwrap_or_else(|_| "10".to_owned());
     test.args(["--max-examples", &examples, "--seed", "1", "--no-color"]);
     test.args(["--generation-database", "none"]);
+    for operation in operations_of_others(role) {
+        test.args(["--exclude-operation-id", operation]);
+    }
     test.args(["-H", &format!("Authorization: Bearer {token}")]);
     run(test).await;
     api.cluster.stop().await;

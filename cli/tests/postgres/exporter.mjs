@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { poll } from "../seasons/http.mjs";
 import { PASSWORD } from "./postgres.mjs";
 
-const TABLES = ["events", "phases", "ticket_types", "sections", "seats", "orders", "order_items", "payments", "postings", "receipts", "tickets", "scans"];
+const TABLES = ["events", "phases", "ticket_types", "days", "area_days", "sections", "seats", "orders", "order_items", "payments", "postings", "receipts", "tickets", "scans"];
 const running = new Set();
 process.on("exit", () => running.forEach((child) => child.kill("SIGKILL")));
 

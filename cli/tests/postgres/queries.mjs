@@ -12,6 +12,8 @@ const listed = (...columns) => (rows) => rows.map((row) => columns.map((column) 
 const EXPECTED = {
   "Sales per day": [summed("currency", "sales"), { "EUR sales": 2 * 1_190 + 1_070 + 2_380 }],
   Occupancy: [listed("name", "capacity", "blocked", "sold"), [[PLAY, 35, 1, 4]]],
+  // `story.mjs` runs it for a festival.
+  "Tickets per day of a festival": [listed("day"), []],
   "Tickets by section and type": [
     listed("section", "type", "tickets", "amount"),
     [["Circle", "Adults", 1, 2_380], ["Circle", "Children", 1, 1_070], ["Stalls", "Adults", 2, 2_380]],

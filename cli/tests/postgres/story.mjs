@@ -12,6 +12,7 @@ import { attempt, poll } from "../seasons/http.mjs";
 import { Season } from "../seasons/season.mjs";
 import { buy, createEvent, playEvening } from "./evening.mjs";
 import { Exporters } from "./exporter.mjs";
+import { QUERIES } from "./manual.mjs";
 import { PASSWORD, Postgres } from "./postgres.mjs";
 import { checkQueries } from "./queries.mjs";
 
@@ -173,19 +174,37 @@ async function keepsArchivedEvents() {
   assert.deepEqual(await exporters.differences(), []);
 }
 
-async function addsToursToAnEarlierSchema() {
+async function addsToursAndAreasToAnEarlierSchema() {
   const { manager } = season;
-  await postgres.run(`DROP TABLE phases; ALTER TABLE events DROP tour_id; ALTER TABLE orders DROP phase_no;
+  await postgres.run(`DROP TABLE phases, days, area_days; ALTER TABLE events DROP tour_id; ALTER TABLE orders DROP phase_no;
+    ALTER TABLE sections DROP area, DROP tier, DROP kind, DROP area_capacity;
     DELETE FROM export_migrations WHERE version > 1`);
   const tour = await createEvent(season, "Farewell");
   const phases = `/events/${tour}/phases`;
   await season.post(manager, phases, { name: "Fans", opens_at: inDays(0.2), admit_per_minute: 60, share_percent: 10 });
   await season.post(manager, phases, { name: "Mistake", opens_at: inDays(0.3), admit_per_minute: 60 });
+  const day = (name, days, capacity) => ({ name, starts_at: inDays(days), ends_at: inDays(days + 0.5), capacity });
+  const pass = { name: "Pass", capacity: 6, days: ["Friday", "Saturday"], tiers: [{ name: "Early", price: 900, quantity: 2 }, { name: "Late", price: 1_200 }] };
+  const { event_id } = await season.post(manager, "/events", {
+    name: "Open Air", venue: "Park", opens_at: inDays(-1), currency: "EUR", queue: null, max_per_order: 6, max_per_buyer: 20,
+    about: { time_zone: "UTC" }, days: [day("Friday", 3, 10), day("Saturday", 4, 8)], areas: [pass],
+  });
   await exporters.once([], { text: "migrated the schema" });
   assert.equal(await count("phases"), 2);
   await season.patch(manager, `${phases}/1`, { share_percent: 20 });
   await season.client.send(manager, "DELETE", `/api/v1${phases}/2`);
+  await season.patch(manager, `/events/${event_id}`, {
+    days: [day("Thursday", 2), day("Friday", 3, 9), day("Saturday", 4, 8)],
+    areas: [{ ...pass, capacity: 7 }, { name: "Parking", kind: "extra", capacity: 5, days: ["Friday"], tiers: [{ price: 300 }] }],
+  });
+  const general_admission = [{ section: "Pass", count: 2 }, { section: "Parking", count: 1 }];
+  const { order_id } = await season.post(evening.greta, "/seats/reserve", { event_id, general_admission });
+  await season.post(evening.greta, `/orders/${order_id}/pay`, { payment_method: "pm_ok" });
   await exporters.once();
+  const sections = await postgres.rows("SELECT area, tier, kind, capacity, area_capacity FROM sections WHERE kind IS NOT NULL ORDER BY section_no");
+  assert.deepEqual(sections.map(Object.values), [["Pass", "Early", "ticket", 2, 7], ["Pass", "Late", "ticket", 7, 7], ["Parking", null, "extra", 5, 5]]);
+  const days = (await postgres.rows(QUERIES.get("Tickets per day of a festival"))).map(Object.values);
+  assert.deepEqual(days, [["Open Air", "Thursday", null, 0], ["Open Air", "Friday", 9, 2], ["Open Air", "Saturday", 8, 2]]);
   const rows = await postgres.rows("SELECT e.id, p.name, share_percent FROM events e JOIN phases p USING (tour_id)");
   assert.deepEqual(rows.map(Object.values), [[tour, "Fans", 20]]);
   assert.deepEqual(await exporters.differences(), []);
@@ -301,7 +320,7 @@ try {
   exporters = new Exporters(program, postgres, [cluster.nodes[0].admin]);
   for (const step of [
     followsASeason, hidesTheIdsOfImportedTickets, survivesOutagesAndHasAStandby, refusesWhatNeedsAnOperator, erasesWhileStopped,
-    exportsUsableZonesAndContacts, keepsArchivedEvents, addsToursToAnEarlierSchema, removesPeopleDespiteOtherFailures, reportsALock,
+    exportsUsableZonesAndContacts, keepsArchivedEvents, addsToursAndAreasToAnEarlierSchema, removesPeopleDespiteOtherFailures, reportsALock,
     copiesAgainAfterARestore, needsASessionOfItsOwn, readsConnectionStrings, verifiesCertificates,
   ]) {
     await step();

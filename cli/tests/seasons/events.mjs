@@ -5,7 +5,7 @@ import { inDays, randomTerms } from "./house.mjs";
 import { checkEvent } from "./reports.mjs";
 
 export async function postpone(season) {
-  const event = season.pickEvent();
+  const event = season.pickEvent((event) => !event.dates);
   event.days += 7;
   season.note(event.id, event.name);
   await season.patch(season.manager, `/events/${event.id}`, { about: { starts_at: inDays(event.days) } });

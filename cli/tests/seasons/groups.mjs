@@ -36,7 +36,7 @@ async function seated(season, id, { tickets, request }) {
 export async function bookGroup(season) {
   const { random } = season;
   const [clerk, customer] = [random.pick(season.clerks), random.pick(season.customers)];
-  let group = newGroup(season, season.pickEvent(), random.pick(SECTIONS));
+  let group = newGroup(season, season.pickEvent((event) => !event.dates), random.pick(SECTIONS));
   const first = await season.post(clerk, `/events/${group.event.id}/reservations`, { ...group.request, name: "Class 7b", email: customer.email, until: inDays(5) });
   let view = first;
   const post = (route, body) => season.post(clerk, `/organizer/orders/${view.order_id}/${route}`, body);
@@ -49,7 +49,7 @@ export async function bookGroup(season) {
     }
     const kind = random.pick(["extend", "change", "move"]);
     if (kind === "change") group = newGroup(season, group.event, group.section, group.request.seat_ids);
-    if (kind === "move") group = newGroup(season, season.pickEvent(), random.pick(SECTIONS));
+    if (kind === "move") group = newGroup(season, season.pickEvent((event) => !event.dates), random.pick(SECTIONS));
     view = await post("reservation", kind === "extend" ? { until: inDays(6 + round) } : { ...group.request, event_id: group.event.id });
     assert.deepEqual([view.number, view.price.amount, view.invoices.map(({ price }) => price.amount)], [first.number, priceOf(group), invoiced]);
     season.count(`${kind} a reservation`);

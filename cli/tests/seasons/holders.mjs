@@ -4,7 +4,7 @@ import { agree } from "./differences.mjs";
 import { euros } from "./house.mjs";
 import { invoicedOf, isDisputed, returnTerms, statedRefund } from "./model.mjs";
 
-const isWithBuyer = (ticket, order) => order.customer && ticket.holder === order.customer && !ticket.isListed;
+const isWithBuyer = (ticket, order) => order.customer && ticket.holder === order.customer && !ticket.isListed && ticket.kind !== "donation";
 
 /** Compares the amounts that a ticket states in two of its fields. Without `terms` it must state none. */
 async function checkStated(season, order, ticket, [field, creditField], terms) {
@@ -48,7 +48,7 @@ export async function listForResale(season) {
 
 /** Any later refund still goes to the buyer. */
 export async function transfer(season) {
-  const { order, ticket } = season.pickTicket((ticket) => ticket.holder && !ticket.isListed);
+  const { order, ticket } = season.pickTicket((ticket) => ticket.holder && !ticket.isListed && ticket.kind !== "donation");
   const recipient = season.random.pick(season.customers.filter(({ name }) => name !== ticket.holder));
   season.note(order.id, `from ${ticket.holder} to ${recipient.name}`);
   await season.post(season.customer(ticket.holder), "/ticket-offers", { ticket_ids: [ticket.id], email: recipient.email });

@@ -1,5 +1,6 @@
 // The house of a season: its manager, clerks and customers, and its events with random prices and terms.
 
+import { randomAdmissions, randomExtras } from "./areas.mjs";
 import { poll } from "./http.mjs";
 
 const DAY_MS = 86_400_000;
@@ -34,17 +35,18 @@ export async function signIn({ client, seed }, name, role) {
   return { name, email, token };
 }
 
-async function createEvent(season, name, rules, spread) {
+/** An event with `dates` has no seats. */
+async function createEvent(season, name, rules, { spread = 1, areas = [], dates } = {}) {
   const { random, manager } = season;
   const pricesFrom = (price) => [price, Math.floor(price * 0.61)];
   const prices = Object.fromEntries(SECTIONS.map((section, index) => [section, pricesFrom(7_000 - 2_700 * index + random.below(2_000))]));
   const sections = SECTIONS.map((name) => ({ name, rows: 6, seats_per_row: SEATS_PER_ROW, price: prices[name][0], type_prices: [prices[name][1]] }));
   const { event_id: id } = await season.post(manager, "/events", {
-    name, venue: "Old Theatre", opens_at: inDays(-1), currency: "EUR", queue: null, spread, sections,
+    name, venue: "Old Theatre", opens_at: inDays(-1), currency: "EUR", queue: null, spread, areas, days: dates, sections: dates ? undefined : sections,
     max_per_order: 6, max_per_buyer: 1_000, ticket_types: TYPES.map((name) => ({ name })),
     about: { starts_at: inDays(40), time_zone: "Europe/Berlin", tax: TAX, after_sale: rules },
   });
-  const event = { id, name, rules, prices, days: 40, isSpread: spread > 1, sold: Object.fromEntries(SECTIONS.map((name) => [name, 0])) };
+  const event = { id, name, rules, prices, areas, dates, tax: TAX, days: 40, isSpread: spread > 1, sold: Object.fromEntries(SECTIONS.map((name) => [name, 0])) };
   if (!event.isSpread) {
     event.discount = 300 + random.below(1_500);
     await season.post(manager, `/events/${id}/vouchers`, { name: "Friends", code: VOUCHER, discount: { amount: event.discount } });
@@ -62,9 +64,12 @@ export async function openHouse(season) {
   }
   for (const name of ["greta", "hugo", "ines"]) season.customers.push(await signIn(season, name, "buyer"));
   const resale = () => ({ kept: random.pick([0, 1_000]) });
+  const day = (name, days) => ({ name, starts_at: inDays(days), ends_at: inDays(days + 0.5), capacity: 6 + random.below(8) });
+  const openAir = { areas: [...randomAdmissions(random), ...randomExtras(random)], dates: [day("Friday", 40), day("Saturday", 41)] };
   season.events.push(
-    await createEvent(season, "Play", { returns: randomTerms(random, false), resale: resale() }, 1),
-    await createEvent(season, "Concert", { returns: randomTerms(random, true), resale: resale() }, 1),
-    await createEvent(season, "Festival", { returns: randomTerms(random, random.chance(0.5)) }, SECTIONS.length),
+    await createEvent(season, "Play", { returns: randomTerms(random, false), resale: resale() }),
+    await createEvent(season, "Concert", { returns: randomTerms(random, true), resale: resale() }),
+    await createEvent(season, "Festival", { returns: randomTerms(random, random.chance(0.5)) }, { spread: SECTIONS.length, areas: randomExtras(random) }),
+    await createEvent(season, "Open Air", { returns: randomTerms(random, random.chance(0.5)) }, openAir),
   );
 }

@@ -8,6 +8,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Exporters } from "../postgres/exporter.mjs";
 import { Postgres } from "../postgres/postgres.mjs";
+import { changeRate, exceedDay } from "./areas.mjs";
 import { Cluster } from "./cluster.mjs";
 import { checkCommands } from "./commands.mjs";
 import { agree, totals } from "./differences.mjs";
@@ -37,7 +38,7 @@ const WEIGHTS = [
   [returnTicket, 11], [listForResale, 4], [transfer, 2], [addressInvoice, 2],
   [refundTickets, 6], [refundAmount, 4], [payOutCredit, 2], [withdrawCredit, 2], [move, 10], [splitPaidOrder, 1], [payOutDebts, 4], [closeTill, 2],
   [refundInDashboard, 6], [chargeBack, 3], [winDispute, 3], [bounce, 2], [expirePayment, 2],
-  [exchange, 8], [postpone, 1], [changeTerms, 1],
+  [exchange, 8], [postpone, 1], [changeTerms, 1], [changeRate, 2], [exceedDay, 2],
 ];
 const ANY = WEIGHTS.flatMap(([step, weight]) => Array(weight).fill(step));
 const times = (count, steps) => Array(count).fill(steps);

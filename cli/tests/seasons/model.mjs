@@ -100,6 +100,15 @@ export function repriced(ticket, full) {
   return { ...ticket, discount, credit, price, lowest: Math.min(ticket.lowest, price) };
 }
 
+/** The rates and gross amounts on an invoice for these tickets. An area can have its own rate, and extras contain no fee. */
+function invoiceLines({ tax, areas }, tickets) {
+  return tickets.flatMap(({ area, kind, type, price }) => {
+    const fee = kind ? 0 : Math.min(tax.fee.amount, price);
+    const { rate } = areas.find(({ name }) => name === area)?.tax_rate ?? tax.rates[type];
+    return [[rate, price - fee], [tax.fee.tax.rate, fee]];
+  });
+}
+
 export class Model {
   /** `credit`: the balance of each customer, by name. `tills`: every movement in a till. */
   state = { orders: [], credit: {}, tills: [] };
@@ -118,9 +127,9 @@ export class Model {
     return this.originsOf(order).some((origin) => isDisputed(origin) || origin.hasForeignRefund);
   }
 
-  /** Lets the customer's credit pay for reserved tickets, one after the other. */
+  /** Lets the customer's credit pay for reserved tickets, one after the other, but not for donations. */
   spendCredit(customer, tickets) {
-    for (const ticket of tickets) {
+    for (const ticket of tickets.filter(({ kind }) => kind !== "donation")) {
       ticket.credit = Math.min(ticket.price, this.balance(customer));
       ticket.price -= ticket.credit;
       this.state.credit[customer] = this.balance(customer) - ticket.credit;
@@ -130,7 +139,7 @@ export class Model {
   /** `method` is `online`, or that of the till of `clerk`. `carried` is the purse that an exchange brings. */
   sell({ id, event, customer, tickets }, method, clerk, carried) {
     const order = {
-      id, customer, event: event.id, terms: event.rules.returns,
+      id, customer, event: event.id, terms: event.rules.returns, firstInvoice: priceOf({ tickets }) > 0 ? invoiceLines(event, tickets) : undefined,
       tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer, first: { discount: ticket.discount, paid: ticket.price + ticket.credit } })),
       own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0 }, disputes: [], links: [],
       paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0,

@@ -1,5 +1,6 @@
 // Steps of the box office: refunds, moves, exchanges, payouts and closings.
 
+import { newAdmissions } from "./areas.mjs";
 import { agree } from "./differences.mjs";
 import { METHODS, SECTIONS, TYPES, euros, newSeat } from "./house.mjs";
 import { advanceOf, feesOf, heldOf, isComplimentary, isDisputed, keptOf, owedOf, priceOf, repriced, sum, worthOf } from "./model.mjs";
@@ -62,16 +63,17 @@ export async function withdrawCredit(season) {
 
 export async function move(season) {
   const { random } = season;
-  const { order, ticket, event } = season.pickTicket((ticket, _, event) => !event.isSpread && !ticket.isListed);
+  const { order, ticket, event } = season.pickTicket((ticket, _, event) => !event.isSpread && !ticket.isListed && !ticket.kind);
   const [clerk, keepsPrice, changesType] = [random.pick(season.clerks), random.chance(0.1), random.chance(0.25)];
-  const seat = changesType ? { seat: ticket.seat, prices: ticket.prices } : newSeat(event, random.pick(SECTIONS));
+  const other = () => (event.dates ? newAdmissions(season, event, 1, ticket)[0] : newSeat(event, random.pick(SECTIONS)));
+  const seat = changesType ? { seat: ticket.seat, section: ticket.section, prices: ticket.prices } : other();
   const type = changesType ? 1 - ticket.type : ticket.type;
   const moved = { ...(keepsPrice ? ticket : repriced(ticket, seat.prices[type])), ...seat, type };
   if (changesType) season.count("change a ticket type");
   const method = (order.surchargeMethod ??= random.pick(METHODS));
   season.note(order.id, `${clerk.name}, ${method}: ${ticket.price} (credit ${ticket.credit}) to ${moved.price} (credit ${moved.credit})`);
   const priced = keepsPrice ? {} : { price: euros(priceOf(order) - ticket.price + moved.price), method };
-  const tickets = [{ ticket_id: ticket.id, seat_id: seat.seat, ticket_type: changesType ? TYPES[type] : undefined }];
+  const tickets = [{ ticket_id: ticket.id, seat_id: seat.seat, section: seat.section, ticket_type: changesType ? TYPES[type] : undefined }];
   await season.post(clerk, `/organizer/orders/${order.id}/move`, { tickets, ...priced });
   moved.id = (await season.readOrder(order)).ticket_ids.at(-1);
   season.model.move(order, ticket, moved, method, clerk.email);
@@ -79,11 +81,13 @@ export async function move(season) {
 }
 
 /** New tickets in one section of `event`. The credit of the old ones pays for one after the other. */
-function replacements({ random }, order, tickets, event, keepsPrice) {
+function replacements(season, order, tickets, event, keepsPrice) {
+  const { random } = season;
   const section = random.pick(SECTIONS);
+  const seats = event.dates ? newAdmissions(season, event, tickets.length) : tickets.map(() => newSeat(event, section));
   let [money, credit] = [worthOf(order, tickets), sum(tickets, (ticket) => ticket.credit)];
-  return tickets.map((old) => {
-    const [seat, type, kept] = [newSeat(event, section), random.below(TYPES.length), Math.min(old.price, money)];
+  return tickets.map((old, index) => {
+    const [seat, type, kept] = [seats[index], random.below(TYPES.length), Math.min(old.price, money)];
     const full = keepsPrice || (isComplimentary(old) && old.price + old.credit === 0) ? kept + old.credit : seat.prices[type];
     const spent = Math.min(full, credit);
     [money, credit] = [money - kept, credit - spent];
@@ -94,15 +98,15 @@ function replacements({ random }, order, tickets, event, keepsPrice) {
 /** Transferred tickets and disputed orders must be refused. */
 export async function exchange(season) {
   const { random } = season;
-  const { order, ticket } = season.pickTicket();
-  const old = order.tickets.filter((other) => other === ticket || random.chance(0.3));
+  const { order, ticket } = season.pickTicket(({ kind }) => !kind);
+  const old = order.tickets.filter((other) => other === ticket || (!other.kind && random.chance(0.3)));
   const event = season.pickEvent(({ id }) => id !== order.event);
   const [clerk, method, keepsPrice, paysOut] = [random.pick(season.clerks), random.pick(METHODS), random.chance(0.2), random.chance(0.7)];
   const tickets = replacements(season, order, old, event, keepsPrice);
   const path = `/organizer/orders/${order.id}/move`;
   const request = {
     event_id: event.id, method, pay_out: paysOut,
-    tickets: tickets.map(({ seat, type }, index) => ({ ticket_id: old[index].id, seat_id: seat, ticket_type: TYPES[type] })),
+    tickets: tickets.map(({ seat, section, type }, index) => ({ ticket_id: old[index].id, seat_id: seat, section, ticket_type: TYPES[type] })),
     price: keepsPrice ? undefined : euros(priceOf(order) - worthOf(order, old) + priceOf({ tickets })),
   };
   season.note(order.id, `${clerk.name}, ${method}: ${worthOf(order, old)} for ${priceOf({ tickets })} at ${event.name}`);
@@ -121,7 +125,7 @@ export async function exchange(season) {
 }
 
 export async function splitPaidOrder(season) {
-  const { order, ticket } = season.pickTicket((ticket, order) => ticket.holder === order.customer && !ticket.isListed);
+  const { order, ticket } = season.pickTicket((ticket, order) => ticket.holder === order.customer && !ticket.isListed && ticket.kind !== "donation");
   const recipient = season.random.pick(season.customers.filter(({ name }) => name !== order.customer));
   season.note(order.id, `to ${recipient.name}`);
   await season.post(season.clerks[0], `/organizer/orders/${order.id}/split`, { ticket_ids: [ticket.id], email: recipient.email });

@@ -32,6 +32,8 @@ async function checkProvider(found, season, order) {
 async function checkDocuments(found, season, order) {
   const { receipts } = await season.get(season.manager, `/orders/${order.id}/receipts`);
   found.same(`receipts less corrections of ${order.id}`, sum(receipts, (one) => signed(one, one.price.amount)), invoicedOf(order));
+  const gross = totals((receipts[0]?.tax ?? []).map(({ rate, net, tax }) => [rate, net + tax]));
+  if (order.firstInvoice) found.same(`rates of the first receipt of ${order.id}`, gross, totals(order.firstInvoice));
   const documents = receipts.map(({ number, issued_at, corrects, price, tax }) => ({ number, issued_at, corrects, price, tax, order: order.id }));
   for (const document of documents) {
     const { number, tax, price } = document;

@@ -1,5 +1,6 @@
 // Comparison of the reports of events and of the house with the model.
 
+import { liveCounts } from "./areas.mjs";
 import { totals } from "./differences.mjs";
 import { inDays } from "./house.mjs";
 import { heldOf, incomeOf, invoicedOf, owedOf, revenueOf, sum } from "./model.mjs";
@@ -20,6 +21,10 @@ export async function checkEvent(found, season, event) {
   const live = await season.get(season.manager, `/events/${event.id}/live`);
   // The released field cannot be negative. The lists state a loss.
   found.same(`${event.name}: live income`, live.income, Math.max(sum(orders, incomeOf), 0));
+  const days = (live.event_days ?? []).map(({ sold, available }) => [sold, available]);
+  const listed = sum(orders, (order) => order.tickets.filter((ticket) => ticket.isListed).length);
+  const counts = { tickets: live.counts.sold + listed, extras: sum(live.extras ?? [], (extra) => extra.sold), days };
+  found.same(`${event.name}: live counts`, counts, liveCounts(season, event));
   const { paid, paid_amount, owed = 0, owed_amount = 0 } = await season.get(season.manager, `/events/${event.id}/refunds`);
   const count = (isCounted) => orders.filter(isCounted).length;
   found.same(`${event.name}: refunds`, { paid, paid_amount, owed, owed_amount }, {
@@ -43,7 +48,9 @@ async function checkLists(found, season, orders) {
   found.same("list of receipts", byOrder(await readList(season, "journal"), "amount"), expected(invoicedOf));
   const sales = await readList(season, "sales");
   found.same("list of sales", sum(sales, (line) => cents(line.amount)), sum(orders, incomeOf));
-  found.same("tickets in the list of sales", sum(sales, (line) => line.tickets), sum(orders, (order) => order.tickets.length));
+  for (const column of ["tickets", "extras"]) {
+    found.same(`${column} in the list of sales`, sum(sales, (line) => line[column]), sum(season.events, (event) => liveCounts(season, event)[column]));
+  }
 }
 
 async function checkTills(found, season) {

@@ -1,29 +1,33 @@
 // Steps that sell tickets: online and at the counter, with vouchers and credit, from split reservations and from resale listings.
 
 import assert from "node:assert/strict";
+import { newAdmissions, someExtras, wishFor } from "./areas.mjs";
 import { METHODS, SECTIONS, TYPES, VOUCHER, euros, inDays, newSeat } from "./house.mjs";
 import { priceOf } from "./model.mjs";
 
-function newSeats({ random }, event, count) {
+/** `count` tickets, and perhaps some extras. */
+function newSeats(season, event, count) {
+  const { random } = season;
   const section = random.pick(SECTIONS);
-  return Array.from({ length: count }, () => newSeat(event, event.isSpread || random.chance(0.3) ? random.pick(SECTIONS) : section));
+  const seat = () => newSeat(event, event.isSpread || random.chance(0.3) ? random.pick(SECTIONS) : section);
+  return [...(event.dates ? newAdmissions(season, event, count) : Array.from({ length: count }, seat)), ...someExtras(season, event)];
 }
 
 /** Reserves seats online, or by `clerk`, and chooses ticket types and the voucher. */
 async function reserve(season, event, seats, customer, clerk) {
   const { random } = season;
-  const wish = { event_id: event.id, seat_ids: seats.map(({ seat }) => seat) };
+  const wish = { event_id: event.id, ...wishFor(seats) };
   const view = clerk
     ? await season.post(clerk, "/organizer/orders", { ...wish, email: customer?.email, until: inDays(5) })
     : await season.post(customer, "/seats/reserve", wish);
   const id = view.order_id;
   const hasTypes = random.chance(0.4);
   const discount = customer && !event.isSpread && random.chance(0.3) ? event.discount : 0;
-  const tickets = view.seats.map(({ seat_id }) => {
-    const { seat, prices } = seats.find(({ seat }) => seat === seat_id);
-    const type = hasTypes ? random.below(TYPES.length) : 0;
-    const reduction = Math.min(discount, prices[type]);
-    return { seat, prices, type, promo: discount, discount: reduction, price: prices[type] - reduction, credit: 0 };
+  const tickets = view.seats.flatMap((shown) => Array(shown.count ?? 1).fill(shown)).map((shown) => {
+    const { seat, section, area, kind, days, prices } = seats.find(({ seat, section }) => (seat ? seat === shown.seat_id : section === shown.section));
+    const [type, promo] = kind ? [0, 0] : [hasTypes ? random.below(TYPES.length) : 0, discount];
+    const reduction = Math.min(promo, prices[type]);
+    return { seat, section, area, kind, days, prices, type, promo, discount: reduction, price: prices[type] - reduction, credit: 0 };
   });
   if (hasTypes) await season.post(clerk ?? customer, `/orders/${id}/ticket-types`, { types: tickets.map(({ type }) => TYPES[type]) });
   if (discount > 0) await season.post(customer, `/orders/${id}/voucher`, { code: VOUCHER });
@@ -49,6 +53,7 @@ export async function pay(season, reserved, clerk) {
   assert.equal(paid.status, "paid");
   tickets.forEach((ticket, index) => (ticket.id = paid.ticket_ids[index]));
   if (tickets.some((ticket) => ticket.discount > 0)) season.count("pay with a voucher");
+  for (const area of new Set(tickets.flatMap(({ section }) => section ?? []))) season.count(`buy ${area}`);
   if (reserved.event.isSpread) season.count("buy on several shards");
   return model.sell(reserved, method, clerk?.email);
 }

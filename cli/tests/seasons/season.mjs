@@ -38,9 +38,10 @@ export class Season {
   patch = (person, path, body) => this.client.send(person, "PATCH", `/api/v1${path}`, body);
   readOrder = (order) => this.get(this.manager, `/orders/${order.id}?consistency=linearizable`);
 
-  async refused(person, path, body) {
+  async refused(person, path, body, error) {
     const answer = await this.client.ask(person, "POST", `/api/v1${path}`, body);
     assert.ok([409, 410, 422].includes(answer?.status), `${path} ${JSON.stringify(body)} must be refused: ${JSON.stringify(answer)}`);
+    if (error) assert.equal(answer.body.error, error);
   }
 
   customer = (name) => this.customers.find((customer) => customer.name === name);

@@ -41,7 +41,7 @@ pub(super) fn new_prices(
             if !is_kept {
                 let full = plan.section(section)?.price_of_type(seat.ticket_type)?;
                 seat.discount = match version >= version::PRICES_WITHOUT_HISTORY {
-                    true => order.discount_on(&plan.rules, place, section, full)?,
+                    true => order.discount_on(plan, place, section, full)?,
                     false => {
                         let anew = seat.ticket_type != before.ticket_type;
                         let code = order.code_discount(&plan.rules, place).filter(|_| anew);
@@ -83,14 +83,15 @@ impl Order {
     /// The discount of the ticket at `place` on a seat of `section` whose list price is `full`.
     fn discount_on(
         &self,
-        rules: &EventRules,
+        plan: &EventPlan,
         place: u8,
         section: SectionNo,
         full: u64,
     ) -> Option<u64> {
+        let rules = &plan.rules;
         if let Some(code) = self.code_discount(rules, place) {
             let voucher = rules.voucher(self.voucher()?.code.voucher);
-            let applies = voucher.is_none_or(|it| it.counts_in(section));
+            let applies = voucher.is_none_or(|it| it.counts_in(plan, section));
             return Some(if applies { code.of(full) } else { 0 });
         }
         // A clerk has waived a difference in an exchange, or the code was deleted. That amount is not charged later, and never refunded.

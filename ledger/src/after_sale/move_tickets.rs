@@ -8,6 +8,7 @@ use super::moves::Move;
 use super::resale_refunds::{CheckedRefunds, PlannedRefunds};
 use crate::change::Change;
 use crate::command::{HoldLeg, LegWant, MoveTickets, MovedPrice};
+use crate::events::Area;
 use crate::ids::*;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::mail::MailReason;
@@ -95,7 +96,8 @@ impl Ledger {
             .check_unused(order.id, first..first + moved.legs.len())?;
         let returned = seats_of(order, &places(order, &moved.tickets)?);
         let own = || moved.legs.iter().filter(|leg| leg.shard == self.shard);
-        own().try_for_each(|leg| self.seats.check_move(order.event, &leg.want, &returned))?;
+        self.seats
+            .check_move(order.event, own().map(|leg| &leg.want), &returned)?;
         // A ticket that stays in its place does not buy it.
         let kept = match self.version >= version::PRICES_WITHOUT_HISTORY {
             true => &returned[..],
@@ -195,7 +197,9 @@ impl Ledger {
             false => check_legs(plan, &moved.legs, SEATS_PER_ORDER_MAX)?,
         };
         let is_here = order.is_local() && moved.legs.iter().all(|leg| leg.shard == self.shard);
-        if !(is_here || self.has_transactions()) || usize::from(seats) != from.len() {
+        let has_extras = plan.extras_among(&moved.legs) > 0
+            || order.places_in_areas(plan, Area::is_extra) & mask(from.iter().copied()) != 0;
+        if !(is_here || self.has_transactions()) || usize::from(seats) != from.len() || has_extras {
             return Err(Rejection::OrderInvalid);
         }
         if !moved.types.is_empty()

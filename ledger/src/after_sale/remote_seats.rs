@@ -18,7 +18,8 @@ impl Ledger {
         now: Timestamp,
     ) -> Answer {
         self.check_new_leg(hold)?;
-        self.seats.check_move(hold.event, &hold.want, given_back)?;
+        self.seats
+            .check_move(hold.event, std::iter::once(&hold.want), given_back)?;
         let missing = self.seats.missing(&hold.want, given_back);
         let bought = missing.as_ref().and_then(Want::named);
         let refunds = self.plan_resale_refunds(hold.event, bought, Pins::Sold, given_back)?;

@@ -103,7 +103,7 @@ impl Ledger {
                     .iter()
                     .filter(|other| other.section == ticket.section);
                 let section = self.seats.section(ticket.section);
-                section.map_or(0, |section| section.counts().available) as usize <= before.count()
+                section.map_or(0, |section| section.own_places_left()) as usize <= before.count()
             }
         };
         on_sale
@@ -167,7 +167,8 @@ impl Ledger {
         if self.is_used(ticket.id) {
             return Err(Rejection::TicketUsed);
         }
-        match self.seats.is_kept_back(ticket) {
+        let area = plan.area(ticket.section.section);
+        match self.seats.is_kept_back(ticket) || area.is_some_and(|it| !it.allows_resale()) {
             true => Err(Rejection::ReturnsEnded),
             false => Ok((terms, until)),
         }

@@ -237,6 +237,9 @@ impl Ledger {
         buyer: BuyerId,
         others: &[Ticket],
     ) -> Result<(), Rejection> {
+        if self.is_extra(ticket.section) {
+            return Ok(());
+        }
         let event = ticket.section.event;
         let max = self.events.get(&event);
         let max = max.map_or(0, |event| event.plan.rules.buyer_seats_max);
@@ -246,7 +249,8 @@ impl Ledger {
         let is_back = |ticket: &Ticket| self.tickets().bought_by(ticket.id) == Some(buyer);
         let has = bought.saturating_sub(is_back(ticket).into());
         let tour = |it: &Ticket| Some(self.events.get(&it.section.event)?.plan.tour_id());
-        let others = others.iter().filter(|other| tour(other) == tour(ticket));
+        let counts = |it: &&Ticket| tour(it) == tour(ticket) && !self.is_extra(it.section);
+        let others = others.iter().filter(counts);
         let left = max.saturating_sub(has).saturating_sub(received);
         match others.filter(|other| !is_back(other)).count() < usize::from(left) {
             true => Ok(()),

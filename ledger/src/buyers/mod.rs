@@ -181,6 +181,10 @@ impl Buyers {
     ///
     /// Within an exchange both orders count, so the sum can wrap around until [`Self::give_back`] follows.
     pub(crate) fn take(&mut self, key: BuyerKey, seats: u16, session: Option<Session>) {
+        // An order of extras leaves no record, so that giving them back and taking them again changes nothing.
+        if seats == 0 && session.is_none() {
+            return;
+        }
         let mut buyer = self.get(key);
         buyer.seats = buyer.seats.wrapping_add(seats);
         buyer.session = session.or(buyer.session);

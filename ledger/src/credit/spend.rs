@@ -6,6 +6,7 @@
 use probes::planted;
 
 use super::accounts::{Account, Balances, OrderCredit};
+use crate::events::AreaKind;
 use crate::ids::*;
 use crate::messages::Message;
 use crate::orders::Order;
@@ -58,13 +59,17 @@ impl Ledger {
             return;
         };
         let mut prices: Vec<_> = order.prices_of(u64::MAX).collect();
+        let donations = self.places_in_areas(order, |it| it.kind == AreaKind::Donation);
         let account = issuer.and_then(|issuer| self.credit_account(order, issuer));
         if let Some((before, credit)) = self.spent_by(order) {
             self.balances.add(before, credit);
         }
         let had = account.map_or(0, |account| self.balances.take(account));
         let mut left = had;
-        for seat in &mut prices {
+        for (_, seat) in (0..64)
+            .zip(&mut prices)
+            .filter(|(at, _)| donations >> at & 1 == 0)
+        {
             let due = seat.price + seat.credit;
             seat.credit = due.min(left);
             seat.price = due - seat.credit;

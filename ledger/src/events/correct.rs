@@ -1,4 +1,4 @@
-//! Corrections of an event after its publication: prices, seats that are not for sale, and the number of places without numbers.
+//! Corrections of an event after its publication: prices, seats that are not for sale, the number of places without numbers, and areas.
 //!
 //! Orders keep their seats and the prices that were shown. A seat that an order has is taken out of the sale when it becomes free.
 
@@ -13,12 +13,14 @@ impl EventPlan {
     /// Whether every shard can replace the plan `before` by this one at this cluster version.
     pub fn corrects(&self, before: &Self, version: u16) -> bool {
         let mut sections = self.sections.iter().zip(&before.sections);
-        self.sections.len() == before.sections.len()
+        let mut added = self.sections.iter().skip(before.sections.len());
+        self.sections.len() >= before.sections.len()
+            && added.all(|it| it.is_added() && before.shards().contains(&it.shard))
             && sections.all(|(section, before)| {
                 let adds_types = section.type_prices.len() > before.type_prices.len();
                 section.corrects(before) && (!adds_types || version >= version::TICKET_TYPES_ADDED)
             })
-            && valid_sections(self)
+            && valid_sections(self, version)
             && before.may_have_tour(&self.rules, false, version)
             && valid_rules(&self.rules)
             && may_follow(&before.rules, &self.rules)

@@ -24,7 +24,7 @@ impl Ledger {
             return Err(Rejection::EventUnknown);
         }
         if self.events.len() >= probes::limit(EVENTS_MAX, 3)
-            || !valid_sections(plan)
+            || !valid_sections(plan, self.version)
             || !plan.may_have_tour(&plan.rules, true, self.version)
             || !valid_rules(&plan.rules)
         {
@@ -32,6 +32,7 @@ impl Ledger {
         }
         self.seats.install(plan, self.shard);
         self.tours.add(plan);
+        self.orders.index_buyers(plan.event, plan.has_areas());
         self.orders
             .set_cancelled(plan.event, plan.rules.sale == Sale::Cancelled);
         self.events.insert(
@@ -46,7 +47,11 @@ impl Ledger {
             version: plan.version,
         });
         self.open_waiting_room(plan.event, now);
-        self.request_phase_stock(plan);
+        if plan.has_areas() {
+            self.seats
+                .report_stock_again(plan.event, now, &mut self.due);
+        }
+        self.request_stock(plan);
         self.schedule_phase_stock(plan.event, now);
         Ok(Acceptance::EventInstalled)
     }
@@ -80,6 +85,15 @@ impl Ledger {
         let before = std::mem::replace(&mut plan.rules, rules.clone());
         self.on_rules_changed(event, &before, rules);
         self.seats.set_rules(event, rules);
+        // An event that joins a tour begins to report when its areas open and end.
+        if self
+            .events
+            .get(&event)
+            .is_some_and(|it| it.plan.has_areas())
+        {
+            self.orders.index_buyers(event, true);
+            self.seats.schedule_stock_report(event, now, &mut self.due);
+        }
         self.orders
             .set_cancelled(event, rules.sale == Sale::Cancelled);
         self.record_change(Change::RulesChanged { event, version });

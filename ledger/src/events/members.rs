@@ -1,7 +1,8 @@
 //! Lookups of the installed nights and phases of a tour.
 
 use super::{ALL_PERCENT, EventPlan};
-use crate::ids::EventId;
+use crate::command::Want;
+use crate::ids::{EventId, SectionKey};
 use crate::outcome::Rejection;
 use crate::state::Ledger;
 
@@ -41,10 +42,16 @@ impl Ledger {
             .min_by_key(|it| it.rules.sale.is_over())
     }
 
-    /// [`Phase::ceiling_percent`] of the phase with this number, or no ceiling for 0.
+    /// [`Phase::ceiling_percent`] of the phase with this number, or no ceiling for 0 and for extras.
     #[inline]
-    pub(crate) fn ceiling(&self, night: EventId, number: u8) -> Result<u8, Rejection> {
-        if number == 0 || probes::planted!(ShareExceeded) {
+    pub(crate) fn ceiling(&self, night: EventId, number: u8, want: &Want) -> Result<u8, Rejection> {
+        let is_extra = |(section, _)| {
+            self.is_extra(SectionKey {
+                event: night,
+                section,
+            })
+        };
+        if number == 0 || want.named().is_some_and(is_extra) || probes::planted!(ShareExceeded) {
             return Ok(ALL_PERCENT);
         }
         let phase = self.phase(night, number).and_then(|it| it.rules.phase());

@@ -1,15 +1,18 @@
 //! The events that a shard knows: their plans and tours, and the schedule of the waiting rooms that it keeps.
 
+mod area;
 mod correct;
 mod install;
 mod members;
-mod phase_stock;
 mod plan;
 mod remove;
+mod stock;
 mod tour;
 mod validate;
 mod waiting_room;
 
+pub(crate) use area::share_of;
+pub use area::{Area, AreaKind, Audience, Pool};
 pub use plan::{
     AfterSale, DrawRules, EventPlan, EventRules, Grid, Law, Layout, QueueRules, ReturnTerms, Sale,
     SectionPlan,

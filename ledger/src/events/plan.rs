@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 
-use super::Tour;
+use super::{Area, AreaKind, Tour};
 pub use crate::after_sale::{AfterSale, Law, ReturnTerms};
 use crate::ids::{EventId, SeatNo, SectionNo, ShardId, Timestamp};
 use crate::outcome::Rejection;
@@ -240,6 +240,8 @@ pub struct SectionPlan {
     pub tier: u16,
     /// Prices per seat of the event's other ticket types, for example for children: entry 0 is that of type 1.
     pub type_prices: Vec<u64>,
+    /// Only of a standing section. From cluster version 6 on.
+    pub area: Option<Box<Area>>,
 }
 
 impl Hash for SectionPlan {
@@ -250,18 +252,22 @@ impl Hash for SectionPlan {
             price,
             tier,
             type_prices,
+            area,
         } = self;
         (shard, layout, price, tier).hash(state);
         // Replicas of earlier releases do not have this field, and must have the same digest.
         if !type_prices.is_empty() {
             type_prices.hash(state);
         }
+        if let Some(area) = area {
+            area.hash(state);
+        }
     }
 }
 
 impl SectionPlan {
-    /// Whether this plan differs from `before` in prices, in the seats that are for sale, and in the number of places without
-    /// numbers only. Seats never move to other places or shards, and ticket types are never removed.
+    /// Whether this plan differs from `before` in prices, in the seats that are for sale, in the number of places without
+    /// numbers and in their terms only. Seats never move to other places or shards, and ticket types are never removed.
     pub fn corrects(&self, before: &Self) -> bool {
         let layout = match (&self.layout, &before.layout) {
             (Layout::Seated(grid), Layout::Seated(before)) => {
@@ -272,9 +278,17 @@ impl SectionPlan {
             (Layout::Standing { .. }, Layout::Standing { .. }) => true,
             _ => false,
         };
+        let kind = |it: &Self| it.area.as_ref().map_or(AreaKind::Admission, |it| it.kind);
         layout
+            && (kind(self), self.is_added()) == (kind(before), before.is_added())
+            && (self.area.is_some() || before.area.is_none())
             && (self.shard, self.tier) == (before.shard, before.tier)
             && self.type_prices.len() >= before.type_prices.len()
+    }
+
+    /// See [`Area::is_added`].
+    pub fn is_added(&self) -> bool {
+        self.area.as_ref().is_some_and(|area| area.is_added)
     }
 
     /// Price per seat of a ticket type; `None` if the event has no such type.

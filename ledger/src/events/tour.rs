@@ -19,7 +19,7 @@ pub const ALL_PERCENT: u8 = 100;
 pub struct Tour {
     /// The id of its first night, which may be archived or deleted. Never changes, as the next one.
     pub id: EventId,
-    /// The shard of each section of the first night. The registrars of all members follow from them.
+    /// The shard of each section of the first night, without added areas. The registrars of all members follow from them.
     pub registrars: Vec<ShardId>,
     /// Of a night: the end of the last phase, before which its own sale and waiting room do not open. The catalogue derives it.
     pub phases_until: Timestamp,
@@ -55,9 +55,13 @@ pub struct Ballot {
 impl Tour {
     /// The membership of the first night of a new tour.
     pub fn beginning_with(night: &EventPlan) -> Self {
+        let sections = night
+            .sections
+            .iter()
+            .take(night.base_section_count().max(1));
         Self {
             id: night.event,
-            registrars: night.sections.iter().map(|it| it.shard).collect(),
+            registrars: sections.map(|it| it.shard).collect(),
             phases_until: Timestamp(0),
             sale_ends_at: NEVER,
             phase: None,

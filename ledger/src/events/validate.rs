@@ -1,5 +1,7 @@
 //! Checks of an event's plan against the limits, and against its earlier version.
 
+use std::collections::BTreeMap;
+
 use super::{
     ALL_PERCENT, DrawRules, EventPlan, EventRules, Grid, Layout, Phase, SectionPlan, Tour,
 };
@@ -9,11 +11,38 @@ use crate::version;
 use crate::vouchers::{Voucher, VoucherCodes};
 
 /// Whether all sections keep to the limits. Sections that do not must not be installed.
-pub(crate) fn valid_sections(plan: &EventPlan) -> bool {
+pub(crate) fn valid_sections(plan: &EventPlan, version: u16) -> bool {
     let sections = &plan.sections;
     sections.is_empty() == plan.is_phase()
         && sections.len() <= SECTIONS_PER_EVENT_MAX
         && sections.iter().all(valid_section)
+        && (!plan.has_areas() || version >= version::AREAS && valid_areas(plan))
+}
+
+fn valid_areas(plan: &EventPlan) -> bool {
+    let (base, added) = plan.sections.split_at(plan.base_section_count());
+    // Tours and registrars follow from the shards of the other sections.
+    let has_shard = |it: &SectionPlan| {
+        it.shard == plan.first_shard() || base.iter().any(|other| other.shard == it.shard)
+    };
+    let mut pools = BTreeMap::new();
+    let is_valid = |section: &SectionPlan| {
+        section.area.as_ref().is_none_or(|area| {
+            matches!(section.layout, Layout::Standing { .. })
+                && (area.is_added || !area.is_extra())
+                && area.pools.len() <= POOLS_PER_AREA_MAX
+                && area.pools.windows(2).all(|it| it[0].number < it[1].number)
+                && area.pools.iter().all(|pool| {
+                    let own = (section.shard, pool.capacity, area.is_extra());
+                    *pools.entry(pool.number).or_insert(own) == own
+                        && pool.capacity <= STANDING_CAPACITY_MAX
+                })
+        })
+    };
+    plan.areas().count() <= AREAS_PER_EVENT_MAX
+        && !base.iter().any(SectionPlan::is_added)
+        && added.iter().all(has_shard)
+        && plan.sections.iter().all(is_valid)
 }
 
 impl EventPlan {

@@ -174,10 +174,15 @@ impl Ledger {
         if of_phase.is_none() {
             self.schedule_phase_stock(event, now);
         }
-        let Some(stock) = self.seats.take_stock_report(event, of_phase, now) else {
+        let derived = of_phase.or_else(|| self.area_stock(event, now));
+        let report = self.seats.take_stock_report(event, derived, now);
+        let state = self.events.get(&event);
+        if let Some(at) = state.and_then(|it| it.plan.next_area_change(now)) {
+            self.seats.schedule_stock_report(event, at, &mut self.due);
+        }
+        let Some(stock) = report else {
             return;
         };
-        let state = self.events.get(&event);
         let Some(state) = state.filter(|it| it.plan.rules.queue.is_some()) else {
             return;
         };

@@ -77,7 +77,8 @@ impl Ledger {
         self.seats
             .check_unused(exchange.order, 0..exchange.legs.len())?;
         let own = || exchange.legs.iter().filter(|leg| leg.shard == self.shard);
-        own().try_for_each(|leg| self.seats.check_move(exchange.event, &leg.want, &[]))?;
+        self.seats
+            .check_move(exchange.event, own().map(|leg| &leg.want), &[])?;
         let seats = own().filter_map(|leg| leg.want.named());
         self.plan_resale_refunds(exchange.event, seats, Pins::Sold, &[])
     }
@@ -124,6 +125,7 @@ impl Ledger {
         };
         let is_valid = counts == [usize::from(seats); 3]
             && exchange.types.iter().all(is_sold)
+            && plan.extras_among(&exchange.legs) == 0
             && exchange.price() <= PRICE_MAX
             && exchange.value.event != exchange.event
             && exchange.value.currency == plan.rules.currency

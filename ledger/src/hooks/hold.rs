@@ -21,9 +21,13 @@ impl Ledger {
         self.check_voucher_seats(earlier, open)
     }
 
-    /// `earlier` has ended, and has returned its credit. A changed reservation spends it again.
+    /// `earlier` has ended, and has returned its credit. A changed reservation spends it again, as does an order with other extras.
     pub(crate) fn on_order_replaced(&mut self, earlier: &Order, open: &OpenOrder) {
-        if let Some(credit) = earlier.credit().filter(|_| open.has_tickets()) {
+        let is_continued = match open.office {
+            Some(_) => open.has_tickets(),
+            None => self.keep_admissions(open.order, earlier),
+        };
+        if let Some(credit) = earlier.credit().filter(|_| is_continued) {
             self.spend_credit(open.order, Some(credit.issuer));
         }
     }

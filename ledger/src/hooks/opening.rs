@@ -49,15 +49,27 @@ impl Privileges {
         }
     }
 
-    /// Checks that the voucher gives access to all `seats` seats of the order before the sale opens.
+    /// Checks that the voucher unlocks a hidden area for the order.
+    pub(crate) fn check_unlocks(
+        &self,
+        plan: &EventPlan,
+        open: &OpenOrder,
+        section: SectionNo,
+    ) -> Result<(), Rejection> {
+        let voucher = self.voucher.as_ref().filter(|it| it.unlocks(section));
+        let voucher = voucher.ok_or(Rejection::AreaNotOnSale { section })?;
+        voucher.check_left(plan, open)
+    }
+
+    /// Checks that the voucher gives access to all admissions of the order before the sale opens.
     pub(crate) fn check_presale(
         &self,
+        plan: &EventPlan,
         open: &OpenOrder,
-        seats: u16,
         now: Timestamp,
     ) -> Result<(), Rejection> {
         match &self.voucher {
-            Some(voucher) if voucher.opens_early(open, seats, now)? => {
+            Some(voucher) if voucher.opens_early(plan, open, now)? => {
                 probes::reached(probes::Mark::BoughtEarly);
                 Ok(())
             }

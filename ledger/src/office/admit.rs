@@ -26,7 +26,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Result<Admission, Rejection> {
         let seats = match self.version >= version::RESERVATIONS {
-            true => check_group_legs(plan, &open.legs)?,
+            true => check_group_legs(plan, &open.legs)? - plan.extras_among(&open.legs),
             false => check_order(plan, open, SEATS_PER_ORDER_MAX)?,
         };
         self.check_reservation(plan, open, office, now)?;

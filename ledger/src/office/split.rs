@@ -37,7 +37,7 @@ impl Ledger {
             event: before.event,
             buyer,
         };
-        let seats = given.places.len() as u16;
+        let seats = self.admissions_among(&before, split.places);
         self.buyers
             .check_allowance(key(split.buyer), seats, u16::MAX)?;
         self.seats.check_unused(split.part, 0..given.legs_count())?;

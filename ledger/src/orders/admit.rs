@@ -1,9 +1,12 @@
 //! Admission checks for a new order: the state of the sale, the pass of the waiting room, and the buyer's limits.
 
+use super::Order;
+use super::areas::check_areas;
 use super::terms::Admission;
 use super::validate::check_order;
 use crate::buyers::BuyerKey;
 use crate::command::{OpenOrder, Pass};
+use crate::events::Area;
 use crate::hooks::Privileges;
 use crate::ids::*;
 use crate::outcome::Rejection;
@@ -15,15 +18,28 @@ impl Ledger {
     pub(super) fn admit(
         &self,
         open: &OpenOrder,
+        replaced: Option<&Order>,
         privileges: &Privileges,
         now: Timestamp,
     ) -> Result<Admission, Rejection> {
         let state = self.events.get(&open.event);
         let plan = &state.ok_or(Rejection::EventUnknown)?.plan;
         let phase = self.open_phase(open, now)?;
+        let key = BuyerKey {
+            event: open.event,
+            buyer: open.buyer,
+        };
+        let needs_pass = open.legs.is_empty() || plan.needs_pass(&open.legs);
+        // A buyer with tickets from a presale can add extras.
+        let adds_extras = !needs_pass
+            && self.buyers.get(key).seats > 0
+            && open
+                .legs
+                .iter()
+                .all(|it| plan.area_of(&it.want).is_some_and(Area::is_extra));
         let is_presale = match plan.selling(now) {
             Ok(()) => false,
-            Err(Rejection::SaleNotOpen) if phase.is_some() => false,
+            Err(Rejection::SaleNotOpen) if phase.is_some() || adds_extras => false,
             Err(why) => privileges.check_outside_sale(plan, why)?,
         };
         let mut others = open.legs.iter().filter(|leg| leg.shard != self.shard);
@@ -38,17 +54,13 @@ impl Ledger {
         }
         let seats = check_order(plan, open, plan.rules.order_seats_max)?;
         if is_presale {
-            privileges.check_presale(open, seats, now)?;
+            privileges.check_presale(plan, open, now)?;
         }
-        let key = BuyerKey {
-            event: open.event,
-            buyer: open.buyer,
-        };
-        if phase.is_none() && !is_presale && now < plan.rules.phases_until() {
+        if needs_pass && phase.is_none() && !is_presale && now < plan.rules.phases_until() {
             return Err(Rejection::PassRequired);
         }
         let room = phase.or(plan.rules.queue.as_ref().map(|_| open.event));
-        let session = if let Some(event) = room.filter(|_| !is_presale) {
+        let session = if let Some(event) = room.filter(|_| needs_pass && !is_presale) {
             let with_renewal = self.version >= version::SESSIONS_BEGIN_AGAIN;
             let pass = open.pass.map(|pass| Pass {
                 nobody_waits: pass.nobody_waits && with_renewal,
@@ -68,7 +80,10 @@ impl Ledger {
             false => 0,
         };
         let max = plan.rules.buyer_seats_max.saturating_sub(received);
-        self.buyers.check_allowance(key, seats, max)?;
+        if !(probes::planted!(ExtraLiftsLimit) && plan.extras_among(&open.legs) > 0) {
+            self.buyers.check_allowance(key, seats, max)?;
+        }
+        check_areas(plan, open, replaced, privileges, now)?;
         self.check_reserved_sections(plan, open, privileges)?;
         Ok(Admission {
             seats,

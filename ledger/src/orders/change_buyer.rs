@@ -50,7 +50,8 @@ impl Ledger {
         self.free_seats(&before, now);
         self.end_order(before.id, CloseReason::Cancelled, now);
         self.end_turns(key(change.from), now);
-        self.buyers.take(key(change.to), before.seat_count(), None);
+        self.buyers
+            .take(key(change.to), self.admission_count(&before), None);
         Ok(self.open_part(&before, order, &all, before.voucher(), &remote, now))
     }
 
@@ -60,7 +61,7 @@ impl Ledger {
             .events
             .get(&order.event)
             .ok_or(Rejection::EventUnknown)?;
-        let seats = order.seat_count();
+        let seats = order.admission_count(&state.plan);
         let limit = (
             Counter::person(buyer),
             state.plan.rules.buyer_seats_max.max(seats).into(),
@@ -81,7 +82,7 @@ impl Ledger {
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let (rules, key) = (&state.plan.rules, BuyerKey { event, buyer });
         self.check_cooldown(key)?;
-        let seats = order.seat_count();
+        let seats = order.admission_count(&state.plan);
         // The box office can reserve more seats than a buyer can.
         let max = rules.buyer_seats_max.max(seats);
         self.buyers.check_allowance(key, seats, max)?;

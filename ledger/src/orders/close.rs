@@ -62,7 +62,7 @@ impl Ledger {
                 event: order.event,
                 buyer: order.buyer,
             },
-            order.seat_count(),
+            self.admission_count(&order),
         );
         self.closed.remember(ClosedOrder::new(&order, why, now));
     }
@@ -103,7 +103,7 @@ impl Ledger {
             let waited_ms = order.provider_time().until(now);
             let held_ms = now.since_ms(order.opened_at()).saturating_sub(waited_ms);
             let rules = &event.plan.rules;
-            let seats = order.seat_count();
+            let seats = order.admission_count(&event.plan).max(1);
             let version = self.version;
             if self.unpaid.add(key, seats, held_ms, rules, version, now) {
                 self.end_turns(key, now);

@@ -118,6 +118,14 @@ impl OrderLeg {
         self.as_hold().map(|hold| hold.section)
     }
 
+    /// The section that is held, or requested by name.
+    pub fn named_section(&self) -> Option<SectionNo> {
+        match &self.allocation {
+            Allocation::Held(hold) => Some(hold.section),
+            Allocation::Requested(want) => Some(want.named()?.0),
+        }
+    }
+
     pub fn generation(&self) -> Option<Generation> {
         self.as_hold().map(|hold| hold.generation)
     }

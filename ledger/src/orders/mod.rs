@@ -18,6 +18,7 @@
 //! Side features take part through `hooks/`.
 
 mod admit;
+mod areas;
 mod change_buyer;
 mod close;
 mod closed;

@@ -50,7 +50,7 @@ impl Ledger {
             seats,
             session,
             until,
-        } = self.admit(open, &privileges, now)?;
+        } = self.admit(open, replaced, &privileges, now)?;
         let key = BuyerKey {
             event: open.event,
             buyer: open.buyer,
@@ -63,7 +63,7 @@ impl Ledger {
             false => RemoteLegs::new(),
         };
         if self.confirm_privileges(open, replaced, &mut privileges)? {
-            self.admit(open, &privileges, now)?;
+            self.admit(open, replaced, &privileges, now)?;
             self.before_seats_held(open, &privileges)?;
         }
         let order = OrderRef {
@@ -156,7 +156,7 @@ impl Ledger {
                 return Ok(OrderLeg::held_at_once(&open.legs[leg], held));
             }
             let phase = open.limiting_phase(&open.legs[leg].want, replaced);
-            let ceiling = self.ceiling(open.event, phase)?;
+            let ceiling = self.ceiling(open.event, phase, &open.legs[leg].want)?;
             let hold = HoldLeg {
                 leg: key(leg),
                 event: open.event,
@@ -190,7 +190,7 @@ impl Ledger {
     pub(crate) fn hold_leg(&mut self, hold: &HoldLeg, now: Timestamp) -> Outcome {
         match self.try_hold_leg(hold, now) {
             Ok(held) => Ok(Acceptance::LegHeld(held)),
-            Err(why) if depends_on_time(why) && !planted!(RefusalForgotten) => {
+            Err(why) if depends_on_time(why, self.version) && !planted!(RefusalForgotten) => {
                 let LegKey { order, .. } = hold.leg;
                 if order.home() == self.shard {
                     self.end_order(order, CloseReason::Refused, now);
@@ -222,7 +222,11 @@ impl Ledger {
         hold.until = self.leg_until(hold.leg, hold.until);
         // A repeated request gets the earlier answer, also after its phase was deleted.
         let is_limited = hold.phase > 0 && self.seats.leg(hold.leg).is_none();
-        let ceiling = self.ceiling(hold.event, if is_limited { hold.phase } else { 0 })?;
+        let ceiling = self.ceiling(
+            hold.event,
+            if is_limited { hold.phase } else { 0 },
+            &hold.want,
+        )?;
         self.seats.hold_below(
             ceiling,
             &hold,
@@ -247,12 +251,15 @@ impl Ledger {
 
 /// Whether the same request could get another answer at another time. The other rejections are the same for
 /// every API server, so they need not be remembered.
-fn depends_on_time(why: Rejection) -> bool {
-    matches!(
-        why,
-        Rejection::EventUnknown
-            | Rejection::HoldExpired
-            | Rejection::NotEnoughSeats { .. }
-            | Rejection::SeatNotAvailable { .. }
-    )
+fn depends_on_time(why: Rejection, version: u16) -> bool {
+    // The home shard can have an added area before the area's own shard.
+    let may_be_added = matches!(why, Rejection::SectionUnknown { .. }) && version >= version::AREAS;
+    may_be_added
+        || matches!(
+            why,
+            Rejection::EventUnknown
+                | Rejection::HoldExpired
+                | Rejection::NotEnoughSeats { .. }
+                | Rejection::SeatNotAvailable { .. }
+        )
 }

@@ -126,7 +126,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Answer {
         self.check_new_leg(hold)?;
-        let ceiling = self.ceiling(hold.event, hold.phase)?;
+        let ceiling = self.ceiling(hold.event, hold.phase, &hold.want)?;
         if let Want::Seats { section, .. } = hold.want {
             let event = hold.event;
             self.seats.unblock(SectionKey { event, section }, unblocked);

@@ -77,7 +77,7 @@ impl Ledger {
                 event: order.event,
                 buyer: order.buyer,
             },
-            order.seat_count(),
+            self.admission_count(order),
         );
         let lent = self.seats.lend(&legs, &open.legs, now, &mut self.due);
         self.buyers.give_back(key, seats);

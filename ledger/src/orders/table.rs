@@ -1,9 +1,9 @@
 //! The orders of a shard that are not closed, with indexes by event. The indexes follow from the orders and the events' rules.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::order::{Order, OrderState};
-use crate::ids::{EventId, OrderId};
+use crate::ids::{BuyerId, EventId, OrderId};
 use crate::slab::Slab;
 use crate::slot_sets::SlotSets;
 
@@ -15,6 +15,8 @@ pub(crate) struct OrderTable {
     cancelled: BTreeSet<EventId>,
     /// Slots of the orders of `cancelled` whose refund has not begun. Beginning it removes the order and inserts it again.
     to_end: SlotSets<EventId>,
+    /// Only for events with areas: the low bits of each order's buyer, and its slot.
+    by_buyer: BTreeMap<EventId, BTreeSet<(u32, u32)>>,
 }
 
 impl std::ops::Deref for OrderTable {
@@ -40,10 +42,13 @@ impl OrderTable {
 
     /// Adds an order with a new id.
     pub(crate) fn insert(&mut self, order: Order) {
-        let event = order.event;
+        let (event, buyer) = (order.event, order.buyer);
         let has_to_end = self.cancelled.contains(&event) && can_end(&order);
         let slot = self.orders.insert(order);
         self.by_event.insert(event, slot);
+        if let Some(index) = self.by_buyer.get_mut(&event) {
+            index.insert((buyer.0 as u32, slot));
+        }
         if has_to_end {
             self.to_end.insert(event, slot);
         }
@@ -60,6 +65,9 @@ impl OrderTable {
         let order = self.orders.take(slot);
         self.by_event.remove(&order.event, slot);
         self.to_end.remove(&order.event, slot);
+        if let Some(index) = self.by_buyer.get_mut(&order.event) {
+            index.remove(&(order.buyer.0 as u32, slot));
+        }
         Some(order)
     }
 
@@ -71,6 +79,33 @@ impl OrderTable {
     ) -> impl Iterator<Item = (u32, &Order)> {
         let slots = self.by_event.starting_at(event, first);
         slots.map(|slot| (slot, self.orders.at(slot)))
+    }
+
+    /// A buyer's orders at an event. Without an index, all orders of the event are visited.
+    pub(crate) fn of_buyer(&self, event: EventId, buyer: BuyerId) -> Vec<&Order> {
+        let (key, is_own) = (buyer.0 as u32, |it: &&Order| it.buyer == buyer);
+        let Some(index) = self.by_buyer.get(&event) else {
+            return self
+                .of_event(event, 0)
+                .map(|(_, it)| it)
+                .filter(is_own)
+                .collect();
+        };
+        let slots = index.range((key, 0)..=(key, u32::MAX));
+        slots
+            .map(|(_, slot)| self.orders.at(*slot))
+            .filter(is_own)
+            .collect()
+    }
+
+    pub(crate) fn index_buyers(&mut self, event: EventId, is_indexed: bool) {
+        if !is_indexed {
+            self.by_buyer.remove(&event);
+        } else if !self.by_buyer.contains_key(&event) {
+            let orders = self.of_event(event, 0);
+            let index = orders.map(|(slot, it)| (it.buyer.0 as u32, slot)).collect();
+            self.by_buyer.insert(event, index);
+        }
     }
 
     pub(crate) fn set_cancelled(&mut self, event: EventId, is_cancelled: bool) {

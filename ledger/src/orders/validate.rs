@@ -8,9 +8,16 @@ use crate::ids::*;
 use crate::limits::*;
 use crate::outcome::Rejection;
 
-/// Checks all legs of `open` in the order of [`Rejection`], and returns the number of seats requested, at most `max`.
+/// Checks all legs of `open` in the order of [`Rejection`], and returns the number of admissions requested, at most `max`.
 pub(crate) fn check_order(plan: &EventPlan, open: &OpenOrder, max: u16) -> Result<u16, Rejection> {
-    check_legs(plan, &open.legs, max)
+    let extras = plan.extras_among(&open.legs);
+    match check_legs(plan, &open.legs, max.saturating_add(extras)) {
+        Ok(places) => Ok(places - extras),
+        Err(Rejection::OrderSeatsMax { max: all }) if all < SEATS_PER_ORDER_MAX => {
+            Err(Rejection::OrderSeatsMax { max })
+        }
+        Err(why) => Err(why),
+    }
 }
 
 pub(crate) fn check_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16, Rejection> {
@@ -103,9 +110,11 @@ pub(super) fn check_group_leg(
             Layout::Standing { .. } => Ok(()),
             Layout::Seated(_) => Err(Rejection::OrderInvalid),
         },
-        Want::Best { sections, .. } => sections
-            .iter()
-            .try_for_each(|section| named(*section).map(drop)),
+        // A search would not check the terms of an area.
+        Want::Best { sections, .. } => sections.iter().try_for_each(|it| match named(*it)?.area {
+            Some(_) => Err(Rejection::OrderInvalid),
+            None => Ok(()),
+        }),
     }
 }
 

@@ -99,9 +99,10 @@ impl Ledger {
         let legs: Vec<(ShardId, LegKey, SeatMask)> = legs
             .map(|(leg, seats)| (order.legs[leg].shard, order.leg_key(leg), *seats))
             .collect();
+        let admissions = self.admissions_among(order, returned_places);
         self.record_change(returned);
-        self.buyers.give_back(buyer, seats);
-        self.instruments.give_back(id, seats);
+        self.buyers.give_back(buyer, admissions);
+        self.instruments.give_back(id, admissions);
         for (shard, leg, seats) in legs {
             match shard == self.shard {
                 true => {

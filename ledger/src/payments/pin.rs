@@ -71,7 +71,8 @@ impl Ledger {
         if let Some(instrument) = instrument
             && self.version >= version::INSTRUMENTS_LIMITED
         {
-            let (event, seats) = (order.event, order.seat_count());
+            let (event, plan) = (order.event, self.events.get(&order.event));
+            let seats = plan.map_or(order.seat_count(), |it| order.admission_count(&it.plan));
             self.count_card(
                 id,
                 Paid {

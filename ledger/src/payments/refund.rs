@@ -56,7 +56,8 @@ impl Ledger {
             event: order.event,
             buyer: order.buyer,
         };
-        let seats = order.seat_count();
+        let plan = self.events.get(&order.event).map(|state| &state.plan);
+        let seats = plan.map_or(order.seat_count(), |plan| order.admission_count(plan));
         let order = order.reference();
         probes::reached(probes::Mark::Refunded);
         self.record_change(Change::RefundStarted { order });

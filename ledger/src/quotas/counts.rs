@@ -64,6 +64,7 @@ impl Ledger {
             known.section.event == event
                 && known.state == TicketState::Valid
                 && own.holder == Some(person)
+                && !self.is_extra(known.section)
         });
         u16::try_from(received.count()).unwrap_or(u16::MAX)
     }
@@ -77,8 +78,13 @@ impl Ledger {
             .prepared_steps()
             .filter(|it| matches!(it.step, Step::Tickets { change, .. } if change == accept));
         let tickets = steps.flat_map(|it| &it.grant.tickets);
+        let is_extra = |id| {
+            self.tickets()
+                .get(id)
+                .is_some_and(|it| self.is_extra(it.section))
+        };
         tickets
-            .filter(|it| it.event == event && it.buyer != to)
+            .filter(|it| it.event == event && it.buyer != to && !is_extra(it.id))
             .count() as u32
     }
 

@@ -24,7 +24,7 @@ pub enum Finding {
     Refunded { order: OrderId, tickets: usize },
     /// `order` records an exchange with `other`, which does not.
     LostExchange { order: OrderId, other: OrderId },
-    /// A standing area has more valid tickets than places. It is unknown which ones were returned in the lost entries.
+    /// A standing area, or one of its pools, has more valid tickets than places. It is unknown which ones were returned in the lost entries.
     Overbooked { section: SectionKey, tickets: u32 },
     /// The account has this much more credit than its orders explain, in minor units.
     Credit { account: Account, surplus: i128 },
@@ -66,7 +66,7 @@ impl Measure {
         }
     }
 
-    /// Changes the plan, and leaves its version to the caller. A standing area loses places with each call, and keeps at least one.
+    /// Changes the plan, and leaves its version to the caller. A standing area and its pools lose places with each call, and keep at least one.
     pub fn apply(&self, plan: &mut EventPlan) {
         let Self::Block { section, seats, .. } = self else {
             if !plan.rules.sale.is_over() {
@@ -74,6 +74,13 @@ impl Measure {
             }
             return;
         };
+        let shared = plan.area(*section).map(|it| it.pools.clone());
+        let areas = plan.sections.iter_mut().flat_map(|it| &mut it.area);
+        for pool in areas.flat_map(|area| &mut area.pools) {
+            if shared.as_ref().is_some_and(|it| it.contains(pool)) {
+                pool.capacity = pool.capacity.saturating_sub(seats.count().into()).max(1);
+            }
+        }
         let section = plan.sections.get_mut(usize::from(section.0));
         match (section.map(|it| &mut it.layout), seats) {
             (Some(Layout::Seated(grid)), LegSeats::Numbered(seats)) => {

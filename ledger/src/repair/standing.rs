@@ -3,41 +3,50 @@
 use super::finding::Finding;
 use super::shards::{Round, Shards};
 use crate::events::Layout;
-use crate::ids::{SectionKey, SectionNo};
-use crate::seats::{Leg, LegState};
+use crate::ids::{EventId, SectionKey, SectionNo};
+use crate::seats::{Counts, Leg, LegState};
 use crate::state::Ledger;
 
 pub(super) fn compare(shards: &Shards<'_>, round: &mut Round) {
     for ledger in shards.closed() {
         for plan in ledger.events().map(|it| &it.plan) {
-            for (number, planned) in (0..).zip(&plan.sections) {
+            let (event, steps) = (plan.event, round.steps.len());
+            for (number, planned) in (0..).map(SectionNo).zip(&plan.sections) {
                 if let Layout::Standing { capacity } = planned.layout {
-                    let (event, section) = (plan.event, SectionNo(number));
-                    fit(
-                        shards,
-                        ledger,
-                        SectionKey { event, section },
-                        capacity,
-                        round,
-                    );
+                    fit(shards, ledger, (event, &[number]), capacity, round);
+                }
+            }
+            for (pool, members) in plan.pools() {
+                // An order that ends frees places in several pools, so the others wait for the next round.
+                if round.steps.len() == steps {
+                    fit(shards, ledger, (event, &members), pool.capacity, round);
                 }
             }
         }
     }
 }
 
-/// Ends the oldest unsold order, or else refunds a listed ticket whose place is taken.
-fn fit(shards: &Shards<'_>, ledger: &Ledger, key: SectionKey, capacity: u32, round: &mut Round) {
-    let Some(counts) = ledger.seats.section(key).map(|it| it.counts()) else {
-        return;
-    };
-    let listed: Vec<_> = ledger.seats.tickets_on_sale(key).collect();
-    let taken = counts.held + counts.pinned + counts.sold;
+/// Ends the oldest unsold order of sections that share a capacity, or else refunds a listed ticket whose place is taken.
+fn fit(
+    shards: &Shards<'_>,
+    ledger: &Ledger,
+    (event, members): (EventId, &[SectionNo]),
+    capacity: u32,
+    round: &mut Round,
+) {
+    let keys = members.iter().map(|&section| SectionKey { event, section });
+    let sections: Vec<_> = keys.filter_map(|key| ledger.seats.section(key)).collect();
+    let (mut counts, mut listed) = (Counts::default(), Vec::new());
+    for section in &sections {
+        counts.add(&section.counts());
+        listed.extend(ledger.seats.tickets_on_sale(section.key()));
+    }
+    let taken = counts.taken();
     if taken + listed.len() as u32 <= capacity {
         return;
     }
-    let legs = ledger.seats.legs_of(key.event);
-    let legs = legs.filter(|leg| leg.section == key.section && leg.state != LegState::Sold);
+    let legs = ledger.seats.legs_of(event);
+    let legs = legs.filter(|leg| members.contains(&leg.section) && leg.state != LegState::Sold);
     let mut unsold: Vec<Leg> = legs.collect();
     unsold.sort_unstable_by_key(|leg| leg.generation);
     let (mut excess, mut promised) = (taken.saturating_sub(capacity), counts.sold);
@@ -63,8 +72,10 @@ fn fit(shards: &Shards<'_>, ledger: &Ledger, key: SectionKey, capacity: u32, rou
             shards.evict(order, vec![ticket.id], round);
         }
     }
-    if counts.sold > capacity {
-        let (section, tickets) = (key, counts.sold - capacity);
+    if counts.sold > capacity
+        && let Some(fullest) = sections.iter().max_by_key(|it| it.counts().sold)
+    {
+        let (section, tickets) = (fullest.key(), counts.sold - capacity);
         round
             .findings
             .push(Finding::Overbooked { section, tickets });

@@ -355,7 +355,13 @@ impl SeatTable {
         want: &Want,
         version: u16,
     ) -> Result<(u32, LegSeats), Rejection> {
-        let left_at = |at: u32| self.sections[at as usize].counts().available_below(percent);
+        let left_at = |at: u32| {
+            let counts = self.sections[at as usize].counts();
+            let pooled = event.pools.left_below(at, percent);
+            pooled.map_or(counts.available_below(percent), |it| {
+                it.min(counts.available)
+            })
+        };
         let wanted = u32::from(want.count());
         let Want::Best {
             sections,
@@ -436,12 +442,16 @@ impl SeatTable {
         let section = &mut self.sections[record.section as usize];
         section.transition(seats, no, from, to);
         let key = section.key();
-        if to == SeatStatus::Available && section.keeps_back() {
+        let event = &mut self.events[section.event_at()];
+        let is_pooled = event.pools.has(record.section);
+        if is_pooled || to == SeatStatus::Available && section.keeps_back() {
             self.unsettled.push((record.section, *seats));
         }
-        let event = &mut self.events[section.event_at()];
         event.counts.transition(u32::from(seats.count()), from, to);
         event.stock.schedule(key.event, now, due);
+        if is_pooled {
+            self.change_pools(record.section, seats.count().into(), from, to);
+        }
         key
     }
 

@@ -19,7 +19,7 @@ pub struct Lent {
 }
 
 impl SeatTable {
-    /// Frees those seats of held legs that `wants` names.
+    /// Frees those seats of held legs that `wants` names, and standing places for those that it wants of the same pool.
     pub fn lend(
         &mut self,
         legs: &[LegKey],
@@ -34,7 +34,8 @@ impl SeatTable {
             };
             let leg = self.legs.get(no).clone();
             let section = self.sections[leg.section as usize].key().section;
-            let Some((seats, left)) = parts(&leg.seats.get(), section, wants) else {
+            let is_served = |of: SectionNo| of == section || self.share_a_pool(leg.section, of);
+            let Some((seats, left)) = parts(&leg.seats.get(), section, wants, is_served) else {
                 continue;
             };
             let (from, to) = (SeatStatus::Held, SeatStatus::Available);
@@ -90,6 +91,7 @@ fn parts(
     held: &LegSeats,
     section: SectionNo,
     wants: &[LegWant],
+    is_served: impl Fn(SectionNo) -> bool,
 ) -> Option<(LegSeats, Option<LegSeats>)> {
     // The seats of a group are in several legs.
     let is_wanted = |seat: &SeatNo| {
@@ -108,8 +110,12 @@ fn parts(
             };
             Some((list(&wanted)?, list(&left)))
         }
-        (LegSeats::Standing(held), Want::Standing { section: of, count }) if *of == section => {
-            let wanted = (*held).min(*count);
+        (LegSeats::Standing(held), Want::Standing { section: of, .. }) if is_served(*of) => {
+            let counts = wants.iter().map(|leg| match leg.want {
+                Want::Standing { section, count } if is_served(section) => count,
+                _ => 0,
+            });
+            let wanted = (*held).min(counts.fold(0, u8::saturating_add));
             let left = *held - wanted;
             let left = (left > 0).then_some(LegSeats::Standing(left));
             Some((LegSeats::Standing(wanted), left))

@@ -24,6 +24,7 @@
 //! | `of_event.rs` | lists of tickets for the doors |
 //! | `forget.rs` | removal of the legs and tickets of an archived event |
 //! | `used.rs` | orders whose tickets were used or transferred |
+//! | `pools.rs` | capacities that standing sections share |
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
 //! | `rewind.rs` | deadlines after a reset of the clock |
@@ -47,6 +48,7 @@ mod of_event;
 mod old_codes;
 mod on_sale;
 mod owners;
+mod pools;
 mod promised;
 mod release;
 mod returned;
@@ -75,6 +77,7 @@ use on_sale::OnSale;
 pub(crate) use on_sale::Pins;
 pub use on_sale::Resold;
 pub use owners::{Ownership, Resale, TicketOffer};
+use pools::Pools;
 pub use returned::SeatMask;
 pub use saved::{SavedEndedLeg, SavedEventSeats};
 use seat::LegNo;
@@ -126,7 +129,9 @@ struct EventSeats {
     shard: ShardId,
     /// Index in `SeatTable::sections` by section number, or [`ELSEWHERE`].
     sections: Vec<u32>,
+    /// The sum of the sections, in which a pooled place is available once for each member.
     counts: Counts,
+    pools: Pools,
     stock: StockReporter,
     /// See [`EventRules::release_window_ms`].
     release_window_ms: u32,
@@ -204,30 +209,42 @@ impl SeatTable {
             return;
         }
         let event_at = self.free_events.pop().unwrap_or(self.events.len() as u32);
-        let mut counts = Counts::default();
-        let mut sections = vec![ELSEWHERE; plan.sections.len()];
-        for (number, section) in plan.sections.iter().enumerate() {
-            if section.shard == shard {
-                let key = SectionKey {
-                    event: plan.event,
-                    section: SectionNo(number as u16),
-                };
-                let section = Section::new(key, event_at, section);
-                counts.add(&section.counts());
-                sections[number] = put(&mut self.sections, self.free_sections.pop(), section);
-            }
-        }
-        let stock = StockReporter::new(&plan.rules, &counts);
         self.event_index.insert(plan.event, event_at);
         let event = EventSeats {
             event: plan.event,
             shard,
-            sections,
-            counts,
-            stock,
+            sections: Vec::with_capacity(plan.sections.len()),
+            counts: Counts::default(),
+            pools: Pools::default(),
+            stock: StockReporter::new(plan),
             release_window_ms: plan.rules.release_window_ms,
         };
         put(&mut self.events, Some(event_at), event);
+        self.add_sections(plan, event_at);
+        let event = &mut self.events[event_at as usize];
+        event.stock.reported = Stock::from(&event.counts);
+    }
+
+    /// Creates the sections of the plan that an event lacks, and takes over its pools.
+    fn add_sections(&mut self, plan: &EventPlan, event_at: u32) {
+        let event = &mut self.events[event_at as usize];
+        let numbered = (0..).map(SectionNo).zip(&plan.sections);
+        for (section, planned) in numbered.skip(event.sections.len()) {
+            let mut at = ELSEWHERE;
+            if planned.shard == event.shard {
+                let key = SectionKey {
+                    event: plan.event,
+                    section,
+                };
+                let section = Section::new(key, event_at, planned);
+                event.counts.add(&section.counts());
+                at = put(&mut self.sections, self.free_sections.pop(), section);
+            }
+            event.sections.push(at);
+        }
+        event.stock.has_areas = plan.has_areas();
+        event.pools = Pools::new(plan, &event.sections);
+        self.settle_pools(event_at as usize);
     }
 
     /// Removes an event without held or sold seats, and frees the memory of its seats.
@@ -239,6 +256,7 @@ impl SeatTable {
         if let Some(at) = event.stock.due_at.take() {
             due.clear(at, Due::Stock(event.event));
         }
+        event.pools = Pools::default();
         let sections = std::mem::take(&mut event.sections);
         for section_at in sections.into_iter().filter(|at| *at != ELSEWHERE) {
             self.sections[section_at as usize].clear();
@@ -274,7 +292,16 @@ impl SeatTable {
             .map(|at| &self.sections[*at as usize])
     }
 
-    /// Seats of an event in this shard, by status.
+    /// The counts of each section of an event; none for those of other shards.
+    pub fn section_counts(&self, event: EventId) -> impl Fn(SectionNo) -> Counts + '_ {
+        let event = self.event(event);
+        move |section| {
+            let at = event.and_then(|event| event.section(section));
+            at.map_or(Counts::default(), |at| self.sections[at as usize].counts())
+        }
+    }
+
+    /// Seats of an event in this shard, by status. With pools, see [`EventPlan::places_left`] for the available ones.
     pub fn counts(&self, event: EventId) -> Counts {
         self.event(event)
             .map(|event| event.counts)

@@ -8,7 +8,19 @@ use crate::outcome::{HeldLeg, LegSeats, Rejection};
 
 impl SeatTable {
     /// Checks that seats can be sold once the seats `given_back` of sold legs are free. The box office can sell blocked seats.
-    pub(crate) fn check_move(
+    pub(crate) fn check_move<'a>(
+        &self,
+        event: EventId,
+        wants: impl Iterator<Item = &'a Want> + Clone,
+        given_back: &[(LegKey, SeatMask)],
+    ) -> Result<(), Rejection> {
+        for want in wants.clone() {
+            self.check_moved_leg(event, want, given_back)?;
+        }
+        self.check_pools(event, wants, given_back)
+    }
+
+    fn check_moved_leg(
         &self,
         event: EventId,
         want: &Want,
@@ -51,7 +63,7 @@ impl SeatTable {
                         .map_or(SeatMask::default(), |leg| leg.on_sale);
                     u32::from(seats.without(on_sale).count())
                 });
-                let left = found.counts().available + given_back.sum::<u32>();
+                let left = found.own_places_left() + given_back.sum::<u32>();
                 match left < u32::from(want.count()) {
                     true => Err(Rejection::NotEnoughSeats { left }),
                     false => Ok(()),

@@ -50,6 +50,12 @@ impl OnSale {
         self.by_section.is_empty()
     }
 
+    pub(super) fn count(&self, section: SectionKey) -> u32 {
+        self.by_section
+            .get(&section)
+            .map_or(0, |all| all.len() as u32)
+    }
+
     /// Those seats of a leg that are on sale.
     fn of_leg(&self, section: SectionKey, leg: LegKey) -> SeatMask {
         let all = self.by_section.get(&section).into_iter();
@@ -171,12 +177,16 @@ impl SeatTable {
         };
         let is_free = match ticket.seat {
             Some(seat) => section.state_of(seat) == Some(SeatStatus::Available),
-            None => section.counts().available > 0,
+            None => section.own_places_left() > 0,
         };
         if !is_free {
             return false;
         }
         let seat = record.seats.get().one(ticket.ordinal);
+        // A pool counts the ticket already, and can be full.
+        if ticket.seat.is_none() && section.counts().available == 0 {
+            self.make_room(ticket.section, &seat);
+        }
         use SeatStatus::{Available, Held, Pinned, Sold};
         for (from, to) in [(Available, Held), (Held, Pinned), (Pinned, Sold)] {
             self.change_status(&record, no, &seat, from, to, now, due);
@@ -198,6 +208,10 @@ impl SeatTable {
         for ordinal in gone.ordinals() {
             self.on_sale.remove(section, record.key(), ordinal);
             let seat = record.seats.get().one(ordinal);
+            let event_at = self.sections[record.section as usize].event_at();
+            if self.events[event_at].pools.has(record.section) {
+                self.unsettled.push((record.section, seat));
+            }
             let seat = seat_change(record, seat, section);
             self.changes.push(Change::TicketResold { seat, ordinal });
         }

@@ -44,6 +44,10 @@ impl SeatTable {
                 *due_at = rewind.limit(*due_at, STOCK_REPORT_INTERVAL_MS);
                 due.set(*due_at, Due::Stock(event));
             }
+            // Areas that had ended by the wrong clock are on sale again.
+            if stock.has_areas {
+                stock.schedule(event, rewind.to, due);
+            }
         }
         let margin_ms = LEG_EXPIRY_MARGIN_MS + ENDED_LEG_MARGIN_MS;
         let latest = rewind.to.plus_ms(self.hold_ms_longest).plus_ms(margin_ms);

@@ -137,6 +137,7 @@ impl SeatTable {
         let Some(event_at) = self.event_index.get(&saved.event).copied() else {
             return;
         };
+        self.settle_pools(event_at as usize);
         let event = &mut self.events[event_at as usize];
         event.stock.reported = saved.reported;
         event.stock.reported_at = saved.reported_at;
@@ -225,6 +226,7 @@ fn digest_event(seats: &EventSeats, digest: &mut Digest) {
         sections: _,
         counts: _,
         release_window_ms: _,
+        pools: _,
     } = seats;
     let StockReporter {
         enabled,
@@ -232,6 +234,8 @@ fn digest_event(seats: &EventSeats, digest: &mut Digest) {
         reported_at,
         due_at,
         first_orders,
+        // Follows from the plan.
+        has_areas: _,
     } = *stock;
     let Stock {
         available,

@@ -11,7 +11,7 @@ use super::rows::FreeRows;
 use super::seat::{LegNo, Seat, SeatStatus};
 use super::view::{ImageMismatch, SectionImage};
 use crate::digest::Digest;
-use crate::events::{Grid, Layout, SectionPlan};
+use crate::events::{Grid, Layout, SectionPlan, share_of};
 use crate::ids::*;
 use crate::outcome::{LegSeats, Rejection};
 use crate::seat_list::SeatList;
@@ -31,11 +31,14 @@ impl Counts {
         self.available + self.held + self.pinned + self.sold + self.blocked
     }
 
+    /// Seats that orders have.
+    pub fn taken(&self) -> u32 {
+        self.held + self.pinned + self.sold
+    }
+
     /// The available seats of a section that can be held until `percent` of those for sale are taken.
     pub fn available_below(&self, percent: u8) -> u32 {
-        let taken = self.held + self.pinned + self.sold;
-        let ceiling = u64::from(self.available + taken) * u64::from(percent) / 100;
-        (ceiling as u32).saturating_sub(taken)
+        share_of(self.available + self.taken(), percent).saturating_sub(self.taken())
     }
 
     pub fn of(&self, status: SeatStatus) -> u32 {
@@ -56,7 +59,7 @@ impl Counts {
         }
     }
 
-    pub(super) fn add(&mut self, other: &Self) {
+    pub(crate) fn add(&mut self, other: &Self) {
         self.available += other.available;
         self.held += other.held;
         self.pinned += other.pinned;
@@ -109,6 +112,8 @@ pub struct Section {
     seated: Option<Seated>,
     /// Places that a standing section has by its plan. More can be taken, if there were more before.
     places: u32,
+    /// Places that no order has, and that its pools do not allow. They are not in `counts`.
+    withheld: u32,
     counts: Counts,
     revision: u64,
 }
@@ -234,6 +239,7 @@ impl Section {
                 Layout::Standing { capacity } => *capacity,
                 Layout::Seated(_) => 0,
             },
+            withheld: 0,
             seated,
             counts,
             revision: 0,
@@ -283,6 +289,7 @@ impl Section {
             tier: _,
             seated: _,
             places: _,
+            withheld: _,
         } = self;
         digest.put_section(*key);
         digest.put_u64(*revision);
@@ -434,7 +441,9 @@ impl Section {
                 }
             }
             (LegSeats::Standing(count), None) => {
-                self.counts.available = self.counts.available.max(u32::from(*count));
+                let lacking = u32::from(*count).saturating_sub(self.counts.available);
+                self.counts.available += lacking;
+                self.withheld = self.withheld.saturating_sub(lacking);
             }
             _ => {}
         }
@@ -442,8 +451,25 @@ impl Section {
 
     /// Places that are taken stay, also when the section has fewer now.
     fn settle_places(&mut self) {
-        let taken = self.counts.capacity() - self.counts.available;
-        self.counts.available = self.places.saturating_sub(taken);
+        self.counts.available = self.places.saturating_sub(self.counts.taken());
+        self.withheld = 0;
+    }
+
+    /// Places that no order has, whatever the pools allow.
+    pub(crate) fn own_places_left(&self) -> u32 {
+        self.counts.available + self.withheld
+    }
+
+    /// Makes as many places available as its pools have `left`. `is_settled`: at the end of a command.
+    pub(super) fn limit(&mut self, left: u32, is_settled: bool) {
+        let before = self.counts.available;
+        if is_settled {
+            self.settle_places();
+        }
+        let own = self.own_places_left();
+        self.counts.available = own.min(left);
+        self.withheld = own - self.counts.available;
+        self.revision += u64::from(self.counts.available != before);
     }
 
     pub(super) fn event_at(&self) -> usize {

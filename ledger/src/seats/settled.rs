@@ -11,13 +11,13 @@ use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
 
 impl SeatTable {
-    /// Takes over prices, blocked seats and numbers of places from a corrected plan.
+    /// Takes over prices, blocked seats, numbers of places and areas from a corrected plan.
     pub(crate) fn correct(&mut self, plan: &EventPlan, now: Timestamp, due: &mut DueIndex) {
         self.keep_held_prices(plan);
-        let Some(event_at) = self.event_index.get(&plan.event) else {
+        let Some(event_at) = self.event_index.get(&plan.event).copied() else {
             return;
         };
-        let event = &mut self.events[*event_at as usize];
+        let event = &mut self.events[event_at as usize];
         let sections = event.sections.iter().zip(&plan.sections);
         for (at, planned) in sections.filter(|(at, _)| **at != super::ELSEWHERE) {
             let section = &mut self.sections[*at as usize];
@@ -25,7 +25,8 @@ impl SeatTable {
             section.correct(planned);
             event.counts.replace(&before, &section.counts());
         }
-        event.stock.schedule(plan.event, now, due);
+        self.add_sections(plan, event_at);
+        self.schedule_stock_report(plan.event, now, due);
     }
 
     /// Lets the present command hold blocked seats.
@@ -60,9 +61,14 @@ impl SeatTable {
         for (at, seats) in std::mem::take(&mut self.unsettled) {
             planted!(BlockedSeatOnSale => continue);
             let section = &mut self.sections[at as usize];
+            let event_at = section.event_at();
+            if self.events[event_at].pools.has(at) {
+                self.settle_pools(event_at);
+                continue;
+            }
             let before = section.counts();
             section.settle(&seats);
-            let event = &mut self.events[section.event_at()];
+            let event = &mut self.events[event_at];
             event.counts.replace(&before, &section.counts());
             if before != section.counts() {
                 probes::reached(probes::Mark::FreedSeatBlocked);

@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 use super::SeatTable;
 use super::section::Counts;
 use crate::due::{Due, DueIndex};
-use crate::events::EventRules;
+use crate::events::{EventPlan, EventRules};
 use crate::ids::*;
 use crate::limits::STOCK_REPORT_INTERVAL_MS;
 
@@ -62,6 +62,8 @@ impl From<&Counts> for Stock {
 pub(super) struct StockReporter {
     /// Whether the event has a waiting room, or is in a tour.
     pub(super) enabled: bool,
+    /// Then a report can be due far ahead, when the sale of an area opens or ends.
+    pub(super) has_areas: bool,
     /// The last report.
     pub(super) reported: Stock,
     pub(super) reported_at: Timestamp,
@@ -76,21 +78,27 @@ impl StockReporter {
         rules.queue.is_some() || rules.tour.is_some()
     }
 
-    pub(super) fn new(rules: &EventRules, planned: &Counts) -> Self {
+    pub(super) fn new(plan: &EventPlan) -> Self {
         Self {
-            enabled: Self::is_needed(rules),
-            reported: planned.into(),
+            enabled: Self::is_needed(&plan.rules),
+            has_areas: false,
+            reported: Stock::default(),
             reported_at: Timestamp(0),
             due_at: None,
             first_orders: FirstOrders::default(),
         }
     }
 
-    /// Schedules a report after a change, unless one is scheduled.
+    /// Schedules a report after a change, unless an earlier one is scheduled.
     pub(super) fn schedule(&mut self, event: EventId, now: Timestamp, due: &mut DueIndex) {
-        if self.enabled && self.due_at.is_none() {
-            let at = now.max(self.reported_at.plus_ms(STOCK_REPORT_INTERVAL_MS));
-            self.due_at = Some(at);
+        if !self.enabled || self.due_at.is_some() && !self.has_areas {
+            return;
+        }
+        let at = now.max(self.reported_at.plus_ms(STOCK_REPORT_INTERVAL_MS));
+        if self.due_at.is_none_or(|known| at < known) {
+            if let Some(later) = self.due_at.replace(at) {
+                due.clear(later, Due::Stock(event));
+            }
             due.set(at, Due::Stock(event));
         }
     }
@@ -99,11 +107,11 @@ impl StockReporter {
 impl SeatTable {
     /// Handles `Due::Stock`: returns the report to send, or `None` if nothing has changed since the last one.
     ///
-    /// `of_phase`: the stock of a phase, which has no seats of its own.
+    /// `derived`: the stock, if it is not the sum of the event's sections.
     pub fn take_stock_report(
         &mut self,
         event: EventId,
-        of_phase: Option<Stock>,
+        derived: Option<Stock>,
         now: Timestamp,
     ) -> Option<Stock> {
         let event_at = self.event_index.get(&event).copied()?;
@@ -111,7 +119,7 @@ impl SeatTable {
         event.stock.due_at = None;
         let stock = Stock {
             first_orders: event.stock.first_orders,
-            ..of_phase.unwrap_or(Stock::from(&event.counts))
+            ..derived.unwrap_or(Stock::from(&event.counts))
         };
         if !event.stock.enabled || stock == event.stock.reported {
             return None;

@@ -1,6 +1,6 @@
 //! Used and transferred tickets by order, for the fraud review. No decision of the ledger depends on them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::LegNo;
 use super::legs::LegState;
@@ -19,15 +19,18 @@ pub struct TicketUse {
 }
 
 impl Tickets<'_> {
-    /// The orders of these events that have such tickets. Tickets of the order in other shards are counted there.
-    pub fn used_by_order(&self, events: &BTreeSet<EventId>) -> BTreeMap<OrderId, TicketUse> {
+    /// The orders that have such tickets in the counted sections. Tickets of the order in other shards are counted there.
+    pub fn used_by_order(
+        &self,
+        is_counted: impl Fn(SectionKey) -> bool,
+    ) -> BTreeMap<OrderId, TicketUse> {
         let (table, seats) = (self.table, self.seats);
         let mut orders: BTreeMap<OrderId, TicketUse> = BTreeMap::new();
         for (leg, _, scan) in table.scanned_legs() {
             let record = seats.legs.get(LegNo(leg));
             let section = seats.sections[record.section as usize].key();
             let is_entry = scan.is(Movement::Entry);
-            if is_entry && record.state == LegState::Sold && events.contains(&section.event) {
+            if is_entry && record.state == LegState::Sold && is_counted(section) {
                 let order = orders.entry(record.key().order).or_default();
                 order.used = order.used.saturating_add(1);
             }
@@ -36,7 +39,7 @@ impl Tickets<'_> {
         for (ticket, holder) in passed_on.filter_map(|(id, own)| Some((id, own.holder?))) {
             let ticket = self.sold(*ticket);
             let ticket = ticket.filter(|ticket| ticket.state == TicketState::Valid);
-            if let Some(ticket) = ticket.filter(|known| events.contains(&known.section.event)) {
+            if let Some(ticket) = ticket.filter(|known| is_counted(known.section)) {
                 let order = orders.entry(ticket.order).or_default();
                 order.recipients.push(holder);
             }

@@ -57,11 +57,12 @@ pub(super) fn restore_event(ledger: &mut Ledger, part: Box<EventPart>) -> Restor
         seats: _,
     } = *part;
     let event = plan.event;
-    if !valid_sections(&plan) {
+    if !valid_sections(&plan, crate::version::NEWEST) {
         return Err(RestoreError::Event { event });
     }
     ledger.seats.install(&plan, ledger.shard);
     ledger.tours.add(&plan);
+    ledger.orders.index_buyers(event, plan.has_areas());
     let is_cancelled = plan.rules.sale == Sale::Cancelled;
     ledger.orders.set_cancelled(event, is_cancelled);
     if let Some(at) = waiting_room_due {

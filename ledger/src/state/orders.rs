@@ -23,6 +23,7 @@ pub(super) const ORDERS: Table = Table {
                 ledger.orders.remove(id);
             }
             ledger.orders.set_cancelled(slice.event, false);
+            ledger.orders.index_buyers(slice.event, false);
         },
     },
     close: None,

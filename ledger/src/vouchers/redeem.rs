@@ -6,9 +6,9 @@
 use super::voucher::{Discount, Voucher, VoucherCode};
 use super::voucher_use::VoucherUse;
 use crate::command::{OpenOrder, Want};
-use crate::events::{EventPlan, Sale};
+use crate::events::{Audience, EventPlan, Sale};
 use crate::ids::*;
-use crate::orders::Order;
+use crate::orders::{Order, mask};
 use crate::outcome::{LegSeats, Outcome, Rejection};
 use crate::seats::SeatMask;
 use crate::state::Ledger;
@@ -63,14 +63,14 @@ impl Ledger {
                 if voucher.is_over(now) {
                     return Err(Rejection::VoucherOver);
                 }
-                let (order, voucher) = (order.clone(), &voucher.clone());
-                let wanted = order.places_for(voucher, u32::MAX).count_ones().max(1);
+                let (all, voucher) = (order.places_for(plan, voucher), &voucher.clone());
+                let wanted = all.count_ones().max(1);
                 let left = self.quota(event, &voucher.limits(code, buyer), wanted)?;
                 if left == 0 {
                     probes::reached(probes::Mark::VoucherUsedUp);
                     return Err(Rejection::VoucherUsedUp { left });
                 }
-                let places = order.places_for(voucher, left);
+                let places = first_places(all, left);
                 if places == 0 || voucher.discount == Discount::Nothing {
                     return Err(Rejection::VoucherNotForSeats);
                 }
@@ -180,14 +180,9 @@ impl Ledger {
                 *max = max.saturating_add(order.voucher_tickets());
             }
         }
-        let wanted = open.legs.iter().map(|leg| match &leg.want {
-            Want::Seats { section, seats } if !voucher.counts_in(*section) => {
-                voucher.kept_of(*section, seats.as_slice()).len() as u32
-            }
-            Want::Standing { section, .. } if !voucher.counts_in(*section) => 0,
-            want => want.count().into(),
-        });
-        *left = self.quota(open.event, &limits, wanted.sum())?;
+        let state = self.events.get(&open.event);
+        let wanted = voucher.tickets_in(&state.ok_or(Rejection::EventUnknown)?.plan, open);
+        *left = self.quota(open.event, &limits, wanted)?;
         Ok(true)
     }
 
@@ -224,7 +219,9 @@ impl Ledger {
         let Some(order) = self.orders.get(&id) else {
             return;
         };
-        let places = order.places_for(&redemption.voucher, redemption.left);
+        let state = self.events.get(&order.event);
+        let all = state.map_or(0, |it| order.places_for(&it.plan, &redemption.voucher));
+        let places = first_places(all, redemption.left);
         let code = redemption.code;
         if places > 0 {
             self.set_voucher(id, Some(VoucherUse { code, places }));
@@ -244,7 +241,9 @@ impl Order {
             && self.ordered_at() < plan.rules.opens_at;
         let has_kept_seats = self.held_legs().iter().any(|leg| match &leg.seats {
             LegSeats::Numbered(seats) => !voucher.kept_of(leg.section, seats.as_slice()).is_empty(),
-            LegSeats::Standing(_) => false,
+            LegSeats::Standing(_) => plan
+                .area(leg.section)
+                .is_some_and(|it| it.audience == Audience::Code),
         });
         !self.is_by_office() && (is_early || has_kept_seats)
     }
@@ -253,20 +252,34 @@ impl Order {
         plan.rules.voucher(self.voucher()?.code.voucher)
     }
 
-    /// Those of the order's places for which a voucher can count, at most `left`.
-    fn places_for(&self, voucher: &Voucher, left: u32) -> u64 {
-        let mut places = 0_u64;
-        let mut at = 0;
-        for leg in self.held_legs() {
-            for _ in 0..leg.seats.count() {
-                if voucher.counts_in(leg.section) && places.count_ones() < left {
-                    places |= 1 << at;
-                }
-                at += 1;
-            }
-        }
-        places
+    /// Those of the order's places for which a voucher can count.
+    fn places_for(&self, plan: &EventPlan, voucher: &Voucher) -> u64 {
+        let legs = self.held_legs().into_iter();
+        let sections = legs.flat_map(|leg| (0..leg.seats.count()).map(move |_| leg.section));
+        let counted = (0..)
+            .zip(sections)
+            .filter(|(_, it)| voucher.counts_in(plan, *it));
+        mask(counted.map(|(place, _)| place))
     }
+}
+
+impl Voucher {
+    /// Number of the requested places for which the voucher counts.
+    fn tickets_in(&self, plan: &EventPlan, open: &OpenOrder) -> u32 {
+        let wanted = open.legs.iter().map(|leg| match &leg.want {
+            Want::Seats { section, seats } if !self.counts_in(plan, *section) => {
+                self.kept_of(*section, seats.as_slice()).len() as u32
+            }
+            Want::Standing { section, .. } if !self.counts_in(plan, *section) => 0,
+            want => want.count().into(),
+        });
+        wanted.sum()
+    }
+}
+
+/// The first `count` of a set of places.
+fn first_places(places: u64, count: u32) -> u64 {
+    mask(SeatMask(places).ordinals().take(count as usize))
 }
 
 fn find(plan: &EventPlan, code: VoucherCode) -> Result<&Voucher, Rejection> {
@@ -289,17 +302,17 @@ impl Redemption {
     /// Whether an order may be opened before the general sale.
     ///
     /// # Errors
-    /// The voucher is not good for all of its seats.
+    /// The voucher is not good for all of its admissions.
     pub(crate) fn opens_early(
         &self,
+        plan: &EventPlan,
         open: &OpenOrder,
-        seats: u16,
         now: Timestamp,
     ) -> Result<bool, Rejection> {
         if !self.voucher.opens_early(now) {
             return Ok(false);
         }
-        let counts = |section: &SectionNo| self.voucher.counts_in(*section);
+        let counts = |it: &SectionNo| self.voucher.counts_in(plan, *it) || plan.is_extra(*it);
         let is_covered = |want: &Want| match want {
             Want::Seats { section, .. } | Want::Standing { section, .. } => counts(section),
             Want::Best { sections, .. } => sections.iter().all(counts),
@@ -307,10 +320,20 @@ impl Redemption {
         if !open.legs.iter().all(|leg| is_covered(&leg.want)) {
             return Err(Rejection::VoucherNotForSeats);
         }
-        if u32::from(seats) > self.left {
+        self.check_left(plan, open).map(|()| true)
+    }
+
+    /// Whether the voucher names a hidden area.
+    pub(crate) fn unlocks(&self, section: SectionNo) -> bool {
+        self.voucher.sections.contains(&section)
+    }
+
+    /// Checks that the voucher is good for all requested places for which it counts.
+    pub(crate) fn check_left(&self, plan: &EventPlan, open: &OpenOrder) -> Result<(), Rejection> {
+        if self.voucher.tickets_in(plan, open) > self.left {
             probes::reached(probes::Mark::VoucherUsedUp);
             return Err(Rejection::VoucherUsedUp { left: self.left });
         }
-        Ok(true)
+        Ok(())
     }
 }

@@ -1,5 +1,6 @@
 //! Definition of a voucher: its codes, discount, reserved seats, limits and presale.
 
+use crate::events::EventPlan;
 use crate::ids::{SeatNo, SectionNo, Timestamp};
 
 /// A part of an event's rules.
@@ -11,7 +12,7 @@ pub struct Voucher {
     pub name: String,
     pub codes: VoucherCodes,
     pub discount: Discount,
-    /// Sections in which it applies; all if empty.
+    /// Sections in which it applies, and hidden areas that it unlocks. If empty, it applies to all admissions and unlocks none.
     pub sections: Vec<SectionNo>,
     /// Seats that others cannot buy.
     pub seats: Vec<KeptSeats>,
@@ -89,8 +90,8 @@ impl VoucherCode {
 }
 
 impl Voucher {
-    pub fn counts_in(&self, section: SectionNo) -> bool {
-        self.sections.is_empty() || self.sections.contains(&section)
+    pub fn counts_in(&self, plan: &EventPlan, section: SectionNo) -> bool {
+        self.sections.is_empty() && !plan.is_extra(section) || self.sections.contains(&section)
     }
 
     pub fn has_code(&self, code: VoucherCode) -> bool {

@@ -42,6 +42,7 @@ impl Story {
             },
             at: self.world.now,
             is_offline: words.contains(&"offline"),
+            period: None,
         };
         let command = Command::RecordScans(Box::new(RecordScans {
             event: EVENT,

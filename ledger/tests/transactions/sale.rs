@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::agreement::disagreements;
-use ledger::events::{EventPlan, ReturnTerms};
+use ledger::events::AreaKind::{Admission, Extra};
+use ledger::events::{EventPlan, ReturnTerms, SectionPlan};
 use ledger::messages::Message;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
@@ -13,6 +14,7 @@ use ledger::seats::{Ticket, TicketState};
 use ledger::step::Step;
 use ledger::vouchers::{Discount, Voucher, VoucherCodes};
 use ledger::*;
+use test_ledger::actions::areas::added;
 use test_ledger::commands::install;
 use test_ledger::names::*;
 use test_ledger::plan::*;
@@ -130,6 +132,20 @@ impl Sale {
             standing(3, PLACES.into(), price()),
             standing(2, PLACES.into(), price()),
         ]);
+        // Two areas that share a pool, and an extra.
+        if seed % 4 == 3 {
+            let pool = [(0, PLACES.into())];
+            let areas = [
+                (2, Admission, &pool[..]),
+                (2, Admission, &pool),
+                (3, Extra, &[]),
+            ];
+            plan.sections
+                .extend(areas.map(|(shard, kind, pools)| SectionPlan {
+                    area: Some(added(kind, pools)),
+                    ..standing(shard, PLACES.into(), price())
+                }));
+        }
         let terms = Some(ReturnTerms {
             kept_share: KEPT_SHARE,
             as_credit: false,
@@ -307,6 +323,14 @@ impl Sale {
 
     fn check_tickets(&self) {
         let valid = self.tickets(TicketState::Valid);
+        let is_pooled = |it: &&Ticket| {
+            let area = self.world.plans[0].area(it.section.section);
+            it.section.event == EVENT && area.is_some_and(|area| !area.pools.is_empty())
+        };
+        assert!(
+            valid.iter().filter(is_pooled).count() <= PLACES.into(),
+            "the pool is oversold"
+        );
         for ticket in &valid {
             let same = valid
                 .iter()

@@ -218,6 +218,12 @@ bugs! {
         SecondAllowance,
         /// A single code admits a second buyer to the waiting room.
         CodeJoinsTwice,
+        /// A pass for several days does not count towards the capacity of its first day.
+        PassMissesADay,
+        /// A price tier sells after its end.
+        EndedTierSells,
+        /// An order with an extra is not checked against the purchase limit.
+        ExtraLiftsLimit,
     }
     "people" {
         /// Wrong codes do not count, so that a code can be found by trying.

@@ -24,12 +24,16 @@ messages! {
     }
     KeptSeats = KeptSeats { section, seats }
     VoucherCode = VoucherCode { voucher, single }
-    SectionPlan = SectionPlan { shard, layout, price, tier, type_prices }
+    SectionPlan = SectionPlan { shard, layout, price, tier, type_prices, area }
+    Area = Area { kind, audience, opens_at: opens_at_ms, ends_at: ends_at_ms, is_added, pools }
+    Pool = Pool { number, capacity }
     Grid = Seated { rows, seats_per_row, blocked, accessible, absent, best_row, behind }
 }
 
 numbers! {
     Law { UnitedKingdom = 1, Quebec = 2, UnitedStates = 3 }
+    AreaKind { Admission = 1, Extra = 2, Donation = 3 }
+    Audience { Public = 1, Code = 2, Office = 3, Closed = 4 }
 }
 
 oneof! { Layout = section_plan::Layout {

@@ -193,4 +193,5 @@ numbered! { Rejection = Rejection {
     Busy = 68,
     Repairing = 69,
     RefundsMax = 70,
+    AreaNotOnSale { section } = 71,
 }}

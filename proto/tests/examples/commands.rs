@@ -83,6 +83,7 @@ pub fn plan() -> EventPlan {
                 price: 12_345,
                 tier: 1,
                 type_prices: Vec::new(),
+                area: None,
             },
             SectionPlan {
                 shard: ShardId(2),
@@ -90,6 +91,7 @@ pub fn plan() -> EventPlan {
                 price: 6_789,
                 tier: 2,
                 type_prices: Vec::new(),
+                area: None,
             },
         ],
     }
@@ -250,6 +252,7 @@ fn record_scans() -> Command {
         action,
         at: Timestamp(1_700_000_000_312),
         is_offline: action == ScanAction::Entry,
+        period: None,
     };
     let actions = [
         ScanAction::Entry,
@@ -689,6 +692,12 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
             Err(Rejection::AmountTooHigh { max: 1 << 41 }),
         ),
         ("refunds_max", Err(Rejection::RefundsMax)),
+        (
+            "area_not_on_sale",
+            Err(Rejection::AreaNotOnSale {
+                section: SectionNo(7),
+            }),
+        ),
         ("payment_disputed", Err(Rejection::PaymentDisputed)),
         ("event_sealed", Ok(Acceptance::EventSealed)),
         ("event_unsealed", Ok(Acceptance::EventUnsealed)),

@@ -1,6 +1,7 @@
 //! The values in the golden files.
 
 pub mod archive;
+pub mod areas;
 pub mod commands;
 pub mod exchanges;
 pub mod facts;

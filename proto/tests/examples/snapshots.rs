@@ -790,6 +790,7 @@ pub fn parts_with_scans() -> Vec<Part> {
     let doors = EventDoors {
         doors: vec![door("Door 2", 4), door("Door 3", 5)],
         entries: [(28_333_335, 4), (28_333_336, 5)].into(),
+        exits: Default::default(),
     };
     let scan = |(number, movement): (u8, Movement)| RecordedScan {
         id: ScanId(0xe1 << 50 | u64::from(number)),

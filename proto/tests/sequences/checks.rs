@@ -2,6 +2,7 @@
 
 use ledger::snapshot::Part;
 use ledger::*;
+use test_ledger::actions::areas::taken;
 
 /// A replica that is restored from the snapshot of a ledger before each command.
 pub struct Replica {
@@ -39,6 +40,10 @@ impl Replica {
             assert_eq!(changes, [], "the archive records no facts");
         } else {
             self.check_vouchers(ledger);
+            // A repair reinstates places that buyers were promised.
+            if !matches!(command, Command::Repair(_)) {
+                self.check_pools(ledger);
+            }
             self.check_journal(ledger);
             super::feed::check(&self.replica, ledger, &changes);
         }
@@ -95,6 +100,16 @@ impl Replica {
                 };
                 let allowed = voucher.tickets_max.max(used(&self.replica));
                 assert!(used(ledger) <= allowed, "{voucher:?} is overused");
+            }
+        }
+    }
+
+    /// A command never takes a pool above its capacity, which the organizer can lower as well.
+    fn check_pools(&self, ledger: &Ledger) {
+        for plan in ledger.events().map(|state| &state.plan) {
+            for pool in plan.areas().flat_map(|area| &area.pools) {
+                let allowed = pool.capacity.max(taken(&self.replica, plan, pool));
+                assert!(taken(ledger, plan, pool) <= allowed, "{pool:?} is oversold");
             }
         }
     }

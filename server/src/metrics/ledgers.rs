@@ -87,7 +87,7 @@ impl LedgerStatus {
         };
         for event in ledger.events() {
             let (event, rules) = (event.plan.event, &event.plan.rules);
-            let counts = ledger.counts(event);
+            let counts = ledger.admission_counts(event);
             status.counts.available += counts.available;
             status.counts.held += counts.held;
             status.counts.pinned += counts.pinned;
@@ -126,7 +126,11 @@ pub(super) fn ledger_metrics(ledgers: &BTreeMap<ShardId, LedgerStatus>, registry
         let label = ShardLabel { shard };
         commands.get_or_create(&label).inc_by(status.applied);
     }
-    registry.register("places", "Seats of all events, by shard and state", seats);
+    registry.register(
+        "places",
+        "Seats of all events without extras, by shard and state",
+        seats,
+    );
     registry.register("commands", "Commands applied", commands);
     for (name, help, value) in LEDGER_GAUGES {
         let family = Family::<ShardLabel, Gauge>::default();

@@ -1,6 +1,6 @@
 //! The number of seats is constant at every log index: available, held, pinned, sold and blocked seats add up to
 //! the section's capacity, the ledger's counts equal a count seat by seat, and every sold seat has a ticket. Tickets that are sold on are
-//! valid as well, so there are never more valid tickets than seats.
+//! valid as well, so there are never more valid tickets than seats. `areas_are_kept` checks the capacities of areas.
 
 use super::RunRecord;
 
@@ -9,7 +9,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     for entry in &record.entries {
         for section in &entry.sections {
             let counts = section.counts;
-            let whole = counts.capacity() == section.capacity;
+            let whole = section.capacity.is_none_or(|it| it == counts.capacity());
             let seen = section.by_seat.is_none_or(|seats| seats == counts);
             let tickets = section.tickets == counts.sold + section.on_sale
                 && section.tickets <= counts.capacity();
@@ -45,7 +45,7 @@ mod tests {
                 event: EventId(1),
                 section: SectionNo(0),
             },
-            capacity: 10,
+            capacity: Some(10),
             counts,
             by_seat: Some(counts),
             tickets: 3,
@@ -59,7 +59,7 @@ mod tests {
         };
         assert!(check(&record(good.clone())).is_empty());
         let vanished = SectionCount {
-            capacity: 11,
+            capacity: Some(11),
             ..good.clone()
         };
         let miscounted = SectionCount {

@@ -55,9 +55,14 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             };
             let all: u32 = orders.values().sum();
             if all > u32::from(rules.buyer_seats_max) * BUYERS_PER_INSTRUMENT_MAX {
+                let orders: Vec<_> = orders
+                    .iter()
+                    .map(|(id, seats)| format!("{id} ({seats})"))
+                    .collect();
                 wrong.push(format!(
-                    "with {}, its card has paid for {all} seats of a tour",
-                    order.order
+                    "with {}, its card has paid for {all} seats of a tour: {}",
+                    order.order,
+                    orders.join(", ")
                 ));
             }
         }

@@ -9,6 +9,7 @@ pub mod acked_is_durable;
 mod allowance_kept;
 mod answers_follow_the_log;
 pub mod archive_loses_nothing;
+mod areas_are_kept;
 mod at_most_one_capture;
 mod books_never_change;
 mod capacity_at_every_index;
@@ -164,6 +165,21 @@ impl Evidence {
         }
     }
 
+    /// Adds the present places of a shard's areas to the capacity. They depend on each other, which `areas_are_kept` checks.
+    pub fn add_areas(&mut self, ledger: &Ledger, is_counted: impl Fn(EventId) -> bool) {
+        for plan in ledger
+            .events()
+            .map(|it| &it.plan)
+            .filter(|it| is_counted(it.event))
+        {
+            let sections = ledger.seats().sections(plan.event);
+            let areas = sections.filter(|it| plan.area(it.key().section).is_some());
+            self.capacity += areas
+                .map(|it| u64::from(it.counts().capacity()))
+                .sum::<u64>();
+        }
+    }
+
     /// Adds the orders of the cancelled events of a shard.
     pub fn add_cancelled_events(&mut self, ledger: &Ledger) {
         let open = ledger.orders().into_iter().map(|it| (it.id, it.event));
@@ -266,7 +282,7 @@ const CHECKS: [(&str, Check); 15] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 37] = [
+const RUN_CHECKS: [(&str, RunCheck); 38] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -288,6 +304,7 @@ const RUN_CHECKS: [(&str, RunCheck); 37] = [
     ("allowance_kept", allowance_kept::check),
     ("cards_are_limited", cards_are_limited::check),
     ("phases_are_kept", phases_are_kept::check),
+    ("areas_are_kept", areas_are_kept::check),
     ("pass_spent_once", pass_spent_once::check),
     ("pauses_last", pauses_last::check),
     ("turns_end", turns_end::check),

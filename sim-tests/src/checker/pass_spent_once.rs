@@ -1,11 +1,11 @@
 //! P7: a pass admits one session. A buyer of an event with a waiting room, or in a phase, reserves with their own position,
-//! after it was admitted, before the pass expired, and never with a second pass.
+//! after it was admitted, before the pass expired, and never with a second pass. Extras need none.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use ledger::change::Change;
-use ledger::command::Pass;
+use ledger::command::{LegWant, Pass, Want};
 use ledger::limits::PASS_DURATION_MS;
 use ledger::{BuyerId, Command, EventId, Timestamp};
 
@@ -36,7 +36,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             known.push((*cursor, entry.applied_at, entry.at));
         }
     }
-    let early = early_vouchers(record);
+    let (early, extras) = (early_vouchers(record), record.extras());
     let mut used: BTreeMap<(EventId, BuyerId), u64> = BTreeMap::new();
     let mut wrong = Vec::new();
     for entry in &record.entries {
@@ -49,6 +49,13 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let Some(room) = room.filter(|_| applied.changes.iter().any(opened)) else {
                 continue;
             };
+            let is_extra = |leg: &LegWant| match leg.want {
+                Want::Standing { section, .. } => extras.contains(&(open.event, section)),
+                Want::Seats { .. } | Want::Best { .. } => false,
+            };
+            if open.legs.iter().all(is_extra) {
+                continue;
+            }
             // The box office and holders of early vouchers do not wait.
             let opens_at = open.voucher.map(|code| (open.event, code.voucher));
             let opens_at = opens_at.and_then(|voucher| early.get(&voucher));

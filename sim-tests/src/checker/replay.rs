@@ -291,7 +291,7 @@ impl Replayer<'_> {
             .filter(|ticket| ticket.section == key && ticket.state == TicketState::Valid);
         Some(SectionCount {
             key,
-            capacity: plan.layout.capacity(),
+            capacity: plan.area.is_none().then(|| plan.layout.capacity()),
             counts: section.counts(),
             by_seat: (seats.capacity() > 0).then_some(seats),
             tickets: valid.count() as u32,
@@ -321,7 +321,7 @@ impl Replayer<'_> {
                 let orders = own
                     .clone()
                     .filter(move |order| order.is_by_office() == by_office);
-                orders.map(|order| u32::from(order.seat_count()))
+                orders.map(|order| u32::from(order.admission_count(plan)))
             };
             Some(BuyerCount {
                 event,

@@ -12,7 +12,8 @@ use ledger::events::EventRules;
 use ledger::queue::ClosedRoster;
 use ledger::seats::Counts;
 use ledger::{
-    BuyerId, Command, EventId, Generation, LegKey, OrderId, Outcome, SectionKey, ShardId, Timestamp,
+    BuyerId, Command, EventId, Generation, LegKey, OrderId, Outcome, SectionKey, SectionNo,
+    ShardId, Timestamp,
 };
 
 use super::archive_loses_nothing::ArchiveStep;
@@ -105,6 +106,22 @@ impl RunRecord {
         rules
             .filter_map(|(event, rules)| Some((event, (rules.tour.as_ref()?.id, rules))))
             .collect()
+    }
+
+    /// The sections that are extras.
+    pub fn extras(&self) -> BTreeSet<(EventId, SectionNo)> {
+        let mut extras = BTreeSet::new();
+        for applied in self.entries.iter().flat_map(|entry| &entry.commands) {
+            if let Command::InstallEvent(plan) = &applied.command {
+                let sections = (0..plan.sections.len() as u16).map(SectionNo);
+                extras.extend(
+                    sections
+                        .filter(|it| plan.is_extra(*it))
+                        .map(|it| (plan.event, it)),
+                );
+            }
+        }
+        extras
     }
 
     /// The waiting room that the pass of an order names, or else that of its event.
@@ -217,7 +234,8 @@ impl AppliedCommand {
 #[derive(Clone, Debug)]
 pub struct SectionCount {
     pub key: SectionKey,
-    pub capacity: u32,
+    /// `None` for an area, whose places depend on its pools.
+    pub capacity: Option<u32>,
     /// The ledger's counts by state.
     pub counts: Counts,
     /// The same, counted seat by seat; `None` for standing areas.

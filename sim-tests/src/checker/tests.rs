@@ -39,6 +39,7 @@ fn settled() -> Evidence {
             on_sale: 0,
             blocked: 0,
             sold_seats: vec![sold("A-1-1", ORDER, 1), sold("A-1-2", ORDER, 2)],
+            limits: Vec::new(),
         }],
         ..VerificationView::default()
     };

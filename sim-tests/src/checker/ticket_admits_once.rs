@@ -1,11 +1,12 @@
 //! P11: a ticket admits once. In the log, no ticket comes in that is inside, and no scan counts twice. In the answers, of several people
 //! with one code only one was admitted, unless somebody has left or a scan was undone. A scan that a door has sent away uses no ticket.
+//! A ticket with days admits once on each of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ledger::TicketId;
 use ledger::change::Change;
-use ledger::scan::{Movement, ScanId};
+use ledger::scan::{Movement, Period, ScanId};
+use ledger::{Command, TicketId, Timestamp};
 use sale::tickets::scans::scan_id;
 
 use super::RunRecord;
@@ -15,7 +16,8 @@ const SCANS: &str = "/api/v1/gate/scans";
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut wrong = Vec::new();
-    let mut inside: BTreeMap<TicketId, ScanId> = BTreeMap::new();
+    let days = days_of_scans(record);
+    let mut inside: BTreeMap<(TicketId, Option<Timestamp>), ScanId> = BTreeMap::new();
     let mut counted: BTreeSet<(TicketId, ScanId)> = BTreeSet::new();
     for (_, change) in record.changes() {
         let Change::TicketScanned { ticket, scan, .. } = change else {
@@ -23,19 +25,22 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         };
         let name = catalogue::text::id(ticket.0);
         if scan.is_undone {
-            if inside.get(ticket) == Some(&scan.id) {
-                inside.remove(ticket);
-            }
+            inside.retain(|(of, _), entry| (of, *entry) != (ticket, scan.id));
             continue;
         }
         if !counted.insert((*ticket, scan.id)) {
             wrong.push(format!("a scan of ticket {name} counts twice"));
         }
+        let mut days = days.get(&scan.id).into_iter().flatten();
+        let visit = (
+            *ticket,
+            days.find(|it| it.contains(scan.at())).map(|it| it.from),
+        );
         match scan.movement {
-            Movement::Entry if inside.insert(*ticket, scan.id).is_some() => {
+            Movement::Entry if inside.insert(visit, scan.id).is_some() => {
                 wrong.push(format!("ticket {name} came in while it was inside"));
             }
-            Movement::Exit => drop(inside.remove(ticket)),
+            Movement::Exit => drop(inside.remove(&visit)),
             Movement::Entry | Movement::Clash => {}
         }
     }
@@ -45,6 +50,19 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     wrong
 }
 
+/// The periods that the commands of each scan state. A repetition can state the next day.
+fn days_of_scans(record: &RunRecord) -> BTreeMap<ScanId, Vec<Period>> {
+    let mut days: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for applied in record.entries.iter().flat_map(|entry| &entry.commands) {
+        if let Command::RecordScans(recorded) = &applied.command {
+            for scan in &recorded.scans {
+                days.entry(scan.id).or_default().extend(scan.period);
+            }
+        }
+    }
+    days
+}
+
 /// Scans in the log that every answer has refused because of the door or the time.
 fn used_although_sent_away(record: &RunRecord, counted: &BTreeSet<ScanId>) -> Vec<String> {
     let mut sent_away: BTreeMap<&str, bool> = BTreeMap::new();
@@ -52,9 +70,15 @@ fn used_although_sent_away(record: &RunRecord, counted: &BTreeSet<ScanId>) -> Ve
         let is_sent_away = match &op.reply {
             Reply::Answered(200, answer) => {
                 let result = answer["results"][0]["result"].as_str();
-                ["wrong_door", "too_early", "too_late"]
-                    .map(Some)
-                    .contains(&result)
+                [
+                    "wrong_door",
+                    "too_early",
+                    "too_late",
+                    "wrong_day",
+                    "no_admission",
+                ]
+                .map(Some)
+                .contains(&result)
             }
             _ => false,
         };
@@ -85,9 +109,16 @@ fn admitted_twice(record: &RunRecord) -> Vec<String> {
             scans.insert(text("scan_id"));
         }
     }
-    let twice = admitted
-        .into_iter()
-        .filter(|(code, scans)| scans.len() > 1 && !may_come_again.contains(code));
+    let shown = record.ops.iter().filter_map(|op| match &op.reply {
+        Reply::Answered(200, ticket) => {
+            Some((ticket["code"].as_str()?, ticket["days"].as_array()?.len()))
+        }
+        _ => None,
+    });
+    let days: BTreeMap<&str, usize> = shown.collect();
+    let twice = admitted.into_iter().filter(|(code, scans)| {
+        scans.len() > *days.get(code).unwrap_or(&1) && !may_come_again.contains(code)
+    });
     twice
         .map(|(code, scans)| format!("{} people were admitted with code {code}", scans.len()))
         .collect()

@@ -92,7 +92,7 @@ impl<D: Endpoint> BuyerClient<D> {
     }
 
     /// Joins the waiting room and waits until admitted. Impatient buyers attempt to reserve before.
-    async fn enter(&mut self, person: &Person) -> bool {
+    pub(super) async fn enter(&mut self, person: &Person) -> bool {
         if !self.event.queue {
             return true;
         }

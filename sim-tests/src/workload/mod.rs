@@ -20,6 +20,7 @@
 //! | `standby.rs` | one place, and people who wait until it is free again |
 //! | `tour.rs` | codes, cards, the counter and resale across shards |
 //! | `phases.rs` | the nights and sale phases of a tour, and its fans |
+//! | `festival.rs` | days, tiers, passes and extras, and changes while they sell |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
 //! | `archive.rs` | a past event that is archived and restored |
@@ -41,6 +42,7 @@ mod drafts;
 mod draw;
 mod event;
 mod exchanges;
+pub mod festival;
 mod forbidden;
 pub mod groups;
 mod hall;

@@ -41,6 +41,36 @@ async fn an_organizer_watches_and_steers_a_sale() {
     live.has("A Stalls 2 0 38 40");
     live.has("2 sold 0 reserved 78 available");
 
+    let at = |hours: u64| {
+        catalogue::text::time(ledger::Timestamp((server.now_s() + hours * 3_600) * 1_000))
+    };
+    let tiers =
+        json!([{"name": "Early", "price": 900, "quantity": 4}, {"name": "Late", "price": 1200}]);
+    let areas = json!({
+        "days": [{"name": "Friday", "starts_at": at(24), "ends_at": at(30), "capacity": 9}],
+        "areas": [
+            {"name": "Lawn", "days": ["Friday"], "tiers": tiers},
+            {"name": "Parking", "kind": "extra", "capacity": 7, "tiers": [{"price": 500}]},
+        ],
+    });
+    let (path, token) = (
+        format!("/api/v1/events/{event}"),
+        server.token("olga", "organizer").await,
+    );
+    server.patch(&path, &token, areas).await.expect(200);
+    server.backend.advance(1_000);
+    let live = olga.open(&live.path).await;
+    live.has("2 sold 0 reserved 87 available");
+    for line in [
+        "Friday 0 0 9 9",
+        "Lawn 0 0 9 9",
+        "Lawn – Early 0 0 4 4",
+        "Parking 0 0 7 7",
+        "Lawn – Late €12",
+    ] {
+        live.has(line);
+    }
+
     let paused = olga.press(&live, "Pause the sale", &[]).await;
     assert_eq!(paused.path, live.path, "it stays on the page");
     server.backend.advance(1_000);

@@ -14,13 +14,17 @@ const MANY_RUNS: u64 = 2_000;
 /// Set by the first build; a process uses one profile.
 static PROFILE: OnceLock<&str> = OnceLock::new();
 
-/// Settings under which the profile `dev` shares its dependencies with the tests' build. The first two optimize the project's
-/// crates, because a run computes all the time, mostly in raft-node. The others concern dependencies that differ: openraft checks
+/// Settings under which the profile `dev` shares its dependencies with the tests' build. The first ones optimize the project's
+/// crates, because a run computes all the time, mostly in raft-node, except for large crates in which it spends little. The others concern dependencies that differ: openraft checks
 /// some of its state again on every read, which raft-node's tests keep and a run cannot afford. Cargo recognizes crates by their
 /// settings, so those with simulated parts need one that differs from all others.
-const SETTINGS: [&str; 5] = [
+const SETTINGS: [&str; 9] = [
     "profile.dev.opt-level=1",
     "profile.dev.package.raft-node.opt-level=2",
+    "profile.dev.package.api-types.opt-level=0",
+    "profile.dev.package.services-after-sale.opt-level=0",
+    "profile.dev.package.services-back-office.opt-level=0",
+    "profile.dev.package.api.opt-level=0",
     "profile.dev.package.validit.debug-assertions=false",
     "profile.dev.package.madsim-tokio.codegen-units=15",
     "profile.dev.package.madsim-tonic.codegen-units=15",

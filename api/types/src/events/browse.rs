@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
-use crate::events::{About, CountsView, SaleState};
+use crate::events::{About, Area, CountsView, Day, SaleState, SectionArea};
 use crate::houses::PublicHouse;
 use crate::schema::{IntoParams, ToSchema};
 
@@ -32,11 +32,11 @@ pub struct EventSummary {
     pub opens_at: String,
     /// ISO 4217.
     pub currency: String,
-    /// The lowest price of a seat, in minor units.
+    /// The lowest price of an admission that everybody can buy, in minor units.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub price_min: u64,
-    /// The highest price of a seat, in minor units.
+    /// The highest such price, in minor units.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub price_max: u64,
@@ -76,6 +76,10 @@ pub struct TicketTypeView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub retired: bool,
+    /// Sold only with a ticket of a type without this condition, or to its holder.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub needs_adult: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -118,6 +122,12 @@ pub struct SectionView {
     /// Quality of the seats: smaller is better.
     #[schema(minimum = 0, maximum = 65535)]
     pub tier: u16,
+    /// Names of the ticket types that are not sold here. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub excluded_types: Vec<String>,
+    /// Absent unless the section is a tier of an area.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub area: Option<SectionArea>,
     #[serde(flatten)]
     pub counts: CountsView,
 }
@@ -196,8 +206,14 @@ pub struct EventView {
     #[serde(default)]
     #[schema(required = true)]
     pub has_vouchers: bool,
+    /// Admissions, without extras. A place that several areas share counts once.
     pub counts: CountsView,
     pub sections: Vec<SectionView>,
+    /// All areas, also those that are not public. Absent if there are none, as `days`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub areas: Vec<Area>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub days: Vec<Day>,
 }
 
 impl EventSummary {

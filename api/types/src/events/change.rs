@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::events::{About, Amount, CategoryPrice, HeldBack};
+use crate::events::{About, Amount, Area, CategoryPrice, Day, HeldBack};
 use crate::productions::DateChange;
 use crate::schema::{IntoParams, ToSchema};
 
@@ -49,6 +49,15 @@ pub struct ChangeRequest {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub ticket_types: Vec<TicketTypeChange>,
+    /// Each entry replaces the area of its name, or adds one. Without a hall plan, a standing section of that name becomes the area.
+    /// Tiers that are left out are no longer sold. Needs cluster version 6, as `days`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 200)]
+    pub areas: Vec<Area>,
+    /// All days, replacing the earlier list.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 31)]
+    pub days: Option<Vec<Day>>,
     /// Id of an event of the same house, whose production this event joins. An empty string removes it from its production.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,
@@ -78,7 +87,14 @@ pub struct TicketTypeChange {
     /// `true` ends the type's sale, and `false` resumes it. The first type cannot be retired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retired: Option<bool>,
-    /// New prices by key or name of a category, or by name of a section without a hall plan.
+    /// Whether it is sold only with a ticket of a type without this condition. Needs cluster version 6, as `only_for`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub needs_adult: Option<bool>,
+    /// The categories, or without a hall plan the sections, in which it is sold. A new type needs prices only for these.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 2000)]
+    pub only_for: Option<Vec<String>>,
+    /// New prices by key or name of a category, or by name of a section without a hall plan. Areas list their prices themselves.
     #[serde(default)]
     pub prices: BTreeMap<String, Amount>,
 }
@@ -94,6 +110,8 @@ impl ChangeRequest {
             ("held_back", self.held_back.is_some()),
             ("sections", !self.sections.is_empty()),
             ("ticket_types", !self.ticket_types.is_empty()),
+            ("areas", !self.areas.is_empty()),
+            ("days", self.days.is_some()),
         ];
         let given = given.into_iter().filter(|(_, is_given)| *is_given);
         given.map(|(field, _)| field).collect()

@@ -3,6 +3,7 @@
 mod about;
 mod amount;
 mod archive;
+mod areas;
 mod browse;
 mod change;
 mod counts;
@@ -16,6 +17,7 @@ mod seats;
 pub use self::about::*;
 pub use self::amount::*;
 pub use self::archive::*;
+pub use self::areas::*;
 pub use self::browse::*;
 pub use self::change::*;
 pub use self::counts::*;

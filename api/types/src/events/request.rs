@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::events::{About, CategoryPrice, HeldBack};
+use crate::events::{About, Area, CategoryPrice, Day, HeldBack};
 use crate::schema::{IntoParams, ToSchema};
 
 /// The total of 64 seats at this price is still below 2^53, which JSON clients can represent exactly.
@@ -41,7 +41,7 @@ pub struct CreateRequest {
     /// event's capacity and the cluster's nodes. With more shards, more nodes can sell in parallel.
     #[schema(minimum = 1, maximum = 4095)]
     pub spread: Option<u16>,
-    /// Rectangular sections. Required for an event without a hall plan.
+    /// Rectangular sections. Required for an event without a hall plan and without areas.
     #[serde(default, serialize_with = "list_or_empty")]
     #[schema(max_items = 2000, value_type = Vec<SectionRequest>, required = false)]
     pub sections: Option<Vec<SectionRequest>>,
@@ -74,9 +74,17 @@ pub struct CreateRequest {
     /// tour's phases and shards, and gets its `max_per_buyer`, which counts over all nights.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub night_of: Option<String>,
+    /// Tickets without numbered seats, extras and donations. Needs cluster version 6, as `days`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 200)]
+    pub areas: Vec<Area>,
+    /// The days of an event that lasts several, in their order. The event ends no earlier than the last one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 31)]
+    pub days: Vec<Day>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TicketTypeRequest {
     /// 1 to 64 characters.
@@ -85,6 +93,14 @@ pub struct TicketTypeRequest {
     /// Sold only beside a wheelchair space: one such ticket for each space.
     #[serde(default)]
     pub companion: bool,
+    /// Sold only with a ticket of a type without this condition, or to its holder. Needs cluster version 6, as `only_for`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub needs_adult: bool,
+    /// The categories, or without a hall plan the sections, in which it is sold; by default all. Areas list their types themselves.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 2000)]
+    pub only_for: Option<Vec<String>>,
 }
 
 /// Repeated requests are recognised by their JSON, in which absent sections have been an empty list.

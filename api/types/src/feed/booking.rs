@@ -29,7 +29,7 @@ pub struct ItemView {
     pub section: String,
     /// Null in a standing section.
     pub seat_id: Option<String>,
-    /// Null if the event has no ticket types.
+    /// Null if the event has no ticket types, and for an extra.
     pub ticket_type: Option<String>,
     /// The amount paid with money, in minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]

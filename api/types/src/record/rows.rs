@@ -128,6 +128,19 @@ tables! {
         type_no: u16,
         name: String,
     }
+    days(event_id, day_no): DayRow {
+        event_id: String,
+        day_no: u16,
+        name: String,
+        starts_at: String,
+        ends_at: String,
+        capacity: Option<i64>,
+    }
+    area_days(event_id, area, day_no): AreaDayRow {
+        event_id: String,
+        area: String,
+        day_no: u16,
+    }
     sections(event_id, section_no): SectionRow {
         event_id: String,
         section_no: u16,
@@ -137,6 +150,10 @@ tables! {
         capacity: i64,
         price: i64,
         fingerprint: i64,
+        area: Option<String>,
+        tier: Option<String>,
+        kind: Option<String>,
+        area_capacity: Option<i64>,
     }
     seats(event_id, section_no, seat_no): SeatRow {
         event_id: String,

@@ -2,10 +2,11 @@ use proto::wire::unless_default;
 use proto::{messages, newtypes, numbers, oneof};
 
 use crate::{
-    AccessFile, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentFile, DocumentFormat,
-    DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails, EventRecord, Fee, House,
-    InvoiceFacts, KeyBinding, ListKind, PhaseAccess, Piece, ProductionId, Question, QuestionKind,
-    ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
+    AccessFile, AreaDetails, ChangeDetails, ClosedSum, Closing, CorrectEvent, Day, DocumentFile,
+    DocumentFormat, DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails, EventRecord,
+    Fee, House, InvoiceFacts, InvoicedArea, KeyBinding, ListKind, PhaseAccess, Piece, ProductionId,
+    Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, Seller, Tax,
+    TaxRate, TicketType, Tier,
 };
 
 newtypes!(DocumentId(u128), DraftId(u128), ProductionId(u128));
@@ -13,7 +14,7 @@ newtypes!(DocumentId(u128), DraftId(u128), ProductionId(u128));
 numbers! {
     DocumentFormat { HallPlan = 1, Jpeg = 2, Png = 3, Webp = 4, Unknown = 5, AccessList = 6 }
     ListKind { Codes = 1, MemberNumbers = 2, Emails = 3 }
-    QuestionKind { Name = 1, Text = 2, Choice = 3, Consent = 4 }
+    QuestionKind { Name = 1, Text = 2, Choice = 3, Consent = 4, Date = 5 }
     ReviewSign {
         SharedCard = 1, AddressPattern = 2, PassedOn = 3, AtOnce = 4, ManyEvents = 5, RefusedPayments = 6, Fast = 7, ManyTickets = 8,
         CameBefore = 9, Regular = 10,
@@ -39,16 +40,24 @@ messages! {
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
+        areas, days,
     }
+    AreaDetails = AreaDetails {
+        name, description, kind, audience, opens_at: opens_at_ms, ends_at: ends_at_ms, capacity, days, tiers, retired_tiers,
+        needs_ticket, order_max, tax_rate,
+    }
+    Tier = Tier { section, name, quantity, until: until_ms }
+    Day = Day { name, starts_at: starts_at_ms, ends_at: ends_at_ms, capacity }
+    InvoicedArea = InvoicedArea { days, tax_rate, starts_at: starts_at_ms }
     AccessFile = AccessFile { document, entries, uploaded_at: uploaded_at_ms }
     ReturnDeadline = ReturnDeadline { until: until_ms, allows_returns, end: end_ms }
-    TicketType = TicketType { name, is_companion, is_retired, is_named_later }
-    Question = Question { id, kind, text, options, is_optional, is_per_order }
+    TicketType = TicketType { name, is_companion, is_retired, is_named_later, excluded, needs_adult }
+    Question = Question { id, kind, text, options, is_optional, is_per_order, areas }
     Tax = Tax { seller, rates, fee }
     Seller = Seller { name, address, postcode, town, country, vat_id, tax_number, phone, email }
     TaxRate = TaxRate { basis_points, exemption }
     Fee = Fee { amount, rate }
-    InvoiceFacts = InvoiceFacts { name, place, starts_at: starts_at_ms, time_zone, seller, tax }
+    InvoiceFacts = InvoiceFacts { name, place, starts_at: starts_at_ms, time_zone, seller, tax, areas }
     DoorRules = DoorRules { name, sections, from: from_ms, until: until_ms, is_exclusive }
     ChangeDetails = ChangeDetails { event, expected, name, venue, details, is_announced }
     CorrectEvent = CorrectEvent { change, rules, sections }

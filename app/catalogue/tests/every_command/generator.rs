@@ -357,6 +357,7 @@ impl Generator {
                     options: Vec::new(),
                     is_optional: true,
                     is_per_order: self.pick(&[false, true]),
+                    areas: Vec::new(),
                 })),
                 ..EventDetails::default()
             },

@@ -4,6 +4,7 @@
 //! `USHER_PROPERTY_SECONDS` sets the length of a longer run, and `USHER_PROPERTY_SEED` its first seed.
 
 mod archive;
+mod areas;
 mod generator;
 mod subscriptions;
 mod tours;
@@ -67,6 +68,7 @@ struct Coverage {
     rejections: BTreeSet<String>,
     has_restored: bool,
     phases_max: usize,
+    areas_max: usize,
 }
 
 /// Names the failed step if `apply` or a check panics.
@@ -107,6 +109,7 @@ fn every_command_in_every_combination_keeps_the_invariants() {
     }
     assert!(coverage.has_restored, "no event returned from the archive");
     assert!(coverage.phases_max >= 2, "no catalogue had several phases");
+    assert!(coverage.areas_max >= 3, "no event had several areas");
     for limit in LIMITS {
         let is_reached = coverage.rejections.contains(limit);
         assert!(is_reached, "never reached: {limit}");
@@ -183,6 +186,9 @@ fn play(seed: u64, coverage: &mut Coverage) {
         if seed.is_multiple_of(5) && !is_full && generator.below(2) == 0 {
             command = tours::command(&mut generator, &catalogue).unwrap_or(command);
         }
+        if seed % 5 == 1 && !is_full && generator.below(4) == 0 {
+            command = areas::command(&mut generator, &catalogue).unwrap_or(command);
+        }
         if !earlier.is_empty() && generator.below(10) == 0 {
             // A proposal is repeated, or arrives late.
             command = generator.pick(&earlier[earlier.len().saturating_sub(5)..]);
@@ -202,6 +208,8 @@ fn play(seed: u64, coverage: &mut Coverage) {
         coverage.has_restored |= catalogue.events().any(|it| is_restored(it.plan.event));
         let phases = catalogue.events().filter(|it| it.plan.is_phase());
         coverage.phases_max = coverage.phases_max.max(phases.count());
+        let areas = catalogue.events().map(|it| it.plan.areas().count());
+        coverage.areas_max = areas.fold(coverage.areas_max, usize::max);
         earlier.push(command);
     }
 }

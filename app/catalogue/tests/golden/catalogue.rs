@@ -90,6 +90,8 @@ fn details() -> EventDetails {
         earlier_deadlines: Vec::new(),
         production: None,
         changed: vec!["town".to_owned()],
+        areas: Vec::new(),
+        days: Vec::new(),
     }
 }
 
@@ -108,6 +110,7 @@ pub fn record(event: EventId, sale: Sale) -> EventRecord {
         price,
         tier: 1,
         type_prices: vec![price / 2],
+        area: None,
     };
     EventRecord {
         plan: EventPlan {
@@ -369,6 +372,7 @@ fn with_questions(is_per_order: bool) -> CatalogueCommand {
         options: Vec::new(),
         is_optional,
         is_per_order: is_per_order && kind != QuestionKind::Name,
+        areas: Vec::new(),
     };
     change(EventDetails {
         questions: vec![
@@ -417,6 +421,7 @@ fn with_tax([phone, email]: [&str; 2]) -> CatalogueCommand {
             time_zone: "Europe/Zurich".to_owned(),
             seller: "Music Club".to_owned(),
             tax: Some(Tax { fee: None, ..tax }),
+            areas: Vec::new(),
         }],
         ..details()
     })
@@ -705,6 +710,7 @@ pub fn command_lines() -> Lines {
     commands.extend(for_issued_documents().map(|command| (None, command)));
     commands.push((None, subscriptions::with_admin()));
     commands.extend(super::tours::commands().map(|command| (None, command)));
+    commands.extend(super::areas::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

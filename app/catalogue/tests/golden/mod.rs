@@ -5,6 +5,7 @@
 //! their list. If a line does not match any more, the format has changed: revert the change.
 
 mod archive;
+mod areas;
 mod catalogue;
 mod document_files;
 mod people;

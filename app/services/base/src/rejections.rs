@@ -62,6 +62,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::AmountTooHigh { .. } => Code::AMOUNT_TOO_HIGH,
         Rejection::PaymentDisputed => Code::PAYMENT_DISPUTED,
         Rejection::RefundsMax => Code::FIELD_INVALID,
+        Rejection::AreaNotOnSale { .. } => Code::AREA_NOT_ON_SALE,
         Rejection::NothingOwed => Code::NOTHING_OWED,
         Rejection::DoorsMax => Code::DOORS_MAX,
         Rejection::ImportedTicketsMax => Code::IMPORTED_TICKETS_MAX,
@@ -82,6 +83,10 @@ fn code(rejection: Rejection) -> Code {
             Code::BEACON_VALUE_WRONG
         }
     }
+}
+
+pub fn unknown_event() -> Problem {
+    Problem::new(Code::EVENT_UNKNOWN, "no such event")
 }
 
 /// The problem has the rejection's details as extension members.

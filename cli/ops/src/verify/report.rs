@@ -144,11 +144,14 @@ impl VerificationReport {
         violations.iter().map(String::as_str)
     }
 
-    /// Adds the violations and the counts of a report about other orders.
+    /// Adds the violations and the counts of a report about other orders, and its doubt about a capacity.
     pub(super) fn add(&mut self, other: &Self) {
         for (promise, violations) in &other.violations {
             let own = self.violations.entry(*promise).or_default();
             own.extend(violations.iter().cloned());
+        }
+        if let Some(reason) = other.reasons.get(&Promise::P1) {
+            self.not_judged(Promise::P1, reason);
         }
         self.double_sold += other.double_sold;
         self.seats_sold += other.seats_sold;

@@ -35,6 +35,8 @@ pub fn event(
         date_of: None,
         night_of: None,
         about: None,
+        areas: Vec::new(),
+        days: Vec::new(),
     }
 }
 

@@ -18,6 +18,7 @@ use ops::verify::online::client_record::OrderSeats;
 use ops::verify::online::{ClientOrder, OrderOutcome, Promise};
 
 use super::client_record::Entry;
+use super::festival;
 use super::sale::{Pages, READ_TIMEOUTS, Sale};
 use super::seat_choice::{SeatRequest, choose_seats};
 use crate::client::{NoAnswer, TimedAnswer, Timeouts, adapter, now_ms};
@@ -241,6 +242,10 @@ impl Session<'_> {
                 return None;
             }
             let seats = choose_alternatives(&mut alternatives, &mut self.rng).or_else(|| {
+                if self.sale.festival.is_some() {
+                    let event = self.sale.pages().event.clone()?;
+                    return festival::choose(&event, &mut self.rng);
+                }
                 let seat_map = self.sale.pages().seat_maps[self.night].clone();
                 choose_seats(&seat_map, &mut self.rng)
             });
@@ -248,6 +253,10 @@ impl Session<'_> {
                 pause(&mut self.rng, 200, 500).await;
                 continue;
             };
+            let audited = self.sale.festival.as_ref().zip(seats.areas());
+            if let Some((festival, wanted)) = audited {
+                festival.add_request(wanted);
+            }
             let answered = match self.request_seats(&seats, attempt).await {
                 Ok(answered) => answered,
                 Err(no_answer) => {
@@ -266,6 +275,9 @@ impl Session<'_> {
             self.sale
                 .record()
                 .add_refusal("reserve", answer.status, &rejected.error);
+            if let Some((festival, wanted)) = audited {
+                festival.add_refusal(wanted, &rejected.error, &mut self.sale.record().findings);
+            }
             if answer.status == 403 {
                 return None;
             }

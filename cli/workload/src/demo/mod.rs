@@ -1,6 +1,6 @@
 //! `usher demo`: sells out a stadium on a real cluster, and verifies afterwards that every promise held.
 //!
-//! It can also sell a [tour]. Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
+//! It can also sell a [tour] or a [festival]. Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
 //! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale), its program
 //! [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic) or [lost](lost_shard). In the end the record is [compared](verify) with every replica and with the payment
 //! provider's ledger. Only the public and the admin API are used, so the result does not depend on the
@@ -8,6 +8,7 @@
 
 mod buyer;
 mod client_record;
+mod festival;
 mod last_seats;
 mod leaders;
 mod lost_shard;
@@ -33,6 +34,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use api_types::client::calls;
+use festival::Festival;
 use futures::future::BoxFuture;
 use last_seats::{LastSeats, Look};
 use maintenance::MaintenanceLog;
@@ -62,9 +64,9 @@ pub struct Options {
     /// They are added before the sale, or during it after an upgrade. With kills, they also change during the sale.
     pub roles: Roles,
     pub shards: u16,
-    /// Capacity of the stadium, or of all nights of a tour together.
+    /// Capacity of the stadium, of all nights of a tour together, or of each day of a festival.
     pub seats: u32,
-    pub is_tour: bool,
+    pub show: Show,
     /// Number of concurrent buyers.
     pub buyers: usize,
     /// Number of leaders to kill before all nodes are killed at once. 0 for a sale without kills.
@@ -88,9 +90,22 @@ pub struct Options {
     pub json: Option<PathBuf>,
 }
 
+/// What a demo sells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Show {
+    Stadium,
+    Tour,
+    Festival,
+}
+
 impl Options {
     fn seats_per_night(&self) -> u32 {
-        self.seats / if self.is_tour { tour::NIGHTS } else { 1 }
+        self.seats
+            / if self.show == Show::Tour {
+                tour::NIGHTS
+            } else {
+                1
+            }
     }
 }
 
@@ -172,7 +187,7 @@ pub fn run<'a>(
             true => Some(lost_shard::prepare(&cluster).await?),
             false => None,
         };
-        let (tour, event) = create_events(&cluster, options, progress).await?;
+        let (tour, festival, event) = create_events(&cluster, options, progress).await?;
         let fault = match options.plants_panic {
             true => Some(Fault::Panic(
                 planted_panic::plant(&mut cluster, &event.id).await?,
@@ -192,7 +207,7 @@ pub fn run<'a>(
         let sale = Arc::new(Sale::new(
             client,
             event.id,
-            tour,
+            (tour, festival),
             rate_limiter,
             event.ticket_keys,
             options.provider_faults.decline_percent > 0,
@@ -207,6 +222,8 @@ pub fn run<'a>(
         let (mut findings, counts) = verify::verify_sale(&sale, &cluster, seats, progress).await?;
         let tour = audit_tour(&sale, options, &mut findings).await?;
         let record = sale.record();
+        let festival = sale.festival.as_ref();
+        let festival = festival.map(|it| it.audit(&record.claims(), counts, &mut findings));
         let end = record.grants.last().copied().unwrap_or(start);
         let summary = SaleSummary {
             kills: node_kills::measure_pauses(&kills, &record.grants, start, end),
@@ -215,6 +232,7 @@ pub fn run<'a>(
             buyers: options.buyers,
             last_seats,
             tour,
+            festival,
         };
         let processes = Processes::of(&cluster);
         let report = Report::new(counts, &findings, &record, summary, processes);
@@ -231,9 +249,19 @@ async fn create_events(
     cluster: &Cluster,
     options: &Options,
     progress: &Progress,
-) -> Result<(Option<Tour>, OpenedEvent), Error> {
+) -> Result<(Option<Tour>, Option<Festival>, OpenedEvent), Error> {
     let (addresses, seats) = (cluster.http_addresses(), options.seats_per_night());
-    if options.is_tour {
+    if options.show == Show::Festival {
+        let request = festival::event(options);
+        let event = open_event::submit(&addresses, &request).await?;
+        progress.print(&format!(
+            "festival {} with {seats} places on each of {} days; its waiting room accepts joins",
+            event.id,
+            festival::DAYS.len()
+        ));
+        return Ok((None, Some(Festival::new(&request)), event));
+    }
+    if options.show == Show::Tour {
         let (tour, first) = Tour::create(&addresses, options).await?;
         progress.print(&format!(
             "tour {} with {} nights of {seats} seats; ballot {} accepts registrations",
@@ -241,7 +269,7 @@ async fn create_events(
             tour::NIGHTS,
             tour.phases[tour::BALLOT]
         ));
-        return Ok((Some(tour), first));
+        return Ok((Some(tour), None, first));
     }
     let event = open_event::submit(&addresses, &stadium::demo_event(options)).await?;
     progress.print(&format!(
@@ -251,7 +279,7 @@ async fn create_events(
     for line in leaders::describe(cluster, &Stadium::with_seats(seats)).await? {
         progress.print(&line);
     }
-    Ok((None, event))
+    Ok((None, None, event))
 }
 
 async fn audit_tour(

@@ -9,6 +9,7 @@ use ops::verify::report::{PRINTED_MAX, Promise, Verdict, VerificationReport};
 use serde::Serialize;
 
 use super::client_record::ClientRecord;
+use super::festival::LimitReport;
 use super::last_seats::LastSeats;
 use super::maintenance::MaintenanceReport;
 use super::node_kills::KillReport;
@@ -89,6 +90,9 @@ pub struct Report {
     pub scaling: Option<MaintenanceReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tour: Option<TourReport>,
+    /// The days of a festival, and its areas and tiers that have a capacity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub festival: Option<Vec<LimitReport>>,
     /// Duration of the sale.
     pub seconds: f64,
     /// The longest time in which people waited, seats were free, and nobody reserved one.
@@ -117,6 +121,7 @@ pub struct SaleSummary {
     pub buyers: usize,
     pub last_seats: LastSeats,
     pub tour: Option<TourReport>,
+    pub festival: Option<Vec<LimitReport>>,
 }
 
 /// Rounds to two digits, because the report is also for reading.
@@ -188,6 +193,7 @@ impl Report {
             kills,
             scaling: summary.maintenance,
             tour: summary.tour,
+            festival: summary.festival,
             seconds: round(summary.duration.as_secs_f64()),
             idle_seats_s: round(summary.last_seats.longest_idle.as_secs_f64()),
             last_seats_s: summary
@@ -257,6 +263,8 @@ impl Report {
         }
         lines.extend(self.scaling.iter().flat_map(MaintenanceReport::lines));
         lines.extend(self.tour.iter().flat_map(TourReport::lines));
+        let limits = self.festival.iter().flatten();
+        lines.extend(limits.map(|it| format!("{}: sold {} of {}", it.name, it.sold, it.capacity)));
         let refusals = self.refusals.iter();
         let refusals: Vec<_> = refusals
             .map(|(what, count)| format!("{what}: {count}"))

@@ -6,12 +6,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use api_types::client::{Call, calls};
-use api_types::events::{CountsView, SeatMap};
+use api_types::events::{CountsView, EventView, SeatMap};
 use api_types::queue::QueueDocument;
 use http_client::Answer;
 use tokio::sync::Notify;
 
 use super::client_record::ClientRecord;
+use super::festival::Festival;
 use super::rate_limiter::RateLimiter;
 use super::steps::Steps;
 use super::tour::Tour;
@@ -34,6 +35,7 @@ pub struct Sale {
     /// Ids of the events or phases whose waiting rooms admit buyers, one after the other.
     pub rooms: Vec<String>,
     pub tour: Option<Tour>,
+    pub festival: Option<Festival>,
     /// Limits the reservations of all buyers together.
     pub rate_limiter: RateLimiter,
     pub ticket_keys: TicketKeys,
@@ -55,6 +57,8 @@ pub struct Pages {
     pub room: usize,
     /// `None` until it was read for the first time.
     pub waiting_room: Option<QueueDocument>,
+    /// The page of the event or of its last night; `None` until it was read.
+    pub event: Option<Arc<EventView>>,
     /// By night.
     pub seat_maps: Vec<Arc<SeatMap>>,
 }
@@ -63,7 +67,7 @@ impl Sale {
     pub fn new(
         client: ClusterClient,
         event_id: String,
-        tour: Option<Tour>,
+        (tour, festival): (Option<Tour>, Option<Festival>),
         rate_limiter: RateLimiter,
         ticket_keys: TicketKeys,
         may_decline: bool,
@@ -81,6 +85,7 @@ impl Sale {
             nights,
             rooms,
             tour,
+            festival,
             rate_limiter,
             ticket_keys,
             may_decline,
@@ -169,7 +174,9 @@ impl Sale {
     pub async fn read_counts(&self) -> Option<Vec<CountsView>> {
         let mut counts = Vec::new();
         for night in &self.nights {
-            counts.push(self.get(0, &calls::event_show(night)).await?.counts);
+            let event = self.get(0, &calls::event_show(night)).await?;
+            counts.push(event.counts);
+            self.pages().event = Some(Arc::new(event));
         }
         self.pages().counts = CountsView::total(&counts);
         Some(counts)

@@ -21,11 +21,24 @@ pub enum SeatRequest {
     BestAvailable {
         count: u64,
     },
+    /// The sections of tiers, each with its number of places.
+    Areas(Vec<(String, u64)>),
 }
 
 impl SeatRequest {
+    pub fn areas(&self) -> Option<&[(String, u64)]> {
+        match self {
+            Self::Areas(wanted) => Some(wanted),
+            Self::Seats { .. } | Self::BestAvailable { .. } => None,
+        }
+    }
+
     pub fn body(&self, event_id: &str, queue_token: &str) -> ReserveRequest {
         let narrow = |count: &u64| u8::try_from(*count).unwrap_or(u8::MAX);
+        let want = |(section, count): &(String, u64)| StandingWant {
+            section: section.clone(),
+            count: narrow(count),
+        };
         let mut body = requests::seats(event_id, Vec::new());
         body.queue_token = Some(queue_token.to_owned());
         match self {
@@ -34,12 +47,9 @@ impl SeatRequest {
             }
             Self::Seats { seats, standing } => {
                 body.seat_ids.clone_from(seats);
-                let standing = standing.iter().map(|(section, count)| StandingWant {
-                    section: section.clone(),
-                    count: narrow(count),
-                });
-                body.general_admission = standing.collect();
+                body.general_admission = standing.iter().map(want).collect();
             }
+            Self::Areas(wanted) => body.general_admission = wanted.iter().map(want).collect(),
         }
         body
     }
@@ -193,6 +203,7 @@ mod tests {
     fn seat_count(request: &SeatRequest) -> u64 {
         match request {
             SeatRequest::BestAvailable { count } => *count,
+            SeatRequest::Areas(_) => panic!("a stadium has no areas"),
             SeatRequest::Seats { seats, standing } => {
                 seats.len() as u64 + standing.as_ref().map_or(0, |(_, count)| *count)
             }
@@ -222,6 +233,7 @@ mod tests {
         let (mut best, mut floor_only, mut two) = (0, 0, 0);
         for _ in 0..2_000 {
             match choose_seats(&map, &mut rng).unwrap() {
+                SeatRequest::Areas(_) => panic!("a stadium has no areas"),
                 SeatRequest::BestAvailable { count } => best += u64::from((1..=4).contains(&count)),
                 SeatRequest::Seats { seats, standing } => {
                     let request = SeatRequest::Seats {

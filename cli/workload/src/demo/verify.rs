@@ -67,7 +67,13 @@ pub async fn verify_sale(
     findings.not_judged(Promise::P11, "nobody has come yet");
     let counts = sale.read_counts().await;
     let counts = counts.unwrap_or_else(|| vec![CountsView::default(); sale.nights.len()]);
-    for (night, counts) in sale.nights.iter().zip(&counts) {
+    // The areas of a festival share their places, and have their own audit.
+    for (night, counts) in sale
+        .nights
+        .iter()
+        .zip(&counts)
+        .filter(|_| sale.festival.is_none())
+    {
         check_seat_counts((night, *counts), &replicas, seats, &mut findings);
     }
     check_ticket_count(sale, &claims, &mut findings);

@@ -234,7 +234,9 @@ fn groups(
         let ledger = ledger.and_then(|shard| admin.replicas.ledgers.get(shard));
         let sizes = ledger.map(|ledger| {
             ledger.read(|ledger, _, _| {
-                let counts = ledger.events().map(|event| ledger.counts(event.plan.event));
+                let counts = ledger
+                    .events()
+                    .map(|event| ledger.admission_counts(event.plan.event));
                 let places = counts.map(|counts| u64::from(counts.capacity())).sum();
                 (places, ledger.sizes().orders)
             })
@@ -304,7 +306,8 @@ fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
 
 fn pinned(admin: &Admin, record: &EventRecord) -> u64 {
     let ledgers = admin.replicas.ledgers.values();
-    let each = ledgers.map(|ledger| ledger.read(|ledger, _, _| ledger.counts(record.plan.event)));
+    let each = ledgers
+        .map(|ledger| ledger.read(|ledger, _, _| ledger.admission_counts(record.plan.event)));
     each.map(|counts| u64::from(counts.pinned)).sum()
 }
 

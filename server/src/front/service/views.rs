@@ -73,6 +73,7 @@ impl CoreParts {
             let known = Known {
                 view: known,
                 is_replaced: excerpt.is_some(),
+                sections: record.plan.sections.len(),
             };
             let look = |ledger: &Ledger, age| shard_view(ledger, age, shard, event, known);
             shards.push(backend::read(&*self.backend, shard, look).map_err(|_| Absent::Older)??);
@@ -104,6 +105,8 @@ struct Known<'a> {
     view: &'a v1::KnownView,
     /// Whether the answer has to be complete.
     is_replaced: bool,
+    /// Number of the event's sections in the catalogue, from which the front makes its copy of the seats.
+    sections: usize,
 }
 
 fn shard_view(
@@ -111,7 +114,11 @@ fn shard_view(
     Freshness { index, age_ms }: Freshness,
     shard: ShardId,
     event: EventId,
-    Known { view, is_replaced }: Known<'_>,
+    Known {
+        view,
+        is_replaced,
+        sections,
+    }: Known<'_>,
 ) -> Result<v1::ShardView, Absent> {
     let number = u32::from(shard.0);
     let known = view.shards.iter().find(|known| known.shard == number);
@@ -119,7 +126,11 @@ fn shard_view(
     if index < known_index {
         return Err(Absent::Older);
     }
-    ledger.event(event).ok_or(Absent::NoView)?;
+    let installed = ledger.event(event).ok_or(Absent::NoView)?;
+    // For a moment after an area was added, only the catalogue or only the shard has its sections.
+    if installed.plan.sections.len() != sections {
+        return Err(Absent::Older);
+    }
     let unchanged = v1::ShardView {
         shard: number,
         age: Some(v1::ReplicaAge { index, age_ms }),

@@ -89,6 +89,7 @@ pub fn entry_scan(id: u64, ticket: TicketId, revision: u16, at: Timestamp) -> Sc
         action: ScanAction::Entry,
         at,
         is_offline: false,
+        period: None,
     }
 }
 

@@ -20,7 +20,7 @@ pub trait Scenario: 'static {
 
     /// The home shard of a buyer's new order, whose first leg is in `_first_leg`.
     fn home(&mut self, plan: &EventPlan, buyer: BuyerId, _first_leg: ShardId) -> ShardId {
-        let at = buyer.0 as usize % plan.sections.len();
+        let at = buyer.0 as usize % plan.base_section_count().max(1);
         let tour = plan.rules.tour.as_ref();
         tour.map_or(plan.sections[at].shard, |tour| tour.registrars[at])
     }

@@ -12,6 +12,7 @@ fn each_wheelchair_place_has_one_companion() {
         name: name.to_owned(),
         companion,
         retired: false,
+        needs_adult: false,
     });
     let chosen = |features: &[&str]| {
         let seat = |feature: &&str| {

@@ -52,7 +52,9 @@ fn item_view(record: Option<&EventRecord>, position: u32, item: &BookedItem) -> 
         ticket_id: text::id(item.ticket.0),
         section: section_name(record, item.section),
         seat_id: item.seat.map(|seat| seat_name(record, item.section, seat)),
-        ticket_type: record.and_then(|record| type_name(record, item.price.ticket_type)),
+        ticket_type: record
+            .filter(|record| !record.plan.is_extra(item.section))
+            .and_then(|record| type_name(record, item.price.ticket_type)),
         price: item.price.price,
         discount: item.price.discount,
         credit: item.price.credit,

@@ -11,10 +11,12 @@ use base::identity::{Caller, Role};
 use catalogue::EventRecord;
 use ledger::BuyerId;
 use ledger::orders::Order;
-use sale::events::questions::id_text;
+use sale::events::questions::{id_text, ticket_questions};
 use sale::orders::answers::names::{Seat, holder_of};
 use sale::orders::answers::stored::{answers_of, save_answers};
-use sale::orders::answers::{StoredAnswers, answer_question, catch_up_with_people, seats, view};
+use sale::orders::answers::{
+    StoredAnswers, answer_question, catch_up_with_people, seats, section_of, view,
+};
 use sale::orders::corrections::report_correction;
 use sale::orders::held_tickets::find_with_tickets;
 use sale::orders::{Answered, FoundOrder, holder_answers};
@@ -118,25 +120,28 @@ impl SharedOrder {
         if !self.is_for_buyer() {
             view.order_questions.clear();
             view.tickets.retain(|ticket| !ticket.transferred);
-            let mut own = view.tickets.iter();
-            view.complete = own.all(|ticket| self.check_complete(&ticket.answers, "").is_ok());
+            let seats = self.seats.iter().filter(|(_, is_own)| *is_own);
+            let mut own = seats.zip(&view.tickets);
+            view.complete =
+                own.all(|((seat, _), it)| self.check_complete(*seat, &it.answers, "").is_ok());
         }
         view
     }
 
     /// Ignores stored answers to questions that the organizer has removed.
-    fn check_complete(&self, answered: &Answered, field: &str) -> Result<(), Problem> {
+    fn check_complete(&self, seat: Seat, answered: &Answered, field: &str) -> Result<(), Problem> {
+        let section = section_of(&self.order, seat.0);
         let mut current = answered.clone();
         current.retain(|id, answer| {
             answer_question(
-                self.record.details.ticket_questions(),
+                ticket_questions(&self.record, section),
                 &mut Answered::new(),
                 id,
                 answer,
             )
             .is_ok()
         });
-        holder_answers(&self.record, &current, field).map(drop)
+        holder_answers(&self.record, section, &current, field).map(drop)
     }
 
     fn check_names(&self, request: &AnswersRequest) -> Result<(), Problem> {
@@ -182,14 +187,14 @@ impl SharedOrder {
                 .unwrap_or_default();
             for (id, answer) in given {
                 answer_question(
-                    self.record.details.ticket_questions(),
+                    ticket_questions(&self.record, section_of(&self.order, seat.0)),
                     &mut answered,
                     &id,
                     &answer,
                 )
                 .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
             }
-            self.check_complete(&answered, &field)?;
+            self.check_complete(seat, &answered, &field)?;
             self.answers.set(seat, answered);
         }
         Ok(())

@@ -15,6 +15,7 @@ use base::text_fields::is_line;
 use base::{Context, rejections};
 use catalogue::text;
 use ledger::command::{Command, TicketOffer};
+use ledger::events::AreaKind;
 use ledger::quotas::Claimant;
 use ledger::seats::{Ownership, Ticket, TicketState};
 use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
@@ -23,7 +24,7 @@ use locale::format::LocalTime;
 use mail::Message;
 use people::PeopleCommand;
 use people::address::Address;
-use sale::events::questions::question_view;
+use sale::events::questions::{question_view, ticket_questions};
 use sale::mails::outbox::{queue_mail, queue_tickets};
 use sale::mails::seat_words;
 use sale::orders::contact::{Contact, contact};
@@ -60,7 +61,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
             event_id: text::id(ticket.section.event.0),
             place: match ticket.seat {
                 Some(seat) => places.seat(section, seat).plain_name(seat_words(language)),
-                None => record.section_name(section).to_owned(),
+                None => record.product_name(section).to_owned(),
             },
             section: record.section_name(section).to_owned(),
             seat_id: ticket.seat.and_then(|seat| seat_id(&record, section, seat)),
@@ -68,9 +69,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
             ticket_type,
             from: from.map(Contact::called),
             until: text::time(offer.until),
-            questions: record
-                .details
-                .ticket_questions()
+            questions: ticket_questions(&record, section)
                 .map(question_view)
                 .collect(),
         });
@@ -104,12 +103,23 @@ pub async fn create(
     {
         return Err(Problem::field("ticket_ids", "tickets of one event"));
     }
+    let mut until = context.backend.now().plus_ms(OFFER_MS);
     for ticket in &tickets {
         check_revision(ticket.revision(), TRANSFERRED_MAX)?;
+        let area = record.plan.area(ticket.section_no());
+        if area.is_some_and(|it| it.kind == AreaKind::Donation) {
+            return Err(Problem::field(
+                "ticket_ids",
+                "a donation cannot be transferred",
+            ));
+        }
+        // An unused ticket for a later day can be transferred while the event runs.
+        let last_day = record.details.days_of(ticket.section_no()).last();
+        let begins = last_day
+            .map(|it| it.starts_at)
+            .max(record.details.starts_at);
+        until = until.min(begins.unwrap_or(until));
     }
-    let now = context.backend.now();
-    let begins = record.details.starts_at.unwrap_or(Timestamp(u64::MAX));
-    let until = now.plus_ms(OFFER_MS).min(begins);
     // The ledger applies the same limit, and the email has to state it.
     let until = match record.details.after_sale.ends_at {
         Timestamp(0) => until,
@@ -278,7 +288,8 @@ pub async fn accept(
         }
         let record = context.event(ticket.section.event)?;
         let field = format!("tickets[{number}].answers");
-        tickets.push((ticket, holder_answers(&record, &accepted.answers, &field)?));
+        let answered = holder_answers(&record, ticket.section.section, &accepted.answers, &field)?;
+        tickets.push((ticket, answered));
     }
     let mut by_shard: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
     for (ticket, _) in &tickets {
@@ -340,7 +351,7 @@ fn place(places: &Places<'_>, language: Language, ticket: &Ticket) -> String {
     let section = ticket.section.section;
     match ticket.seat {
         Some(seat) => places.seat(section, seat).name(seat_words(language)),
-        None => places.record().section_name(section).to_owned(),
+        None => places.record().product_name(section).to_owned(),
     }
 }
 

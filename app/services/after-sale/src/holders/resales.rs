@@ -13,7 +13,7 @@ use ledger::seats::Ticket;
 use ledger::{BuyerId, EventId, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version};
 use sale::events::holder_rules::end_of_resale;
 use sale::orders::held_tickets::reserved_until;
-use sale::orders::{companions, origin};
+use sale::orders::{companions, conditions, origin};
 
 use super::own_tickets;
 
@@ -36,6 +36,13 @@ pub async fn create(
     let rules = record.plan.rules.after_sale;
     let ended = || rejections::problem(Rejection::ReturnsEnded);
     let kept_share = rules.resale.ok_or_else(ended)?.kept_share;
+    let mut areas = tickets
+        .iter()
+        .filter_map(|it| record.plan.area(it.section_no()));
+    if areas.any(|it| !it.allows_resale()) {
+        let detail = "this ticket cannot be resold. Return this ticket instead";
+        return Err(Problem::new(Code::RETURNS_ENDED, detail).at("ticket_ids"));
+    }
     let refunds = tickets.iter().map(|ticket| ticket.resale_refund());
     let refund: u64 = refunds.map(|refund| refund.unwrap_or(0)).sum();
     // Those that are for sale already have no such amount, and a repeated request may have put them there.
@@ -53,6 +60,7 @@ pub async fn create(
         origin::check_self_service(context, order).await?;
         companions::check_leaving(context, &record, order, &ids)?;
     }
+    conditions::check_change(context, &record, (buyer, None), &ids, &[]).await?;
     let until = end_of_resale(&record.details, context.backend.now());
     let mut on_sale = Vec::new();
     for ticket in tickets.iter().filter(|ticket| !ticket.is_on_sale()) {

@@ -10,7 +10,7 @@ use ledger::command::Command;
 use ledger::credit::Credit;
 use ledger::{BuyerId, IssuerId, OrderId, Rejection, TicketId, version};
 use sale::events::holder_rules::{have_returns_ended, stated_refund};
-use sale::orders::{companions, origin, status};
+use sale::orders::{companions, conditions, origin, status};
 
 use super::offers::{announce_end, known_ticket};
 use super::own_tickets;
@@ -45,6 +45,7 @@ pub async fn create(
         check_refund(context, order, &ids, buyer, &request)?;
         origin::check_self_service(context, order).await?;
         companions::check_leaving(context, &record, order, &ids)?;
+        conditions::check_change(context, &record, (buyer, None), &ids, &[]).await?;
     }
     let mut offered = Vec::new();
     for ticket in &tickets {

@@ -45,9 +45,14 @@ pub(super) fn describe(context: &Context, finding: &Finding) -> Option<repairs::
             order(other)
         ),
         Finding::Overbooked { section, tickets } => format!(
-            "check: {tickets} tickets for {} of {} are sold beyond its capacity, because returns were lost",
+            "check: {tickets} tickets for {} of {} are sold beyond {}, because returns were lost",
             section_name(context, *section),
-            event(&section.event)
+            event(&section.event),
+            match context.backend.event(section.event) {
+                Some(record) if record.plan.area(section.section).is_some() =>
+                    "the capacity of its tier, its area or one of its days",
+                _ => "its capacity",
+            }
         ),
         Finding::Credit { account, surplus } => format!(
             "check: the credit of buyer {} differs from their orders by {surplus:+} minor units of {}",

@@ -6,15 +6,17 @@ use api_types::problem::Problem;
 use base::Context;
 use catalogue::EventRecord;
 use ledger::command::{LegWant, Want};
+use ledger::events::Area;
 use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::outcome::LegSeats;
 use ledger::{SectionNo, ShardId};
 use people::StandbyWish;
+use sale::events::areas::is_public_admission;
 
 /// The distance that the ledger's search states for seats that are not side by side.
 const SCATTERED: usize = usize::MAX.isqrt();
 
-/// The number of available seats of each section that has any.
+/// The number of available admissions of each section that has any.
 pub(crate) fn available(
     context: &Context,
     record: &EventRecord,
@@ -24,7 +26,9 @@ pub(crate) fn available(
         context.read(shard, |ledger, _| {
             let sections = ledger.seats().sections(record.plan.event);
             let counts = sections.map(|it| (it.key().section, it.counts().available));
-            free.extend(counts.filter(|(_, available)| *available > 0));
+            free.extend(
+                counts.filter(|(it, available)| *available > 0 && !record.plan.is_extra(*it)),
+            );
         })?;
     }
     Ok(free)
@@ -37,7 +41,7 @@ pub(crate) fn legs(
     free: &BTreeMap<SectionNo, u32>,
     wish: &StandbyWish,
 ) -> Result<Option<Vec<LegWant>>, Problem> {
-    let (event, mut sections) = (record.plan.event, accepted(record, wish));
+    let (event, (mut sections, tiers)) = (record.plan.event, accepted(context, record, wish));
     sections.retain(|section| free.contains_key(section));
     let mut found = Vec::new();
     for (shard, sections) in by_shard(record, &sections) {
@@ -57,6 +61,10 @@ pub(crate) fn legs(
             wish.count,
             wish.is_accessible,
         )));
+    }
+    let has_room = |tier: &&SectionNo| free.get(tier).is_some_and(|it| *it >= wish.count.into());
+    if let Some(tier) = tiers.iter().find(has_room) {
+        return Ok(tier_leg(record, *tier, wish.count));
     }
     if wish.is_together || wish.is_accessible {
         return Ok(None);
@@ -87,11 +95,40 @@ fn by_shard(record: &EventRecord, sections: &[SectionNo]) -> BTreeMap<ShardId, V
 }
 
 /// A request for the wish, whatever is free. The ledger refuses it if it has no such seats.
-pub(crate) fn any_legs(record: &EventRecord, wish: &StandbyWish) -> Vec<LegWant> {
-    let first = by_shard(record, &accepted(record, wish)).pop_first();
-    first.map_or(Vec::new(), |(shard, sections)| {
-        one_leg(shard, sections, wish.count, wish.is_accessible)
-    })
+pub(crate) fn any_legs(
+    context: &Context,
+    record: &EventRecord,
+    wish: &StandbyWish,
+) -> Vec<LegWant> {
+    let (sections, tiers) = accepted(context, record, wish);
+    let first = by_shard(record, &sections).pop_first();
+    let legs =
+        first.map(|(shard, sections)| one_leg(shard, sections, wish.count, wish.is_accessible));
+    legs.or_else(|| tier_leg(record, *tiers.first()?, wish.count))
+        .unwrap_or_default()
+}
+
+/// The ledger's search knows no areas, so a tier is named.
+fn tier_leg(record: &EventRecord, section: SectionNo, count: u8) -> Option<Vec<LegWant>> {
+    let (shard, want) = (
+        record.plan.section(section)?.shard,
+        Want::Standing { section, count },
+    );
+    Some(vec![LegWant { shard, want }])
+}
+
+/// The sections for which people can wait: all but extras and areas that are not public.
+pub(crate) fn public_sections(record: &EventRecord) -> impl Iterator<Item = SectionNo> + Clone {
+    let all = (0..).map(SectionNo).take(record.plan.sections.len());
+    all.filter(|it| record.plan.area(*it).is_none_or(Area::is_public_admission))
+}
+
+/// A wish for an area also accepts the tiers that were added since.
+pub(crate) fn accepts(record: &EventRecord, wish: &StandbyWish, section: SectionNo) -> bool {
+    match record.details.area_of(section) {
+        Some(area) => !wish.is_accessible && area.sections().any(|it| wish.accepts(it)),
+        None => wish.accepts(section),
+    }
 }
 
 /// Whether seats are side by side, in a hall whose row has `seats_per_row` cells. Places without numbers always are.
@@ -107,15 +144,24 @@ pub(crate) fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
         .all(|pair| pair[1] == pair[0] + 1 && row(pair[0]) == row(pair[1]))
 }
 
-/// The sections that a wish accepts, the best ones first.
-fn accepted(record: &EventRecord, wish: &StandbyWish) -> Vec<SectionNo> {
+/// The sections that a wish accepts, the best ones first, and the tiers on sale that it accepts, the cheapest first.
+fn accepted(
+    context: &Context,
+    record: &EventRecord,
+    wish: &StandbyWish,
+) -> (Vec<SectionNo>, Vec<SectionNo>) {
+    let now = context.backend.now();
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
     let mut accepted: Vec<_> = numbered
-        .filter(|(section, _)| wish.accepts(*section))
+        .filter(|(it, _)| accepts(record, wish, *it) && is_public_admission(record, *it, now))
         .map(|(section, plan)| (record.seat_rank(plan.tier, plan.price), section))
         .collect();
     accepted.sort_unstable();
-    accepted.into_iter().map(|(.., section)| section).collect()
+    let accepted = accepted.into_iter().map(|(.., section)| section);
+    let (sections, mut tiers): (_, Vec<_>) =
+        accepted.partition(|it| record.plan.area(*it).is_none());
+    tiers.sort_by_key(|it| record.plan.section(*it).map(|plan| plan.price));
+    (sections, tiers)
 }
 
 fn one_leg(shard: ShardId, sections: Vec<SectionNo>, count: u8, accessible: bool) -> Vec<LegWant> {

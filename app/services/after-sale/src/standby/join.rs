@@ -3,7 +3,6 @@
 //! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore one entry, also
 //! from two phones.
 
-use api_types::events::CountsView;
 use api_types::problem::{Code, Problem};
 use api_types::standby::{StandbyEntries, StandbyEntryView, StandbyRequest, StandbyView};
 use base::Context;
@@ -17,8 +16,10 @@ use ledger::events::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::{BuyerId, EventId, SectionNo, version};
 use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};
+use sale::events::areas;
 use sale::events::browse::{counts_by_section, sale_state};
 
+use super::fitting::public_sections;
 use super::{kept, terms};
 
 /// Whether an event has a waiting list that people can join.
@@ -28,7 +29,7 @@ pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Prob
         let list = people.standby_list(record.plan.event);
         list.map(|list| list.rules).unwrap_or_default()
     });
-    let all = (0..).map(SectionNo).take(record.plan.sections.len());
+    let all = public_sections(&record);
     Ok(StandbyView {
         open: check_standby(context, &record).is_ok(),
         closes_at: terms::closes_at(&record, rules).map(text::time),
@@ -118,20 +119,26 @@ fn read_wish(request: &StandbyRequest, places: &Places<'_>) -> Result<StandbyWis
         let detail = "no such category, or named twice";
         Problem::field(format!("categories[{at}]"), detail)
     })?;
-    let all = || {
-        (0..)
-            .map(SectionNo)
-            .take(places.record().plan.sections.len())
+    let all: Vec<SectionNo> = public_sections(places.record()).collect();
+    // A removed tier is closed, while its area is on sale.
+    let is_public = |section: &SectionNo| {
+        let area = places.record().details.area_of(*section);
+        area.is_none_or(|area| area.sections().any(|it| all.contains(&it)))
     };
-    let wanted: Vec<SectionNo> = match sections.is_empty() {
-        true => all().collect(),
-        false => sections.clone(),
-    };
+    if !sections.iter().all(is_public) {
+        return Err(Problem::field(
+            "categories",
+            "only tickets that everybody can buy",
+        ));
+    }
+    let wanted = if sections.is_empty() { &all } else { &sections }
+        .iter()
+        .copied();
     if request.accessible && !has_wheelchair_space(places.record(), wanted) {
         let detail = "there are no wheelchair spaces";
         return Err(Problem::field("accessible", detail));
     }
-    let is_all = sections.len() == places.record().plan.sections.len();
+    let is_all = sections == all;
     Ok(StandbyWish {
         count: request.count,
         // One seat is always beside itself.
@@ -174,7 +181,7 @@ fn check_standby(context: &Context, record: &EventRecord) -> Result<(), Problem>
         let detail = "nobody gets an offer any more";
         return Err(Problem::new(Code::STANDBY_CLOSED, detail));
     }
-    let counts = CountsView::total(&counts_by_section(context, record)?);
+    let counts = areas::total(record, &counts_by_section(context, record)?, now);
     match sale_state(record, now, &counts) {
         "sold_out" => Ok(()),
         _ => {

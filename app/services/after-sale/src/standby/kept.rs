@@ -3,12 +3,14 @@
 //! That is a rule of the event, which the ledger follows. It changes as rarely as possible, because each change is an entry in the log of
 //! the shard: a section in which nothing is free stays as it is.
 
+use std::collections::BTreeSet;
+
 use api_types::problem::Problem;
 use base::{Context, rejections};
 use catalogue::backend::read_people;
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
 use ledger::SectionNo;
-use ledger::events::EventRules;
+use ledger::events::{Area, Audience, EventRules};
 use people::StandbyWish;
 
 use super::{fitting, terms};
@@ -26,8 +28,22 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
     });
     let free = fitting::available(context, record)?;
     let known = &record.plan.rules.standby_sections;
+    let is_wanted = |section: &SectionNo| {
+        wishes
+            .iter()
+            .any(|it| fitting::accepts(record, it, *section))
+    };
+    let wanted: BTreeSet<SectionNo> = fitting::public_sections(record).filter(is_wanted).collect();
+    let areas = wanted.iter().filter_map(|it| record.plan.area(*it));
+    let pools: BTreeSet<u16> = areas.flat_map(|it| &it.pools).map(|it| it.number).collect();
+    // Another member of a pool would sell the same place.
+    let shares_places = |area: &Area| {
+        matches!(area.audience, Audience::Public | Audience::Code)
+            && area.pools.iter().any(|it| pools.contains(&it.number))
+    };
     let is_kept = |section: &SectionNo| {
-        wishes.iter().any(|wish| wish.accepts(*section))
+        wanted.contains(section)
+            || record.plan.area(*section).is_some_and(shares_places)
             || (known.contains(section) && !free.contains_key(section))
     };
     let all = (0..).map(SectionNo).take(record.plan.sections.len());

@@ -354,7 +354,7 @@ impl List<'_> {
             buyer,
             pass: None,
             // The ledger has to refuse the order in any case, or the request of an earlier leader could still open it.
-            legs: legs.unwrap_or_else(|| fitting::any_legs(record, wish)),
+            legs: legs.unwrap_or_else(|| fitting::any_legs(self.context, record, wish)),
             instead_of: None,
             voucher: None,
             office: Some(OfficeOrder::until(offer.until)),

@@ -11,8 +11,9 @@ use base::Context;
 use base::archive::{AnyEvent, request_archive, request_restore};
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::clients::Client;
-use base::events::{parse_event_id, unknown};
+use base::events::parse_event_id;
 use base::identity::Caller;
+use base::rejections::unknown_event;
 use catalogue::archive::{ArchiveStatus, ArchivedEvent};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::{AuditEntry, text};
@@ -80,7 +81,7 @@ pub async fn carry_out(
             request_restore(context, event, audit_entry("event.restore", about)).await?
         }
     };
-    Ok(local(context, event).ok_or_else(unknown)?.view)
+    Ok(local(context, event).ok_or_else(unknown_event)?.view)
 }
 
 async fn authorize(
@@ -100,7 +101,7 @@ async fn authorize(
 async fn current(context: &Context, event: EventId) -> Result<Entry, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
-    local(context, event).ok_or_else(unknown)
+    local(context, event).ok_or_else(unknown_event)
 }
 
 fn local(context: &Context, event: EventId) -> Option<Entry> {

@@ -9,7 +9,7 @@ use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::version::{PREVIOUS, PRODUCTIONS, RETURNS_END};
+use catalogue::version::{AREAS, PREVIOUS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
     AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord, ProductionId, text,
@@ -20,6 +20,7 @@ use sale::events::tour::Members;
 use sale::receipts::facts;
 
 use super::about::apply_about;
+use super::areas::{self, AreaChange};
 use super::correct::corrected_plan;
 use super::holder_rules::check_rules;
 use super::request::check_names;
@@ -162,7 +163,11 @@ fn change_command(
     record: &EventRecord,
     change: Option<ChangeDetails>,
 ) -> Result<Option<CatalogueCommand>, Problem> {
-    if request.corrections().is_empty() {
+    // The sale of an area ends with its last day.
+    let has_other_days = change
+        .as_ref()
+        .is_some_and(|it| it.details.days != record.details.days);
+    if request.corrections().is_empty() && !has_other_days {
         let change = change.map(|change| CatalogueCommand::ChangeDetails(Box::new(change)));
         return Ok(change);
     }
@@ -213,7 +218,15 @@ fn changed_texts(
     check_names(&name, &venue)?;
     let mut details = record.details.clone();
     details.production = production.or(details.production);
-    ticket_types::apply(&request.ticket_types, &mut details)?;
+    let loaded = match request.ticket_types.is_empty() && request.areas.is_empty() {
+        true => None,
+        false => context.hall_of(record)?,
+    };
+    let (names, hall) = (
+        &record.section_names[..],
+        loaded.as_ref().map(|it| &it.hall),
+    );
+    ticket_types::apply(&request.ticket_types, (names, hall), &mut details)?;
     if details.ticket_types != record.details.ticket_types {
         context.require_feature(&record.plan, PRODUCTIONS)?;
     }
@@ -228,6 +241,18 @@ fn changed_texts(
         changing_codes::check(context, record, &details)?;
         check_rates(&details)?;
         check_rules(context, &record.plan, &details)?;
+    }
+    let change = AreaChange {
+        days: request.days.as_deref(),
+        areas: &request.areas,
+        names,
+        sections: &record.plan.sections,
+        hall,
+    };
+    areas::describe(&change, &mut details)?;
+    areas::check_taken(context, record, &request.areas, &details)?;
+    if details.has_area_fields() {
+        context.require_feature(&record.plan, AREAS)?;
     }
     if details.starts_at != record.details.starts_at {
         production::check_date(context, record.plan.event, &venue, &details)?;

@@ -8,11 +8,13 @@ use api_types::events::{
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
 use base::Context;
+use base::halls::Places;
 use catalogue::{EventRecord, TicketType, seat_ids, text};
 use charts::Hall;
 use ledger::events::{DrawRules, Grid, Layout, SectionPlan};
-use ledger::{SeatNo, Timestamp};
+use ledger::{SeatNo, SectionNo, Timestamp};
 use sale::events::about::about_view;
+use sale::events::areas::{area_view, day_view};
 
 use super::request::default_release_window_s;
 use super::shift::Shift;
@@ -35,15 +37,19 @@ pub(crate) fn request_like(
         return Err(Problem::new(Code::NOT_READY, detail));
     }
     let hall = hall.as_ref().map(|loaded| &loaded.hall);
+    let places = Places::of(context, record)?;
     let shift = Shift::new(details, rules.opens_at, starts_at);
     let ticket_type = |known: &TicketType| TicketTypeRequest {
         name: known.name.clone(),
         companion: known.is_companion,
+        needs_adult: known.needs_adult,
+        only_for: only_for(&places, known),
     };
     let draw = rules.queue.as_ref().map(|queue| &queue.draw);
     let release_window_s = u16::try_from(rules.release_window_ms / 1_000).unwrap_or(u16::MAX);
     let is_usual = release_window_s == default_release_window_s(draw);
-    let mut about = about_view(&shift.details(details));
+    let moved = shift.details(details);
+    let mut about = about_view(&moved);
     // Nodes of earlier releases could not publish a draft with this member.
     if context.backend.version() >= catalogue::version::EXCLUSIVE_DOORS {
         for (copy, door) in about.doors.iter_mut().flatten().zip(&details.doors) {
@@ -79,7 +85,22 @@ pub(crate) fn request_like(
         about: Some(about),
         date_of: None,
         night_of: None,
+        areas: details
+            .areas
+            .iter()
+            .map(|it| area_view(record, &shift.area(it)))
+            .collect(),
+        days: moved.days.iter().map(day_view).collect(),
     })
+}
+
+/// `None` if the type is sold in all sections that are not areas.
+fn only_for(places: &Places<'_>, kind: &TicketType) -> Option<Vec<String>> {
+    let plan = &places.record().plan;
+    let sections = (0..plan.sections.len() as u16).map(SectionNo);
+    let sections = sections.filter(|it| plan.area(*it).is_none());
+    let (sold, excluded): (Vec<_>, Vec<_>) = sections.partition(|it| kind.is_sold_in(*it));
+    (!excluded.is_empty()).then(|| places.categories(sold))
 }
 
 fn rectangular(record: &EventRecord) -> Vec<SectionRequest> {
@@ -114,7 +135,10 @@ fn rectangular(record: &EventRecord) -> Vec<SectionRequest> {
             accessible,
         }
     };
-    sections.map(section).collect()
+    sections
+        .take(record.plan.base_section_count())
+        .map(section)
+        .collect()
 }
 
 /// The sections of an event are those of its hall, in the same order.

@@ -13,6 +13,7 @@ use ledger::Timestamp;
 use ledger::events::{EventRules, Grid, Layout, Sale, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 
+use super::areas::plan_sections;
 use super::copy::request_like;
 use super::create::check_end;
 use super::request::{ValidSection, validate_event};
@@ -54,6 +55,7 @@ pub(crate) fn corrected_plan(
     let sections = record.plan.sections.iter().zip(valid.sections);
     let sections = sections.map(|(known, (_, section))| corrected(known, section));
     let mut sections: Vec<SectionPlan> = sections.collect();
+    sections.extend_from_slice(&record.plan.sections[sections.len()..]);
     let places = Places::of(context, record)?;
     set_prices(
         &change_request.ticket_types,
@@ -61,7 +63,21 @@ pub(crate) fn corrected_plan(
         details,
         &mut sections,
     )?;
-    Ok((rules, sections))
+    let first_shard = record.plan.first_shard();
+    plan_sections(&change_request.areas, details, first_shard, &mut sections)?;
+    Ok((with_added_tiers(rules, details), sections))
+}
+
+/// A voucher for an area also counts in the tiers that are added to it.
+fn with_added_tiers(mut rules: EventRules, details: &EventDetails) -> EventRules {
+    for sections in rules.vouchers.iter_mut().map(|it| &mut it.sections) {
+        let areas = sections.iter().filter_map(|it| details.area_of(*it));
+        let tiers: Vec<_> = areas.flat_map(|area| area.sections()).collect();
+        sections.extend(tiers);
+        sections.sort_unstable();
+        sections.dedup();
+    }
+    rules
 }
 
 fn apply_corrections(
@@ -100,6 +116,10 @@ fn apply_corrections(
     }
     let mut known = request.sections.as_mut();
     for (at, correction) in change_request.sections.iter().enumerate() {
+        if request.areas.iter().any(|it| it.name == correction.name) {
+            let detail = "this section is an area; change it in `areas`";
+            return Err(Problem::field(format!("sections[{at}].name"), detail));
+        }
         let sections = known.iter_mut().flat_map(|sections| sections.iter_mut());
         let mut sections = sections.filter(|section| section.name == correction.name);
         let section = sections.next().ok_or_else(|| {

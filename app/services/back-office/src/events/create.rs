@@ -13,7 +13,7 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
+use catalogue::version::{AREAS, BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
 use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
 use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
 use ledger::events::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
@@ -25,8 +25,10 @@ use sale::receipts::facts;
 use sha2::{Digest, Sha256};
 
 use super::about::apply_about;
+use super::areas::{self, AreaChange};
 use super::holder_rules::check_rules;
 use super::request::{ValidSection, validate_event};
+use super::ticket_types::Conditions;
 use super::{night, payment_rate};
 use crate::tax::{check_rates, house_tax};
 
@@ -86,13 +88,38 @@ pub async fn create(
     };
     let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
     check_end(&details, &valid.rules)?;
-    let night = night::joinable(context, caller, house, &request, valid.sections.len()).await?;
+    let night = night::joinable(
+        context,
+        caller,
+        house,
+        &request,
+        valid.sections.len().max(1),
+    )
+    .await?;
     let mut spread = request.spread;
     if let Some(night) = &night {
         shards = Vec::from_iter(night.plan.shards());
         (waiting_room_shard, spread) = (shards[event.0 as usize % shards.len()], Some(u16::MAX));
     }
-    let (section_names, sections) = in_shards(context, &shards, spread, valid.sections);
+    let (names, mut sections) = in_shards(context, &shards, spread, valid.sections);
+    let hall = hall.as_ref().map(|loaded| &loaded.hall);
+    let conditions = request.ticket_types.iter().map(Conditions::requested);
+    for (at, conditions) in conditions.enumerate() {
+        conditions.apply(at, at, (&names, hall), &mut details)?;
+    }
+    let change = AreaChange {
+        days: Some(&request.days),
+        areas: &request.areas,
+        names: &names,
+        sections: &sections,
+        hall,
+    };
+    areas::describe(&change, &mut details)?;
+    let first_shard = sections.first().map_or(shards[0], |it| it.shard);
+    areas::plan_sections(&request.areas, &details, first_shard, &mut sections)?;
+    let section_names = details
+        .section_names(&names, sections.len())
+        .unwrap_or(names);
     let mut rules = EventRules {
         waiting_room_shard,
         after_sale: details.after_sale,
@@ -129,6 +156,9 @@ pub async fn create(
         super::production::inherit(context, caller, original, &mut record).await?;
     }
     check_rules(context, &record.plan, &record.details)?;
+    if record.details.has_area_fields() {
+        context.require_feature(&record.plan, AREAS)?;
+    }
     if let Some(night) = night.filter(|_| !is_dry_run) {
         night::begin_tour(context, audit, &night).await?;
     }
@@ -275,6 +305,7 @@ fn in_shards(
         price: section.price,
         tier: section.tier,
         type_prices: section.type_prices,
+        area: None,
     };
     let plans = sections.into_iter().zip(shards).map(plan).collect();
     (names, plans)

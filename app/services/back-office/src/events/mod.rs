@@ -2,6 +2,7 @@
 
 mod about;
 pub mod archive;
+mod areas;
 pub mod blocking;
 pub(crate) mod change;
 mod changing_codes;
@@ -21,5 +22,5 @@ pub(crate) mod request;
 pub mod resale_laws;
 mod reschedule;
 pub mod sale;
-mod shift;
+pub(crate) mod shift;
 pub(crate) mod ticket_types;

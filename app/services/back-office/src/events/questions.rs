@@ -6,6 +6,7 @@ use api_types::problem::Problem;
 use api_types::questions::Question;
 use base::text_fields::is_line;
 use catalogue::QuestionKind;
+use ledger::limits::AREAS_PER_EVENT_MAX;
 use sale::events::questions::{KINDS, parse_id};
 use sha2::{Digest, Sha256};
 
@@ -21,7 +22,7 @@ const OPTION_CHARS_MAX: usize = 100;
 /// The name of the first field that is not valid, and what it has to be.
 fn read_question(question: &Question) -> Result<catalogue::Question, (&'static str, String)> {
     let kind = KINDS.iter().find(|(_, name)| *name == question.kind);
-    let (kind, _) = kind.ok_or(("kind", "name, text, choice or consent".to_owned()))?;
+    let (kind, _) = kind.ok_or(("kind", "name, text, choice, consent or date".to_owned()))?;
     if question.per_order && *kind == QuestionKind::Name {
         return Err(("per_order", "a name is asked for each ticket".to_owned()));
     }
@@ -52,6 +53,9 @@ fn read_question(question: &Question) -> Result<catalogue::Question, (&'static s
         };
         return Err(("options", detail));
     }
+    if question.areas.len() > AREAS_PER_EVENT_MAX {
+        return Err(("areas", format!("at most {AREAS_PER_EVENT_MAX} entries")));
+    }
     let id = match &question.id {
         Some(id) => {
             parse_id(id).ok_or(("id", "8 hexadecimal digits, as in the event".to_owned()))?
@@ -65,6 +69,7 @@ fn read_question(question: &Question) -> Result<catalogue::Question, (&'static s
         options: options().map(str::to_owned).collect(),
         is_optional: question.optional,
         is_per_order: question.per_order,
+        areas: question.areas.clone(),
     })
 }
 

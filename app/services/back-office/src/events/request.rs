@@ -57,7 +57,7 @@ pub(crate) fn validate_event(
     draw: Option<DrawRules>,
     hall: Option<&Hall>,
 ) -> Result<ValidEvent, Problem> {
-    if request.sections.is_none() && request.chart.is_none() {
+    if request.sections.is_none() && request.chart.is_none() && request.areas.is_empty() {
         // The answer to every other required field that is missing.
         let name = "sections".to_owned();
         let missing = Problem::invalid("sections", FieldCause::Missing { name });
@@ -178,7 +178,8 @@ fn rectangular_sections(
 ) -> Result<Vec<(String, ValidSection)>, Problem> {
     let max = SECTIONS_PER_EVENT_MAX as u64;
     let requested = request.sections.as_deref().unwrap_or_default();
-    require_range("sections", requested.len() as u64, 1..=max)?;
+    let min = u64::from(request.areas.is_empty());
+    require_range("sections", requested.len() as u64, min..=max)?;
     let mut names = HashSet::new();
     let mut sections = Vec::with_capacity(requested.len());
     for (number, section) in requested.iter().enumerate() {

@@ -42,7 +42,7 @@ pub(crate) async fn change_sale(
     authorize: impl Fn(&EventRecord) -> Result<(), Problem>,
     audit_entry: impl FnOnce(&str, String) -> AuditEntry,
 ) -> Result<SaleAnswer, Problem> {
-    let event = text::parse_event(event).ok_or_else(base::events::unknown)?;
+    let event = base::events::parse_event_id(event)?;
     check_sale_request(request)?;
     let (action, change) = request.describe();
     let audit_entry = audit_entry(action, format!("{}{change}", text::id(event.0)));

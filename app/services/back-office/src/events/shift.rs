@@ -1,12 +1,12 @@
 //! Shift of an event's times to another beginning, for copies and for postponed events.
 
-use catalogue::EventDetails;
+use catalogue::{AreaDetails, EventDetails};
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 
 /// Moves times by the same number of days and hours on the clock of the venue, also over a change to summer time.
-pub(super) struct Shift {
+pub(crate) struct Shift {
     zone: TimeZone,
     before: DateTime,
     after: DateTime,
@@ -55,11 +55,24 @@ impl Shift {
         for time in times.into_iter().chain(of_doors).chain(earlier) {
             *time = time.map(|at| self.apply(at));
         }
+        for day in &mut moved.days {
+            (day.starts_at, day.ends_at) = (self.apply(day.starts_at), self.apply(day.ends_at));
+        }
         if moved.after_sale.ends_at > Timestamp(0) {
             moved.after_sale.ends_at = self.apply(moved.after_sale.ends_at);
         }
         // Also of an event that had no date.
         moved.starts_at = Some(self.apply_to_start());
+        moved
+    }
+
+    /// The area of a copy. A postponed event keeps these times, so that no tier opens again.
+    pub fn area(&self, area: &AreaDetails) -> AreaDetails {
+        let mut moved = area.clone();
+        let of_tiers = moved.tiers.iter_mut().map(|tier| &mut tier.until);
+        for time in of_tiers.chain([&mut moved.opens_at, &mut moved.ends_at]) {
+            *time = time.map(|at| self.apply(at));
+        }
         moved
     }
 

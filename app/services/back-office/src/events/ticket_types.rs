@@ -3,11 +3,13 @@
 //! Orders store a type's number, so types are only appended, and retired instead of removed. Requests select them by name, because
 //! the numbers can differ between the dates of a production.
 
-use api_types::events::{PRICE_MAX, TicketTypeChange};
+use api_types::events::{PRICE_MAX, TicketTypeChange, TicketTypeRequest};
 use api_types::problem::Problem;
 use base::halls::Places;
 use base::input::at_most;
 use catalogue::{EventDetails, EventRecord, TicketType};
+use charts::Hall;
+use ledger::SectionNo;
 use ledger::events::SectionPlan;
 use ledger::limits::{SECTIONS_PER_EVENT_MAX, TICKET_TYPES_MAX};
 
@@ -29,9 +31,73 @@ fn unknown(at: usize) -> Problem {
     Problem::field(field(at, "name"), "the event has no such ticket type")
 }
 
-/// Names, adds and retires types. [`set_prices`] has to follow.
+/// The requested conditions of a ticket type. `None` keeps one as it is.
+pub(super) struct Conditions<'a> {
+    needs_adult: Option<bool>,
+    only_for: Option<&'a [String]>,
+}
+
+/// The names of an event's sections, and its hall plan.
+pub(super) type SectionNames<'a> = (&'a [String], Option<&'a Hall>);
+
+impl<'a> Conditions<'a> {
+    pub(super) fn requested(request: &'a TicketTypeRequest) -> Self {
+        Self {
+            needs_adult: Some(request.needs_adult),
+            only_for: request.only_for.as_deref(),
+        }
+    }
+
+    /// Sets them for the type with this `number`, which is entry `at` of the request.
+    pub(super) fn apply(
+        &self,
+        at: usize,
+        number: usize,
+        (names, hall): SectionNames<'_>,
+        details: &mut EventDetails,
+    ) -> Result<(), Problem> {
+        if number == 0 && (self.needs_adult == Some(true) || self.only_for.is_some()) {
+            let name = self.only_for.map_or("needs_adult", |_| "only_for");
+            let detail = "the first type is the ordinary one, and has no conditions";
+            return Err(Problem::field(field(at, name), detail));
+        }
+        let mut sold = Vec::new();
+        if let Some(wanted) = self.only_for {
+            at_most(&field(at, "only_for"), wanted.len(), SECTIONS_PER_EVENT_MAX)?;
+            let sections = (0..names.len() as u16).map(SectionNo);
+            sold.extend(
+                sections
+                    .filter(|it| details.area_of(*it).is_none())
+                    .map(|it| (it, false)),
+            );
+            for name in wanted {
+                let is_named = |at: usize| match hall
+                    .and_then(|it| Some((it, it.sections.get(at)?)))
+                {
+                    Some((hall, it)) => hall.categories[usize::from(it.category)].is_called(name),
+                    None => names[at] == *name,
+                };
+                let named = sold.iter_mut().filter(|(it, _)| is_named(it.0.into()));
+                if named.map(|(_, is_sold)| *is_sold = true).count() == 0 {
+                    let detail = format!("no category or section {name:.64}");
+                    return Err(Problem::field(field(at, "only_for"), detail));
+                }
+            }
+        }
+        if let Some(known) = details.ticket_types.get_mut(number) {
+            known.needs_adult = self.needs_adult.unwrap_or(known.needs_adult);
+            for (section, is_sold) in sold {
+                known.set_sold_in(section, is_sold);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Names, adds and retires types, and sets their conditions. [`set_prices`] has to follow.
 pub(super) fn apply(
     changes: &[TicketTypeChange],
+    sections: SectionNames<'_>,
     details: &mut EventDetails,
 ) -> Result<(), Problem> {
     at_most("ticket_types", changes.len(), TICKET_TYPES_MAX)?;
@@ -62,6 +128,11 @@ pub(super) fn apply(
             }
             known.is_retired = change.retired.unwrap_or(known.is_retired);
         }
+        let conditions = Conditions {
+            needs_adult: change.needs_adult,
+            only_for: change.only_for.as_deref(),
+        };
+        conditions.apply(at, number, sections, details)?;
     }
     Ok(())
 }
@@ -77,9 +148,12 @@ fn add(change: &TicketTypeChange, at: usize, details: &mut EventDetails) -> Resu
         let detail = format!("at most {TICKET_TYPES_MAX} types, including retired ones");
         return Err(Problem::field("ticket_types", detail));
     }
+    let mut excluded: Vec<_> = details.areas.iter().flat_map(|it| it.sections()).collect();
+    excluded.sort_unstable();
     details.ticket_types.push(TicketType {
         name: change.name.clone(),
         is_companion: change.companion,
+        excluded,
         ..TicketType::default()
     });
     if let Some(tax) = details.tax.as_mut().filter(|it| it.rates.len() > 1) {
@@ -99,7 +173,16 @@ pub(super) fn set_prices(
         let number = number(change, details).ok_or_else(|| unknown(at))?;
         let field = field(at, "prices");
         let prices = by_section(change, places, &field)?;
-        for (section, price) in sections.iter_mut().zip(prices) {
+        let kind = details.ticket_types.get(number);
+        for (at, (section, price)) in (0..).map(SectionNo).zip(sections.iter_mut().zip(prices)) {
+            let is_area = details.area_of(at).is_some();
+            if is_area && price.is_some() {
+                return Err(Problem::field(
+                    field,
+                    "the prices of an area are set in `areas`",
+                ));
+            }
+            let needs_price = !is_area && kind.is_none_or(|it| it.is_sold_in(at));
             let known = match number.checked_sub(1) {
                 None => Some(&mut section.price),
                 Some(further) => section.type_prices.get_mut(further),
@@ -107,6 +190,7 @@ pub(super) fn set_prices(
             match (known, price) {
                 (Some(known), price) => *known = price.unwrap_or(*known),
                 (None, Some(price)) => section.type_prices.push(price),
+                (None, None) if !needs_price => section.type_prices.push(section.price),
                 (None, None) => {
                     let detail = "a new type needs a price for each category or section";
                     return Err(Problem::field(field, detail));

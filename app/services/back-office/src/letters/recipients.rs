@@ -1,4 +1,5 @@
-//! Recipients of an announcement: the holders of valid tickets that match its filter.
+//! Recipients of an announcement: the holders of valid tickets and extras that match its filter. A donation counts only if the
+//! filter names it.
 
 use std::collections::BTreeSet;
 
@@ -8,6 +9,7 @@ use base::archive::OpenEvent;
 use base::halls::Places;
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
+use ledger::events::AreaKind;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, EventId, OrderId};
 use sale::mails::holders::holder_at;
@@ -53,6 +55,10 @@ fn of_event(
             continue;
         };
         for leg in order.held_legs() {
+            let kind = record.plan.area(leg.section).map(|area| area.kind);
+            if kind == Some(AreaKind::Donation) && !chosen.names_sections() {
+                continue;
+            }
             let number = usize::from(leg.leg);
             let wanted = (0..leg.seats.count() as u8).filter(|ordinal| {
                 let price = order.seat_price(number, *ordinal);

@@ -9,15 +9,15 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use catalogue::EventRecord;
-use ledger::{OrderId, TicketId, Timestamp};
-use sale::orders::{Answered, type_name};
+use ledger::{OrderId, SectionNo, TicketId, Timestamp};
+use sale::orders::Answered;
 use sale::tickets::scans::use_of;
 use sale::tickets::words::order_name;
 use spreadsheets::Cell;
 
-use super::columns::{Questions, email, label, time};
+use super::columns::{Questions, area_columns, area_texts, email, label, time};
 use super::people::People;
-use super::query::{Filter, block};
+use super::query::{Filter, block, type_of};
 use crate::texts::ColumnTexts;
 
 /// The source data for the rows of a batch of tickets.
@@ -30,6 +30,7 @@ pub struct Tickets<'a> {
     pub others: Opener<'a>,
     /// Whether lines are only counted.
     pub is_counting: bool,
+    pub has_extras: bool,
 }
 
 /// The holder of a valid ticket.
@@ -38,6 +39,8 @@ pub struct Attendee {
     /// The email address if no name was given.
     name: String,
     email: String,
+    /// `None` for an imported ticket.
+    section: Option<SectionNo>,
     block: String,
     row: String,
     seat: String,
@@ -75,6 +78,9 @@ pub fn columns(t: &ColumnTexts, filter: &Filter, questions: &Questions) -> Vec<C
         Column::new("came_at", t.came_at, "time", 19),
         Column::text("came_door", t.came_door, 12),
     ]);
+    if filter.has_areas {
+        columns.extend(area_columns(t));
+    }
     let asked = questions.iter();
     columns.extend(asked.map(|(id, text)| Column::text(id, text, 20)));
     columns
@@ -156,7 +162,8 @@ impl Tickets<'_> {
     fn of_buyer(&mut self, record: &EventRecord, known: &KnownTicket) -> Option<Attendee> {
         let (ticket, kind) = known.sold_here()?;
         let section = ticket.section.section;
-        if !self.filter.chosen.has(self.places, section, kind) {
+        let is_listed = self.has_extras || !record.plan.is_extra(section);
+        if !is_listed || !self.filter.chosen.has(self.places, section, kind) {
             return None;
         }
         if self.is_counting && self.filter.words.is_empty() {
@@ -176,10 +183,11 @@ impl Tickets<'_> {
         Some(Attendee {
             name: named.unwrap_or_else(|| name.to_owned()),
             email: email.to_owned(),
+            section: Some(section),
             block: block(self.places, section),
             row,
             seat,
-            ticket_type: type_name(record, kind).unwrap_or_default(),
+            ticket_type: type_of(self.places, section, kind),
             entrance: self.places.entrance(section).unwrap_or_default(),
             order: order_cell(ticket.order),
             came: None,
@@ -232,8 +240,9 @@ impl Attendee {
         t: &ColumnTexts,
         filter: &Filter,
         questions: &Questions,
-        zone: &str,
+        record: &EventRecord,
     ) -> Vec<Cell> {
+        let zone = &record.details.time_zone;
         let mut cells = vec![Cell::from(&*self.name)];
         if filter.has_emails {
             cells.push(Cell::from(&*self.email));
@@ -249,6 +258,9 @@ impl Attendee {
         let came = self.came.as_ref();
         cells.push(time(came.map(|(at, _)| *at), zone));
         cells.push(Cell::from(came.map_or("", |(_, door)| door)));
+        if filter.has_areas {
+            cells.extend(area_texts(t, record, self.section).map(Cell::from));
+        }
         let answers = questions.iter().map(|(id, _)| {
             let of_order = || answer(t, &self.of_order.as_ref()?.answers, id);
             of_order().or_else(|| answer(t, &self.answers, id))

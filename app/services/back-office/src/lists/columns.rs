@@ -2,7 +2,8 @@
 
 use api_types::lists::Column;
 use catalogue::{EventRecord, QuestionKind};
-use ledger::Timestamp;
+use ledger::events::AreaKind;
+use ledger::{SectionNo, Timestamp};
 use locale::format::LocalTime;
 use sale::events::questions::id_text;
 use serde_json::Value;
@@ -49,6 +50,40 @@ pub fn event_cells(record: &EventRecord) -> [Cell; 2] {
         Cell::from(&*record.name),
         time(begins, &record.details.time_zone),
     ]
+}
+
+/// The columns that describe the area of a section.
+pub fn area_columns(t: &ColumnTexts) -> [Column; 4] {
+    [
+        Column::text("area", t.area, 20),
+        Column::text("tier", t.tier, 14),
+        Column::text("kind", t.kind, 10),
+        Column::text("days", t.days, 24),
+    ]
+}
+
+/// Their texts. A section that is no tier has only a kind.
+pub fn area_texts(
+    t: &ColumnTexts,
+    record: &EventRecord,
+    section: Option<SectionNo>,
+) -> [String; 4] {
+    let area = section.and_then(|it| Some((record.details.area_of(it)?, it)));
+    let Some((area, section)) = area else {
+        return ["", "", t.ticket, ""].map(str::to_owned);
+    };
+    let kind = match area.kind {
+        AreaKind::Admission => t.ticket,
+        AreaKind::Extra => t.extra,
+        AreaKind::Donation => t.donation,
+    };
+    [
+        &*area.name,
+        area.tier_name(section),
+        kind,
+        &area.days.join(", "),
+    ]
+    .map(str::to_owned)
 }
 
 /// A time as the clock at the place of the event shows it.

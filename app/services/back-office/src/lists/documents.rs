@@ -25,7 +25,7 @@ pub fn of_order(
     let Some(invoice) = order.invoice() else {
         return Ok(Vec::new());
     };
-    let facts = facts::of_order(places.record(), &invoice)?;
+    let facts = facts::of_order(places.record(), order, &invoice)?;
     Ok(content::all(
         places, order, &invoice, &facts, None, language,
     ))

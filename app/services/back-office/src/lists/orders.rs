@@ -23,8 +23,8 @@ use super::query::Filter;
 use super::source::{self, PaidOrder};
 use crate::texts::ColumnTexts;
 
-/// Tickets, full prices, reductions, prices, refunds, the income, chargebacks, and failed payments.
-type Amounts = [i64; 8];
+/// Tickets, full prices, reductions, prices, refunds, the income, chargebacks, failed payments, and extras.
+type Amounts = [i64; 9];
 
 /// The columns of the other amounts were added later, and are the last ones.
 const LEADING_AMOUNTS: usize = 6;
@@ -57,6 +57,11 @@ pub fn columns(t: &ColumnTexts, filter: &Filter) -> Vec<Column> {
         amount("charged_back", t.charged_back),
         amount("failed", t.failed),
     ]);
+    columns.extend(
+        filter
+            .has_areas
+            .then(|| Column::new("extras", t.extras, "number", 4)),
+    );
     columns
 }
 
@@ -108,7 +113,7 @@ impl Orders<'_> {
         }
         cells.push(Cell::from(state(self.t, order)));
         let payment = self.payment(&paid, refunded_at, zone);
-        cells.extend(money_cells(amounts, &currency, payment));
+        cells.extend(money_cells(amounts, &currency, payment, filter));
         Ok(Some(cells))
     }
 
@@ -136,8 +141,10 @@ impl Orders<'_> {
             true => entries.iter().map(|entry| entry.amount).sum(),
             false => price,
         };
+        let plan = &self.places.record().plan;
+        let extras = seats.iter().filter(|it| plan.is_extra(it.section)).count();
         let amounts = [
-            seats.len() as i64,
+            (seats.len() - extras) as i64,
             full,
             full - price,
             price,
@@ -146,6 +153,7 @@ impl Orders<'_> {
             kept,
             charged_back,
             failed,
+            extras as i64,
         ];
         let refunds = of(&[EntryKind::Refund, EntryKind::OtherRefund]);
         Some((amounts, refunds.map(|entry| entry.at).max()))
@@ -194,13 +202,19 @@ pub fn payment_methods(t: &ColumnTexts, postings: &[Posting]) -> String {
 }
 
 /// The cells from the number of tickets on.
-fn money_cells([tickets, amounts @ ..]: Amounts, currency: &str, payment: [Cell; 4]) -> Vec<Cell> {
+fn money_cells(
+    [tickets, amounts @ .., extras]: Amounts,
+    currency: &str,
+    payment: [Cell; 4],
+    filter: &Filter,
+) -> Vec<Cell> {
     let decimals = decimals(currency) as u8;
     let mut cells = vec![Cell::Whole(tickets)];
     cells.extend(amounts.map(|amount| Cell::Amount(amount, decimals)));
     let last = cells.split_off(LEADING_AMOUNTS);
     cells.push(Cell::from(currency));
     cells.extend(payment.into_iter().chain(last));
+    cells.extend(filter.has_areas.then_some(Cell::Whole(extras)));
     cells
 }
 
@@ -231,7 +245,7 @@ impl Sums {
             let mut cells = vec![Cell::from(""); empty + 1];
             cells[0] = Cell::from(t.sum);
             let payment = [const { Cell::Text(String::new()) }; 4];
-            cells.extend(money_cells(*amounts, currency, payment));
+            cells.extend(money_cells(*amounts, currency, payment, filter));
             cells
         };
         self.0.iter().map(line).collect()

@@ -59,6 +59,8 @@ pub struct Filter {
     pub state: Option<OrderState>,
     pub words: Vec<String>,
     pub has_emails: bool,
+    /// Whether one of the list's events has areas, which adds columns.
+    pub has_areas: bool,
     pub language: Language,
 }
 
@@ -131,6 +133,7 @@ impl ListOptions {
                 state: state.map(|at| states[at]),
                 words: words(&text("text", &query.text)?.unwrap_or_default()),
                 has_emails: !query.without_email.unwrap_or(false),
+                has_areas: false,
                 language: language.unwrap_or_default(),
             },
             is_by_name,
@@ -160,9 +163,12 @@ impl Chosen {
         };
         is(&self.category, &|| category(places, section))
             && is(&self.block, &|| block(places, section))
-            && is(&self.ticket_type, &|| {
-                type_name(places.record(), ticket_type).unwrap_or_default()
-            })
+            && is(&self.ticket_type, &|| type_of(places, section, ticket_type))
+    }
+
+    /// Whether a category or a block is named. Lists of people contain extras only then.
+    pub fn names_sections(&self) -> bool {
+        self.category.is_some() || self.block.is_some()
     }
 
     /// Whether tickets of every place and type are wanted.
@@ -171,11 +177,18 @@ impl Chosen {
     }
 }
 
-/// The price category of a section: as in the hall plan, or the section itself.
+/// The name of a ticket type; empty without types, and for an extra.
+pub fn type_of(places: &Places<'_>, section: SectionNo, ticket_type: u8) -> String {
+    let name = type_name(places.record(), ticket_type);
+    name.filter(|_| !places.record().plan.is_extra(section))
+        .unwrap_or_default()
+}
+
+/// The price category of a section: as in the hall plan, its area, or the section itself.
 pub fn category(places: &Places<'_>, section: SectionNo) -> String {
     let in_hall = places.in_hall(section);
     let name = in_hall.and_then(|in_hall| in_hall.category_name);
-    name.unwrap_or_else(|| places.record().section_name(section).to_owned())
+    name.unwrap_or_else(|| places.record().product_name(section).to_owned())
 }
 
 /// The part of the hall to which a section belongs.

@@ -103,10 +103,14 @@ impl Reader {
         filter: Filter,
         events: Vec<Arc<EventRecord>>,
     ) -> Self {
+        let has_areas = events.iter().any(|record| record.plan.has_areas());
         Self {
             context: context.clone(),
             kind,
-            filter,
+            filter: Filter {
+                has_areas,
+                ..filter
+            },
             questions: columns::questions(events.iter().map(|record| &**record)),
             answered_orders: BTreeSet::new(),
             has_several: events.len() > 1,
@@ -134,7 +138,7 @@ impl Reader {
         columns.extend(match self.kind {
             Kind::Attendees => attendees::columns(t, filter, &self.questions),
             Kind::Orders => orders::columns(t, filter),
-            Kind::Sales => sales::columns(t),
+            Kind::Sales => sales::columns(t, filter),
             Kind::Journal => journal::columns(t),
             Kind::Answers => attendees::answer_columns(t),
         });
@@ -176,7 +180,7 @@ impl Reader {
         let before = if self.has_several { 2 } else { 0 };
         match self.kind {
             Kind::Orders => self.orders.lines(self.texts(), &self.filter, before),
-            Kind::Sales => self.sales.lines(self.texts(), before),
+            Kind::Sales => self.sales.lines(self.texts(), &self.filter, before),
             Kind::Journal => self.journal.lines(self.texts(), before),
             Kind::Attendees | Kind::Answers => Vec::new(),
         }
@@ -304,7 +308,7 @@ impl Reader {
         ids: &[TicketId],
     ) -> Result<Vec<Vec<Cell>>, Problem> {
         let (context, filter, questions) = (&self.context, &self.filter, &self.questions);
-        let (t, zone) = (self.texts(), &places.record().details.time_zone);
+        let (t, record) = (self.texts(), places.record());
         let mut tickets = Tickets {
             context,
             filter,
@@ -314,6 +318,7 @@ impl Reader {
             others: Opener::new(context, places),
             // Answers have to be read to be counted.
             is_counting: self.is_counting && self.kind == Kind::Attendees,
+            has_extras: self.kind == Kind::Answers || filter.chosen.names_sections(),
         };
         let found = ids.iter().map(|id| tickets.find(*id));
         let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
@@ -322,7 +327,7 @@ impl Reader {
                 .flat_map(|attendee| attendee.answers(t, questions, &mut self.answered_orders))
                 .collect(),
             _ => {
-                let cells = |attendee: Attendee| attendee.cells(t, filter, questions, zone);
+                let cells = |attendee: Attendee| attendee.cells(t, filter, questions, record);
                 found.map(cells).collect()
             }
         })

@@ -7,29 +7,30 @@ use api_types::orders::currency;
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
+use ledger::SectionNo;
 use locale::format::{LocalTime, decimals};
-use sale::orders::type_name;
 use spreadsheets::Cell;
 
+use super::columns::{area_columns, area_texts};
 use super::money::{self, EntryKind};
-use super::query::{Filter, category};
+use super::query::{Filter, category, type_of};
 use super::source::{self, PaidOrder};
 use crate::texts::ColumnTexts;
 
 const MS_PER_DAY: u64 = 24 * 3_600_000;
 
-/// Day, category and ticket type.
-type Key = (u64, EntryKind, String, String);
+/// Day, category, price tier and ticket type.
+type Key = (u64, EntryKind, String, Option<SectionNo>, String);
 
-/// Tickets and money, in minor units. Refunds are negative.
-type Sold = (i64, i64);
+/// Tickets, money in minor units, and extras. Refunds are negative.
+type Sold = (i64, i64, i64);
 
 /// Sums by currency.
 #[derive(Clone, Debug, Default)]
 pub struct Sums(BTreeMap<String, Sold>);
 
-pub fn columns(t: &ColumnTexts) -> Vec<Column> {
-    vec![
+pub fn columns(t: &ColumnTexts, filter: &Filter) -> Vec<Column> {
+    let mut columns = vec![
         Column::new("day", t.day, "day", 10),
         Column::text("what", t.what, 22),
         Column::text("category", t.category, 20),
@@ -37,7 +38,12 @@ pub fn columns(t: &ColumnTexts) -> Vec<Column> {
         Column::new("tickets", t.tickets, "number", 6),
         Column::new("amount", t.amount, "amount", 12),
         Column::text("currency", t.currency, 4),
-    ]
+    ];
+    if filter.has_areas {
+        columns.push(Column::new("extras", t.extras, "number", 6));
+        columns.extend(area_columns(t));
+    }
+    columns
 }
 
 /// All lines of an event.
@@ -55,9 +61,9 @@ pub fn lines(
         }
     }
     // Moves within a category cancel each other out.
-    sold.retain(|_, line| *line != (0, 0));
+    sold.retain(|_, line| *line != (0, 0, 0));
     let (t, currency) = (ColumnTexts::of(filter.language), currency(record));
-    let line = |((day, what, category, kind), (tickets, amount)): (Key, Sold)| {
+    let line = |((day, what, category, tier, kind), (tickets, amount, extras)): (Key, Sold)| {
         let what = match what {
             EntryKind::Sale => t.sale,
             EntryKind::Refund => t.refund,
@@ -69,8 +75,9 @@ pub fn lines(
             EntryKind::Offset => t.offset,
         };
         let sum = sums.0.entry(currency.clone()).or_default();
-        *sum = (sum.0 + tickets, sum.1 + amount);
-        vec![
+        *sum = (sum.0 + tickets, sum.1 + amount, sum.2 + extras);
+        let is_money_only = category.is_empty();
+        let mut cells = vec![
             Cell::Day(day),
             Cell::from(what),
             Cell::from(category),
@@ -78,7 +85,13 @@ pub fn lines(
             Cell::Whole(tickets),
             Cell::Amount(amount, decimals(&currency) as u8),
             Cell::from(&*currency),
-        ]
+        ];
+        if filter.has_areas {
+            let area = (!is_money_only).then(|| area_texts(t, record, tier));
+            cells.push(Cell::Whole(extras));
+            cells.extend(area.unwrap_or_default().map(Cell::from));
+        }
+        cells
     };
     Ok(sold.into_iter().map(line).collect())
 }
@@ -90,22 +103,30 @@ fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeM
         let (category, kind) = match entry.seat {
             _ if !filter.has_day(entry.at, zone) => continue,
             Some(seat) if chosen.has(places, seat.section, seat.ticket_type) => {
-                let kind = type_name(record, seat.ticket_type);
-                (category(places, seat.section), kind.unwrap_or_default())
+                let kind = type_of(places, seat.section, seat.ticket_type);
+                (category(places, seat.section), kind)
             }
             None if chosen.is_everything() => Default::default(),
             _ => continue,
         };
         let day = LocalTime::new(entry.at, zone).clock_ms() / MS_PER_DAY * MS_PER_DAY;
-        let line = sold.entry((day, entry.kind, category, kind)).or_default();
-        *line = (line.0 + entry.tickets, line.1 + entry.amount);
+        let tier = entry.seat.map(|seat| seat.section);
+        let tier = tier.filter(|it| record.plan.area(*it).is_some());
+        let line = sold
+            .entry((day, entry.kind, category, tier, kind))
+            .or_default();
+        line.1 += entry.amount;
+        match tier.is_some_and(|it| record.plan.is_extra(it)) {
+            true => line.2 += entry.tickets,
+            false => line.0 += entry.tickets,
+        }
     }
 }
 
 impl Sums {
     /// A line for each currency. `before`: cells before those of the list.
-    pub fn lines(&self, t: &ColumnTexts, before: usize) -> Vec<Vec<Cell>> {
-        let line = |(currency, (tickets, amount)): (&String, &Sold)| {
+    pub fn lines(&self, t: &ColumnTexts, filter: &Filter, before: usize) -> Vec<Vec<Cell>> {
+        let line = |(currency, (tickets, amount, extras)): (&String, &Sold)| {
             let mut cells = vec![Cell::from(""); before + 4];
             cells[0] = Cell::from(t.sum);
             cells.extend([
@@ -113,6 +134,10 @@ impl Sums {
                 Cell::Amount(*amount, decimals(currency) as u8),
                 Cell::from(&**currency),
             ]);
+            if filter.has_areas {
+                cells.push(Cell::Whole(*extras));
+                cells.extend(area_columns(t).map(|_| Cell::from("")));
+            }
             cells
         };
         self.0.iter().map(line).collect()

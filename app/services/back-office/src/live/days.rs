@@ -7,7 +7,7 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use ledger::reports::Sold;
 
-const MINUTE_MS: u64 = 60_000;
+pub const MINUTE_MS: u64 = 60_000;
 
 /// Minutes that are shown one by one.
 pub const MINUTES: usize = 60;

@@ -1,6 +1,6 @@
 //! Figures of a running sale. Only a few numbers are copied under the ledgers' locks.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use api_types::events::{CountsView, TourMembership};
 use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
@@ -9,14 +9,16 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, text};
-use ledger::events::{Layout, SectionPlan};
+use ledger::events::Layout;
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::reports::Sold;
 use ledger::{Ledger, SectionNo, Timestamp};
 use sale::accounts::code_queue::codes_per_second;
+use sale::events::areas::total;
 use sale::events::browse::{counts_by_section, sale_state};
 use sale::queue::state_name;
 
+use super::areas::Areas;
 use super::attention::Attention;
 use super::days::SoldOverTime;
 use super::forecast::{self, Span};
@@ -36,12 +38,14 @@ struct Orders {
 impl Orders {
     fn read(&mut self, ledger: &Ledger, record: &EventRecord) {
         let event = record.plan.event;
-        self.paying += u64::from(ledger.counts(event).pinned);
+        self.paying += u64::from(ledger.admission_counts(event).pinned);
         if let Some(totals) = ledger.totals(event) {
             self.income += totals.income();
         }
         if let Some(takings) = ledger.takings(event) {
-            self.sold.extend(takings.sold_from(Timestamp(0)));
+            let sold = takings.sold_from(Timestamp(0));
+            let admissions = sold.filter(|(_, section, _)| !record.plan.is_extra(*section));
+            self.sold.extend(admissions);
         }
     }
 }
@@ -60,18 +64,35 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
     }
     let places = Places::of(context, record)?;
     let by_section = counts_by_section(context, record)?;
-    let (categories, positions) = categories(&places, &by_section);
+    let (mut categories, mut positions) = categories(&places, &by_section);
+    let areas = Areas {
+        record,
+        by_section: &by_section,
+        now,
+    };
+    let mut extras = Vec::new();
+    for area in &record.details.areas {
+        let view = areas.view(&places, area);
+        if area.is_extra() {
+            extras.push(view);
+        } else {
+            positions.extend(area.sections().map(|it| (it, categories.len())));
+            categories.push(view);
+        }
+    }
     let details = &record.details;
     let mut sold = SoldOverTime::new(&details.time_zone, now);
     for (at, section, tickets) in &orders.sold {
-        if let Some(category) = positions.get(usize::from(section.0)) {
+        if let Some(category) = positions.get(section) {
             sold.add(*at, *category, *tickets);
         }
     }
-    let counts = CountsView::total(&by_section);
+    let counts = total(record, &by_section, now);
     let sale = sale_state(record, now, &counts);
-    let left = counts.available + counts.held;
-    let sold_out = forecast::sold_out(left, &sold.by_minute, now);
+    let sold_out = match details.days.iter().any(|day| day.capacity.is_some()) {
+        true => areas.sold_out(&orders.sold),
+        false => forecast::sold_out(counts.available + counts.held, &sold.by_minute, now),
+    };
     Ok(LiveSale {
         event_id: text::id(record.plan.event.0),
         name: record.name.clone(),
@@ -92,6 +113,8 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
         paying: orders.paying,
         days: days(&sold, &categories),
         categories,
+        extras,
+        event_days: details.days.iter().map(|day| areas.day(day)).collect(),
         sold_out: sold_out.filter(|_| sale == "open").map(span_view),
         by_minute: sold.by_minute,
         queue: queue(context, record, now)?,
@@ -106,42 +129,43 @@ pub(crate) fn span_view(span: Span) -> SpanView {
     }
 }
 
-/// The categories by zone, and the position of each section's. A standing area is a category of its own, because areas with the same
-/// price can be different days.
-fn categories(places: &Places<'_>, by_section: &[CountsView]) -> (Vec<CategoryView>, Vec<usize>) {
+/// The categories of the sections that are no tiers, by zone, and the position of each section's. A standing section is a category of its
+/// own, because sections with the same price can be different days.
+fn categories(
+    places: &Places<'_>,
+    by_section: &[CountsView],
+) -> (Vec<CategoryView>, BTreeMap<SectionNo, usize>) {
     let record = places.record();
-    let key = |(number, plan): (u16, &SectionPlan)| {
-        let is_standing = matches!(plan.layout, Layout::Standing { .. });
-        (
-            places.zone(SectionNo(number)),
-            is_standing.then_some(number),
-        )
-    };
-    let keys: Vec<_> = (0..).zip(&record.plan.sections).map(key).collect();
-    let sorted = Vec::from_iter(BTreeSet::from_iter(keys.iter().copied()));
-    let positions: Vec<usize> = keys
-        .iter()
-        .map(|key| sorted.partition_point(|it| it < key))
-        .collect();
-    let mut categories = BTreeMap::new();
-    for ((number, counts), at) in (0..).map(SectionNo).zip(by_section).zip(&positions) {
-        let (zone, area) = sorted[*at];
-        let is_shared = || area.is_some() && sorted.iter().filter(|it| it.0 == zone).count() > 1;
-        let category = categories.entry(*at).or_insert_with(|| CategoryView {
+    let mut members = BTreeMap::<_, Vec<SectionNo>>::new();
+    let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
+    for (number, plan) in numbered.filter(|(_, plan)| plan.area.is_none()) {
+        let standing = matches!(plan.layout, Layout::Standing { .. }).then_some(number);
+        let key = (places.zone(number), standing);
+        members.entry(key).or_default().push(number);
+    }
+    let (mut categories, mut positions) = (Vec::new(), BTreeMap::new());
+    for (&(zone, standing), sections) in &members {
+        let is_shared = standing.is_some() && members.keys().filter(|it| it.0 == zone).count() > 1;
+        let in_hall = sections.first().and_then(|it| places.in_hall(*it));
+        let mut category = CategoryView {
             zone,
-            name: places
-                .in_hall(number)
-                .and_then(|known| known.category_name)
-                .filter(|_| !is_shared()),
+            name: in_hall
+                .and_then(|it| it.category_name)
+                .filter(|_| !is_shared),
             sections: Vec::new(),
             counts: CountsView::default(),
-        });
-        category
-            .sections
-            .push(record.section_name(number).to_owned());
-        category.counts.add(*counts);
+            tiers: Vec::new(),
+        };
+        for &section in sections {
+            positions.insert(section, categories.len());
+            category
+                .sections
+                .push(record.section_name(section).to_owned());
+            category.counts.add(by_section[usize::from(section.0)]);
+        }
+        categories.push(category);
     }
-    (categories.into_values().collect(), positions)
+    (categories, positions)
 }
 
 /// The latest day first.

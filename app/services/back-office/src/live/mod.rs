@@ -6,11 +6,13 @@
 //! | module | contents |
 //! |---|---|
 //! | `figures` | reads the ledgers |
+//! | `areas` | places by area, tier and day of the event |
 //! | `days` | tickets sold by day and by minute |
 //! | `forecast` | estimates for selling out and for the waiting room |
 //! | `attention` | alerts |
 //! | `cache` | one result for all callers |
 
+mod areas;
 mod attention;
 mod cache;
 mod days;

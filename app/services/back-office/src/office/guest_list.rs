@@ -39,6 +39,7 @@ use sale::events::browse::counts_by_section;
 use sale::orders::find_visible;
 use sale::orders::view::order_view;
 use sale::reserve::named_seat;
+use sale::reserve::tiers::office_places;
 use serde_json::json;
 
 use super::customer::NAME_CHARS_MAX;
@@ -334,8 +335,13 @@ impl GuestList<'_> {
         }
         let counts = counts_by_section(self.context, self.record)?;
         let has_room = |section: &&SectionNo| {
-            let counts = counts.get(usize::from(section.0));
-            counts.is_some_and(|counts| counts.available >= count.into())
+            let places = match self.record.details.area_of(**section) {
+                Some(area) => office_places(area, &counts),
+                None => counts
+                    .get(usize::from(section.0))
+                    .map_or(0, |it| it.available),
+            };
+            places >= count.into()
         };
         Ok(standing.iter().find(has_room).or(standing.first()).copied())
     }

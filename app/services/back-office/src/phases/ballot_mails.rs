@@ -35,21 +35,46 @@ pub struct BallotResult {
 
 impl BallotMails {
     /// Up to `max` due emails of each shard that can be written now: what a development node shows.
-    pub fn due_messages(context: &Context, max: usize) -> Vec<Message> {
-        let shards = context
-            .backend
-            .router()
-            .into_iter()
-            .flat_map(|it| it.shards());
-        let messages = shards.flat_map(|shard| {
-            let source = Self {
-                context: context.clone(),
-                shard,
-            };
-            let due = source.due(max, &|_| true).ids.into_iter();
-            due.filter_map(move |result| source.write(result).ok())
-        });
-        messages.collect()
+    pub fn due_messages(context: &Context, max: usize) -> Result<Vec<Message>, Problem> {
+        let mut messages = Vec::new();
+        for shard in context.router()?.shards() {
+            let context = context.clone();
+            let source = Self { context, shard };
+            for result in source.due_in_turns(max, &|_| true)?.ids {
+                match source.write(result) {
+                    Ok(message) => messages.push(message),
+                    Err(why) => tracing::debug!(?why, "cannot write the result of a ballot"),
+                }
+            }
+        }
+        Ok(messages)
+    }
+
+    fn due_in_turns(
+        &self,
+        max: usize,
+        is_wanted: &dyn Fn(&BallotResult) -> bool,
+    ) -> Result<DueMails<BallotResult>, Problem> {
+        self.context.read(self.shard, |ledger, freshness| {
+            let ballots = ledger.all_phases().filter(|it| it.rules.ballot().is_some());
+            let queues = ballots.map(|it| it.event).map(|phase| {
+                let results = due_of(ledger, phase).flat_map(move |(has_won, positions)| {
+                    positions.map(move |position| BallotResult {
+                        phase,
+                        position,
+                        has_won,
+                    })
+                });
+                results.filter(is_wanted)
+            });
+            DueMails {
+                ids: take_turns(&*self.context.backend, queues)
+                    .take(max)
+                    .collect(),
+                waiting: 0,
+                applied: freshness.index,
+            }
+        })
     }
 
     fn write(&self, result: BallotResult) -> Result<Message, NoMessage> {
@@ -167,33 +192,12 @@ impl MailSource for BallotMails {
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id> {
-        let backend = &*self.context.backend;
-        let due = || {
-            read(backend, self.shard, |ledger, freshness| {
-                let ballots = ledger.all_phases().filter(|it| it.rules.ballot().is_some());
-                let queues = ballots.map(|it| it.event).map(|phase| {
-                    let results = due_of(ledger, phase).flat_map(move |(has_won, positions)| {
-                        positions.map(move |position| BallotResult {
-                            phase,
-                            position,
-                            has_won,
-                        })
-                    });
-                    results.filter(is_wanted)
-                });
-                (
-                    take_turns(backend, queues).take(max).collect(),
-                    freshness.index,
-                )
-            })
-        };
         // After an error the worker looks again after its pause: no index is higher than this one.
-        let (ids, applied) = due().unwrap_or((Vec::new(), u64::MAX));
-        DueMails {
-            ids,
+        self.due_in_turns(max, is_wanted).unwrap_or(DueMails {
+            ids: Vec::new(),
             waiting: 0,
-            applied,
-        }
+            applied: u64::MAX,
+        })
     }
 
     fn is_due(&self, id: &Self::Id) -> bool {

@@ -3,15 +3,17 @@
 use std::sync::Arc;
 
 use api_types::after_sale::AfterSaleRules;
-use api_types::events::{About, CategoryPrice, ChangeAnswer, ChangeQuery, ChangeRequest};
+use api_types::events::{About, Area, CategoryPrice, ChangeAnswer, ChangeQuery, ChangeRequest};
 use api_types::problem::Problem;
 use base::Context;
 use base::auth::AuditContext;
 use base::identity::Caller;
 use catalogue::{EventRecord, text};
+use ledger::Timestamp;
 
 use super::each_date::{change_others, origin, require_same_currency};
 use crate::events::change::change as change_one;
+use crate::events::shift::Shift;
 
 /// Changes an event, and with `all_dates` the other dates of its production.
 pub async fn change(
@@ -41,7 +43,10 @@ pub async fn change(
     let answer = first.await?;
     let change = |date: Arc<EventRecord>| async move {
         check_amounts(request, origin, &date)?;
-        let (id, request) = (text::id(date.plan.event.0), shared_part(request, &date));
+        let (id, request) = (
+            text::id(date.plan.event.0),
+            shared_part(request, origin, &date),
+        );
         change_one(live, caller, audit.clone(), &id, query.clone(), request).await
     };
     let dates = change_others(live, origin, change).await;
@@ -76,6 +81,7 @@ fn check_amounts(
     let has_amounts = is_by_position
         || tax.is_some()
         || !request.prices.is_empty()
+        || !request.areas.is_empty()
         || request.sections.iter().any(|it| it.price.is_some())
         || request.ticket_types.iter().any(|it| !it.prices.is_empty());
     if has_amounts {
@@ -84,13 +90,17 @@ fn check_amounts(
     Ok(())
 }
 
-/// The request for another date, which keeps its times, doors and blocked seats.
-fn shared_part(request: &ChangeRequest, date: &EventRecord) -> ChangeRequest {
+/// The request for another date, which keeps its times, days, doors and blocked seats.
+fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord) -> ChangeRequest {
     let mut shared = ChangeRequest {
         opens_at: None,
         held_back: None,
+        days: None,
         ..request.clone()
     };
+    for area in &mut shared.areas {
+        set_own_times(area, origin, date);
+    }
     for section in &mut shared.sections {
         section.blocked = None;
     }
@@ -114,4 +124,23 @@ fn shared_part(request: &ChangeRequest, date: &EventRecord) -> ChangeRequest {
         ..about
     });
     shared
+}
+
+/// An area keeps the times that it has at `date`. A new time is as far from that date as it is from `origin`.
+fn set_own_times(area: &mut Area, origin: &EventRecord, date: &EventRecord) {
+    let start = date.details.starts_at.unwrap_or(date.plan.rules.opens_at);
+    let shift = Shift::new(&origin.details, origin.plan.rules.opens_at, start);
+    let set = |time: &mut Option<String>, own: Option<Timestamp>| {
+        if let Some(at) = time.as_deref().and_then(text::parse_time) {
+            *time = Some(text::time(own.unwrap_or_else(|| shift.apply(at))));
+        }
+    };
+    let known = date.details.area_named(area.name.trim());
+    set(&mut area.opens_at, known.and_then(|it| it.opens_at));
+    set(&mut area.ends_at, known.and_then(|it| it.ends_at));
+    for tier in &mut area.tiers {
+        let mut tiers = known.into_iter().flat_map(|it| &it.tiers);
+        let own = tiers.find(|it| Some(&*it.name) == tier.name.as_deref().map(str::trim));
+        set(&mut tier.until, own.and_then(|it| it.until));
+    }
 }

@@ -1,20 +1,21 @@
-//! Rows of events, their sections and their seats, and of sale phases.
+//! Rows of events, their days, sections and seats, and of sale phases.
 
 use after_sale::feed::sale_name;
 use api_types::orders::currency;
 use api_types::problem::Problem;
 use api_types::record::{
-    EventRow, Page, PhaseRow, Rows, SeatRow, SectionRow, SectionVersion, TicketTypeRow,
+    AreaDayRow, DayRow, EventRow, Page, PhaseRow, Rows, SeatRow, SectionRow, SectionVersion,
+    TicketTypeRow,
 };
 use base::Context;
 use base::archive::OpenEvent;
 use base::halls::Places;
-use catalogue::{EventRecord, seat_ids, text};
-use ledger::events::{Layout, Phase};
+use catalogue::{AreaDetails, EventRecord, seat_ids, text};
+use ledger::events::{AreaKind, Layout, Phase};
 use ledger::seats::SeatStatus;
 use ledger::table::fingerprint_of;
 use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};
-use locale::format::decimals;
+use locale::format::{decimals, known};
 use sale::events::tour::{access_of, time_unless_never};
 
 use super::reader::Reader;
@@ -58,6 +59,7 @@ pub(super) fn add_event(record: &EventRecord, rows: &mut Rows) {
             type_no,
             name: known.name.clone(),
         }));
+    add_days(record, rows);
     let currency = currency(record);
     rows.events.push(EventRow {
         id,
@@ -75,6 +77,36 @@ pub(super) fn add_event(record: &EventRecord, rows: &mut Rows) {
         created_at: text::time(record.created_at),
         tour_id: record.plan.rules.tour.as_ref().map(|it| text::id(it.id.0)),
     });
+}
+
+fn add_days(record: &EventRecord, rows: &mut Rows) {
+    let event_id = text::id(record.plan.event.0);
+    for (day_no, day) in (0..=u16::MAX).zip(&record.details.days) {
+        rows.days.push(DayRow {
+            event_id: event_id.clone(),
+            day_no,
+            name: day.name.clone(),
+            starts_at: text::time(day.starts_at),
+            ends_at: text::time(day.ends_at),
+            capacity: day.capacity.map(i64::from),
+        });
+        let areas = record.details.areas.iter();
+        for area in areas.filter(|area| area.days.contains(&day.name)) {
+            rows.area_days.push(AreaDayRow {
+                event_id: event_id.clone(),
+                area: area.name.clone(),
+                day_no,
+            });
+        }
+    }
+}
+
+fn kind_name(area: &AreaDetails) -> &'static str {
+    match area.kind {
+        AreaKind::Admission => "ticket",
+        AreaKind::Extra => "extra",
+        AreaKind::Donation => "donation",
+    }
 }
 
 fn phase_row(record: &EventRecord, phase: &Phase) -> PhaseRow {
@@ -95,10 +127,15 @@ fn phase_row(record: &EventRecord, phase: &Phase) -> PhaseRow {
 
 pub(super) fn version(record: &EventRecord, section: SectionNo) -> SectionVersion {
     let (plan, name) = (record.plan.section(section), record.section_name(section));
+    let stated = (plan, name, record.details.chart);
+    let fingerprint = match record.details.area_of(section) {
+        Some(area) => fingerprint_of(&(stated, area.capacity, area.tier_name(section))),
+        None => fingerprint_of(&stated),
+    };
     SectionVersion {
         event_id: text::id(record.plan.event.0),
         section_no: section.0,
-        fingerprint: fingerprint_of(&(plan, name, record.details.chart)).cast_signed(),
+        fingerprint: fingerprint.cast_signed(),
     }
 }
 
@@ -125,7 +162,7 @@ fn section_rows(context: &Context, record: &EventRecord, numbers: &[u16]) -> Res
         let plan = record.plan.section(section);
         let plan =
             plan.ok_or_else(|| Problem::field("numbers", "the event has no such section"))?;
-        let version = version(record, section);
+        let (version, area) = (version(record, section), record.details.area_of(section));
         page.rows.sections.push(SectionRow {
             event_id: version.event_id,
             section_no: section.0,
@@ -135,6 +172,10 @@ fn section_rows(context: &Context, record: &EventRecord, numbers: &[u16]) -> Res
             capacity: plan.layout.capacity().into(),
             price: whole(plan.price),
             fingerprint: version.fingerprint,
+            area: area.map(|it| it.name.clone()),
+            tier: area.and_then(|it| known(it.tier_name(section))),
+            kind: area.map(|it| kind_name(it).to_owned()),
+            area_capacity: area.and_then(|it| it.capacity).map(i64::from),
         });
         if let Layout::Seated(grid) = &plan.layout {
             let cells = (0..grid.cells()).map(|cell| SeatNo(cell as u16));

@@ -21,6 +21,7 @@ use ledger::quotas::Claimant;
 use ledger::{Command, OrderId, Rejection, ShardId, TicketId, version};
 use people::PeopleCommand;
 use sale::orders::answers::exchanged;
+use sale::orders::conditions::{self, Need};
 use sale::orders::own_sale::may_hand_out;
 use sale::orders::{answers_kept_until, companions, origin};
 use sale::receipts::address;
@@ -180,13 +181,24 @@ impl<'a> Exchange<'a> {
     async fn plan(&self, keeps_price: bool) -> Result<ExchangeTickets, Problem> {
         let (context, from, target) = (self.context, self.order.id, &*self.target);
         self.check_possible().await?;
-        let seats = NewSeats::read(self.request, (self.record, self.order), target)?;
+        let seats = NewSeats::read(context, self.request, (self.record, self.order), target)?;
         let value = context.read(from.home(), |ledger, _| {
             ledger.ticket_value(from, &seats.tickets)
         })?;
         let value = value.map_err(rejections::problem)?;
         companions::check_change(self.record, Some(self.order), &seats.tickets, &[])?;
         companions::check_change(target, None, &[], &seats.typed)?;
+        let (buyer, places) = (self.order.buyer, seats.places());
+        conditions::check_types(target, &places, Vec::new(), "tickets")?;
+        conditions::check_order(context, target, buyer, &places, &[Need::Adult]).await?;
+        conditions::check_change(
+            context,
+            self.record,
+            (buyer, Some(self.order)),
+            &seats.tickets,
+            &[],
+        )
+        .await?;
         let home = context.known_home(&target.plan, Claimant::Person(value.buyer));
         let mut shards = seats.shards();
         shards.insert(from.home());

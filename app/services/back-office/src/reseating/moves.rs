@@ -36,7 +36,7 @@ pub async fn create(
         let exchange = Exchange::new(context, caller, (&record, &order), event, &request)?;
         return Box::pin(exchange.answer(&audit, check)).await;
     }
-    let seats = NewSeats::read(&request, (&record, &order), &record)?;
+    let seats = NewSeats::read(context, &request, (&record, &order), &record)?;
     let mut moved = move_command(&request, &seats, &order, caller);
     let pay_out = request.pay_out.unwrap_or(true);
     check_version(
@@ -50,6 +50,7 @@ pub async fn create(
     if !moved.types.is_empty() {
         companions::check_change(&record, Some(&order), &seats.tickets, &seats.typed)?;
     }
+    Box::pin(seats.check_conditions(context, (&record, &order), &request)).await?;
     // Both at the same moment: the clerk takes the difference.
     let (before, after, has_journal) = context.read(order.id.home(), |ledger, _| {
         let before = ledger.order(order.id).unwrap_or(&order).amount();

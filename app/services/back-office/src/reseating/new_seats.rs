@@ -13,8 +13,10 @@ use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::{Ledger, Rejection, SeatNo, SectionNo, ShardId, TicketId};
 use sale::orders::companions::TypedSeat;
+use sale::orders::conditions::{self, Place};
 use sale::orders::ticket_types::on_sale;
-use sale::orders::type_name;
+use sale::orders::{answers, type_name};
+use sale::reserve::tiers::present_tier;
 use sale::reserve::{group_legs, named_seat};
 
 pub struct NewSeats {
@@ -30,16 +32,17 @@ pub struct NewSeats {
 impl NewSeats {
     /// `record` is the event of the order, and `target` that of the new seats.
     pub fn read(
+        context: &Context,
         request: &MoveRequest,
         (record, order): (&EventRecord, &Order),
         target: &EventRecord,
     ) -> Result<Self, Problem> {
         check_count("tickets", request.tickets.len())?;
-        let (mut seats, mut all) = (Vec::new(), Vec::new());
+        let mut all: Vec<(TicketId, TypedSeat)> = Vec::new();
         for (number, ticket) in request.tickets.iter().enumerate() {
             let field = |name: &str| format!("tickets[{number}]{name}");
             let seat = read_seat(ticket, target, field)?;
-            if seat.1.is_some() && seats.contains(&seat) {
+            if seat.1.is_some() && all.iter().any(|(_, (it, _))| *it == seat) {
                 return Err(Problem::field(
                     field(".seat_id"),
                     "this seat is listed twice",
@@ -48,6 +51,11 @@ impl NewSeats {
             let unknown =
                 || Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field(".ticket_id"));
             let id = text::parse_ticket(&ticket.ticket_id).ok_or_else(unknown)?;
+            let from = section_of(order, id);
+            if target.plan.is_extra(seat.0) || from.is_some_and(|it| record.plan.is_extra(it)) {
+                let detail = "an extra cannot be moved or exchanged. Refund it and sell it again";
+                return Err(Problem::field(field(""), detail));
+            }
             let present = order.ticket_price(id).map_or(0, |it| it.ticket_type);
             let named = |name: &str| on_sale(target, name, &field(".ticket_type"));
             let kind = match (&ticket.ticket_type, type_name(record, present)) {
@@ -56,9 +64,10 @@ impl NewSeats {
                 (None, Some(name)) if !target.details.ticket_types.is_empty() => named(&name)?,
                 (None, _) => 0,
             };
-            seats.push(seat);
             all.push((id, (seat, kind)));
         }
+        choose_tiers(context, order, target, &mut all)?;
+        let seats: Vec<_> = all.iter().map(|(_, (seat, _))| *seat).collect();
         // Every release uses this sequence, so that the ledger recognizes a repetition through another node.
         let first_named = |section| seats.iter().position(|seat| seat.0 == section);
         all.sort_by_key(|(_, ((section, seat), _))| (seat.is_none(), first_named(*section)));
@@ -73,6 +82,51 @@ impl NewSeats {
         })
     }
 
+    pub fn places(&self) -> Vec<Place> {
+        self.typed
+            .iter()
+            .map(|((section, _), kind)| (*section, *kind))
+            .collect()
+    }
+
+    /// Checks the conditions of areas and ticket types for a move within an event.
+    pub async fn check_conditions(
+        &self,
+        context: &Context,
+        (record, order): (&EventRecord, &Order),
+        request: &MoveRequest,
+    ) -> Result<(), Problem> {
+        // The ledger refuses void tickets, unless the request is a repetition.
+        if !self
+            .tickets
+            .iter()
+            .all(|id| order.tickets().any(|it| it == *id))
+        {
+            return Ok(());
+        }
+        let places = self.places();
+        // Holders who are reseated at the same price keep their types in any category.
+        let is_chosen = |it: &MovedTicket| it.ticket_type.is_some() || it.section.is_some();
+        if request.price.is_some() || request.tickets.iter().any(is_chosen) {
+            let place = |id: &TicketId| {
+                Some((
+                    section_of(order, *id)?,
+                    order.ticket_price(*id)?.ticket_type,
+                ))
+            };
+            let present = self.tickets.iter().filter_map(place).collect();
+            conditions::check_types(record, &places, present, "tickets")?;
+        }
+        conditions::check_change(
+            context,
+            record,
+            (order.buyer, Some(order)),
+            &self.tickets,
+            &places,
+        )
+        .await
+    }
+
     pub fn types(&self) -> Vec<u8> {
         self.typed.iter().map(|(_, kind)| *kind).collect()
     }
@@ -82,6 +136,44 @@ impl NewSeats {
         let old = self.tickets.iter().map(|ticket| ticket.shard());
         old.chain(self.legs.iter().map(|leg| leg.shard)).collect()
     }
+}
+
+fn section_of(order: &Order, ticket: TicketId) -> Option<SectionNo> {
+    Some(answers::section_of(order, order.place_of(ticket)?.0))
+}
+
+/// A ticket that stays in its area keeps its tier. Those that enter one get its present tier together.
+fn choose_tiers(
+    context: &Context,
+    order: &Order,
+    target: &EventRecord,
+    moved: &mut [(TicketId, TypedSeat)],
+) -> Result<(), Problem> {
+    for area in &target.details.areas {
+        let is_own = |section: &SectionNo| {
+            order.event == target.plan.event && area.sections().any(|it| it == *section)
+        };
+        let mut entering = Vec::new();
+        for (id, ((section, _), _)) in moved
+            .iter_mut()
+            .filter(|(_, (seat, _))| area.sections().any(|it| it == seat.0))
+        {
+            let kept = match order.tickets().any(|it| it == *id) {
+                true => section_of(order, *id).filter(is_own),
+                // A repeated request has to name the tier that the first one got.
+                false => order.held_seats().into_iter().map(|it| it.0).rfind(is_own),
+            };
+            match kept {
+                Some(tier) => *section = tier,
+                None => entering.push(section),
+            }
+        }
+        if let Some(named) = entering.first() {
+            let tier = present_tier(context, target, **named, entering.len())?;
+            entering.into_iter().for_each(|it| *it = tier);
+        }
+    }
+    Ok(())
 }
 
 pub fn invalid_method() -> Problem {

@@ -5,13 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::problem::Problem;
 use base::Context;
-use base::archive::{AnyEvent, OpenEvent, unknown_event};
+use base::archive::{AnyEvent, OpenEvent};
+use base::rejections::unknown_event;
 use catalogue::EventRecord;
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
 use ledger::seats::TicketUse;
-use ledger::{BuyerId, EventId, OrderId, ShardId};
+use ledger::{BuyerId, EventId, OrderId, SectionKey, ShardId};
 use sale::orders::every::orders_of_event;
 
 use super::paid_orders::{KnownEvent, PaidOrder, PaidOrders};
@@ -47,22 +48,23 @@ pub(super) fn read(events: &[OpenEvent]) -> Result<PaidOrders, Problem> {
     for (number, event) in events.iter().enumerate() {
         let id = event.record.plan.event;
         if event.context.is_archive() {
-            orders.extend(orders_of(&event.context, &[(id, number)].into())?);
+            orders.extend(orders_of(&event.context, events, &[(id, number)].into())?);
         } else {
             live.insert(id, number);
         }
     }
     if let Some(event) = events.first() {
-        orders.extend(orders_of(&event.context.live(), &live)?);
+        orders.extend(orders_of(&event.context.live(), events, &live)?);
     }
     events.iter().try_for_each(OpenEvent::check_unmoved)?;
     let events = events.iter().map(|event| KnownEvent::of(&event.record));
     Ok(PaidOrders::new(events.collect(), orders))
 }
 
-/// `numbers`: events of this context, with their positions in the result of [`read`].
+/// `numbers`: events of this context, with their positions in `events`. Extras are no tickets, so orders of extras alone are left out.
 fn orders_of(
     context: &Context,
+    events: &[OpenEvent],
     numbers: &BTreeMap<EventId, usize>,
 ) -> Result<Vec<PaidOrder>, Problem> {
     let ids: BTreeSet<EventId> = numbers.keys().copied().collect();
@@ -72,15 +74,17 @@ fn orders_of(
     for shard in context.router()?.shards() {
         let from = orders.len();
         for (&id, &event) in numbers {
+            let record = &events[event].record;
             orders_of_event(context, shard, id, |order| {
-                if order.phase() == OrderPhase::Paid && !order.is_by_office() {
+                let seats = order.admission_count(&record.plan);
+                if order.phase() == OrderPhase::Paid && !order.is_by_office() && seats > 0 {
                     orders.push(PaidOrder {
                         id: order.id,
                         buyer: order.buyer,
                         event,
                         opened_at: order.opened_at(),
                         paid_at: None,
-                        seats: order.seat_count(),
+                        seats,
                         refused: 0,
                         card: None,
                         used: 0,
@@ -106,7 +110,10 @@ fn orders_of(
                 }
             }
         })?;
-        let used = context.read(shard, |ledger, _| ledger.tickets().used_by_order(&ids))?;
+        let used = context.read(shard, |ledger, _| {
+            let is_admission = |it: SectionKey| ids.contains(&it.event) && !ledger.is_extra(it);
+            ledger.tickets().used_by_order(is_admission)
+        })?;
         // Seats of an order can be in several shards.
         for (order, part) in used {
             let whole = uses.entry(order).or_default();

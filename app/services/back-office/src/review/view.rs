@@ -63,7 +63,7 @@ pub(crate) fn reviewed_group(
     let record = places.record();
     let seats = orders
         .iter()
-        .map(|(order, _)| u32::from(order.seat_count()));
+        .map(|(order, _)| u32::from(order.admission_count(&record.plan)));
     let people: BTreeSet<BuyerId> = orders.iter().map(|(order, _)| order.buyer).collect();
     let price = orders.iter().map(|(order, _)| order.amount()).sum();
     let order = |(order, _): &Decided| {

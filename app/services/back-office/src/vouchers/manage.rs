@@ -18,6 +18,7 @@ use ledger::limits::{
 use ledger::quotas::Counter;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::{SectionNo, Timestamp};
+use sale::vouchers::offer::unlocked_areas;
 use sale::vouchers::text::letters;
 
 use super::change::change_vouchers;
@@ -245,8 +246,9 @@ fn new_voucher(
         let detail = "before the sale opens for everybody";
         return Err(Problem::field("opens_at", detail));
     }
-    if discount == Discount::Nothing && seats.is_empty() && opens_at.is_none() {
-        let detail = "a voucher needs a discount, seats, or an early begin";
+    let unlocks = !seats.is_empty() || !unlocked_areas(record, &sections).is_empty();
+    if discount == Discount::Nothing && !unlocks && opens_at.is_none() {
+        let detail = "a voucher needs a discount, seats, a hidden area, or an early begin";
         return Err(Problem::field("discount", detail));
     }
     let (each, all) = match &codes {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use catalogue::EventRecord;
 use catalogue::archive::file::read_holdings;
 use catalogue::archive::{ArchivedEvent, Holdings};
@@ -115,7 +115,8 @@ impl Context {
         }
         let deadline = self.config.limits.deadline;
         self.backend.catch_up(SYSTEM, deadline).await?;
-        self.any_event(event).ok_or_else(unknown_event)
+        self.any_event(event)
+            .ok_or_else(crate::rejections::unknown_event)
     }
 
     /// The events that `is_wanted` accepts by their id and house, each once: the live ones by id, then the archived ones by id.
@@ -157,8 +158,4 @@ impl Context {
         let holdings = Box::pin(holdings).await;
         holdings.map_err(|error| in_file(archived, &unreadable(error)))
     }
-}
-
-pub fn unknown_event() -> Problem {
-    Problem::new(Code::EVENT_UNKNOWN, "no such event")
 }

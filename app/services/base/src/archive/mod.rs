@@ -13,7 +13,7 @@ use catalogue::archive::ArchivedEvent;
 use catalogue::archive::file::FileError;
 use catalogue::text;
 
-pub use any_event::{AnyEvent, unknown_event};
+pub use any_event::AnyEvent;
 pub use moves::{MoveWatch, OpenEvent};
 pub use request::{request_archive, request_restore};
 

@@ -38,12 +38,14 @@ impl SaleContext {
     /// An event from the local replica of the catalogue. The phase of a tour counts as unknown.
     pub fn event(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
         let record = self.backend.event(event).filter(|it| !it.plan.is_phase());
-        record.ok_or_else(unknown_event)
+        record.ok_or_else(rejections::unknown_event)
     }
 
     /// As [`Self::event`], for the owner of a waiting room.
     pub fn event_or_phase(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
-        self.backend.event(event).ok_or_else(unknown_event)
+        self.backend
+            .event(event)
+            .ok_or_else(rejections::unknown_event)
     }
 
     /// An event whose tickets are requested.
@@ -207,10 +209,6 @@ impl Context {
                 None => unknown,
             })
     }
-}
-
-fn unknown_event() -> Problem {
-    Problem::new(Code::EVENT_UNKNOWN, "no such event")
 }
 
 /// Parses the query parameter `consistency`: whether the answer must include everything that any node

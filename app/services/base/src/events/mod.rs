@@ -2,16 +2,12 @@
 
 mod installation;
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use catalogue::text;
 use ledger::EventId;
 
 pub use installation::wait_until_installed;
 
 pub fn parse_event_id(id: &str) -> Result<EventId, Problem> {
-    text::parse_event(id).ok_or_else(unknown)
-}
-
-pub fn unknown() -> Problem {
-    Problem::new(Code::EVENT_UNKNOWN, "no such event")
+    text::parse_event(id).ok_or_else(crate::rejections::unknown_event)
 }

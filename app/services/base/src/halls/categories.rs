@@ -7,7 +7,7 @@ use ledger::SectionNo;
 use super::place::Places;
 
 impl Places<'_> {
-    /// The sections of the categories with these keys or names, or with these names themselves, sorted.
+    /// The sections of the areas and categories with these keys or names, or with these names themselves, sorted.
     ///
     /// # Errors
     /// The index of the first name that is unknown, or adds nothing to those before it.
@@ -15,8 +15,9 @@ impl Places<'_> {
         let mut sections = BTreeSet::new();
         for (at, name) in names.iter().enumerate() {
             let before = sections.len();
-            match self.hall() {
-                Some(hall) => {
+            match (self.record().details.area_named(name), self.hall()) {
+                (Some(area), _) => sections.extend(area.sections()),
+                (None, Some(hall)) => {
                     let is_meant = |section: &charts::Section| {
                         hall.categories[usize::from(section.category)].is_called(name)
                     };
@@ -24,7 +25,7 @@ impl Places<'_> {
                     let meant = of_hall.filter(|(_, section)| is_meant(section));
                     sections.extend(meant.map(|(number, _)| SectionNo(number)));
                 }
-                None => sections.extend(self.record().section_no(name)),
+                (None, None) => sections.extend(self.record().section_no(name)),
             }
             if sections.len() == before {
                 return Err(at);
@@ -41,7 +42,7 @@ impl Places<'_> {
                 let section = hall.sections.get(usize::from(section.0))?;
                 Some(hall.categories[usize::from(section.category)].name.clone())
             });
-            let name = of_hall.unwrap_or_else(|| self.record().section_name(section).to_owned());
+            let name = of_hall.unwrap_or_else(|| self.record().product_name(section).to_owned());
             if known.insert(name.clone()) {
                 names.push(name);
             }

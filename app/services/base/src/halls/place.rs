@@ -139,17 +139,21 @@ impl<'a> Places<'a> {
         self.hall.as_ref()?.find_way(seat)
     }
 
-    /// Number of a section's price zone, from 0 for the best: its category, or the rank of its price.
+    /// Number of a section's price zone, from 0 for the best: its category, or the rank of its price. Each area has one of its own after these.
     pub fn zone(&self, section: SectionNo) -> u8 {
         if let Some(section) = self.section(section) {
             return section.category;
         }
-        let prices = self
-            .record
-            .plan
-            .sections
-            .iter()
-            .map(|section| section.price);
+        let sections = self.record.plan.sections.iter();
+        let prices = sections.filter(|it| it.area.is_none()).map(|it| it.price);
+        let mut areas = self.record.details.areas.iter();
+        if let Some(at) = areas.position(|area| area.sections().any(|it| it == section)) {
+            let zones = match self.hall() {
+                Some(hall) => hall.categories.len(),
+                None => prices.collect::<BTreeSet<_>>().len(),
+            };
+            return u8::try_from(zones + at).unwrap_or(u8::MAX);
+        }
         let own = self
             .record
             .plan

@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 use super::expected_price::{self, check_expected_price};
 use super::payable;
 use crate::orders::view::buyer_action_view;
-use crate::orders::{self, FoundOrder, answers, find};
+use crate::orders::{self, FoundOrder, answers, conditions, find};
 use crate::receipts::address;
 
 /// A busy shard applies thousands of entries a second. The order is not read after each of them.
@@ -63,6 +63,9 @@ pub async fn pay(
     if is_open && (method.is_none() || found.is_free()) {
         // The ticket types, and with them the price, may have been changed through another node a moment ago.
         (found, _) = orders::find_visible(context, id, &caller, Task::Orders, true).await?;
+    }
+    if let FoundOrder::Open(order) = &found {
+        Box::pin(conditions::check_payment(context, order)).await?;
     }
     answers::require_complete(context, &found).await?;
     address::keep_for_payment(context, &found).await?;

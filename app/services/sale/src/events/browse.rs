@@ -13,11 +13,12 @@ use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;
 use catalogue::{EventRecord, House, TicketType, seat_ids, text};
-use ledger::events::{Layout, SectionPlan};
+use ledger::events::{ALL_PERCENT, Layout, SectionPlan};
 use ledger::{EventId, SectionNo, ShardId, Timestamp};
 use locale::format::known;
 
 use super::about::about_view;
+use super::areas;
 use super::filter::Filter;
 use super::organizer_name::organizer_name;
 
@@ -57,23 +58,24 @@ pub fn summaries(
             })?;
         }
     }
-    let has_standby = |record: &&Arc<EventRecord>| !record.plan.rules.standby_sections.is_empty();
-    for record in records.iter().filter(has_standby) {
-        let total = CountsView::total(&counts_by_section(context, record)?);
-        counts.insert(record.plan.event, total);
-    }
     let now = context.backend.now();
     let summary = |record: &Arc<EventRecord>| {
-        let counts = counts.get(&record.plan.event).copied().unwrap_or_default();
-        let prices = record.plan.sections.iter().map(|section| section.price);
+        let is_sum =
+            record.plan.rules.standby_sections.is_empty() && record.details.areas.is_empty();
+        let by_section = match is_sum {
+            true => Vec::from_iter(counts.get(&record.plan.event).copied()),
+            false => counts_by_section(context, record)?,
+        };
+        let counts = areas::total(record, &by_section, now);
+        let (price_min, price_max) = areas::price_range(record, &by_section, now);
         let about = about_view(&record.details);
-        EventSummary {
+        Ok(EventSummary {
             starts_at: about.starts_at,
             time_zone: about.time_zone,
             town: about.town,
             picture: about.picture,
-            price_min: prices.clone().min().unwrap_or(0),
-            price_max: prices.max().unwrap_or(0),
+            price_min,
+            price_max,
             production_id: text::id(record.production().0),
             event_id: text::id(record.plan.event.0),
             organizer: organizer_name(record),
@@ -84,9 +86,9 @@ pub fn summaries(
             sale: sale_state(record, now, &counts).into(),
             sells_in_phases: now < record.plan.rules.phases_until(),
             counts,
-        }
+        })
     };
-    Ok(records.iter().map(summary).collect())
+    records.iter().map(summary).collect()
 }
 
 /// An event with its numbers of seats at one moment.
@@ -94,6 +96,7 @@ pub struct EventSnapshot<'a> {
     pub revision: EventRevision,
     places: Places<'a>,
     house: Option<Arc<House>>,
+    now: Timestamp,
 }
 
 impl<'a> EventSnapshot<'a> {
@@ -117,11 +120,17 @@ impl<'a> EventSnapshot<'a> {
     ) -> Result<Self, Problem> {
         let house = context.house_of(record);
         let places = Places::of(context, record)?;
-        let total = CountsView::total(&by_section);
+        let now = context.backend.now();
+        let total = areas::total(record, &by_section, now);
         let revision = EventRevision {
             version: record.plan.version,
-            sale: sale_state(record, context.backend.now(), &total),
-            sells_in_phases: context.backend.now() < record.plan.rules.phases_until(),
+            sale: sale_state(record, now, &total),
+            next_area_change: record
+                .details
+                .areas
+                .first()
+                .and_then(|_| record.plan.next_area_change(now)),
+            sells_in_phases: now < record.plan.rules.phases_until(),
             has_hall: places.hall().is_some(),
             house: house.as_ref().map_or(0, |house| house.revision),
             by_section,
@@ -130,12 +139,19 @@ impl<'a> EventSnapshot<'a> {
             revision,
             places,
             house,
+            now,
         })
     }
 
     pub fn view(&self) -> EventView {
         let house = self.house.as_deref();
-        event_view(self.places.record(), &self.places, &self.revision, house)
+        event_view(
+            self.places.record(),
+            &self.places,
+            &self.revision,
+            house,
+            self.now,
+        )
     }
 }
 
@@ -144,6 +160,7 @@ fn event_view(
     places: &Places,
     revision: &EventRevision,
     house: Option<&House>,
+    now: Timestamp,
 ) -> EventView {
     let rules = &record.plan.rules;
     let by_section = revision.by_section.iter().copied();
@@ -152,9 +169,24 @@ fn event_view(
         .map(|(number, (plan, counts))| {
             let number = SectionNo(number as u16);
             let name = record.section_name(number);
+            let shown = match areas::is_offered(record, number, &revision.by_section, now) {
+                true => counts,
+                false => CountsView {
+                    capacity: counts.capacity - counts.available,
+                    available: 0,
+                    ..counts
+                },
+            };
+            let excluded = record
+                .details
+                .ticket_types
+                .iter()
+                .filter(|it| !it.is_sold_in(number));
             SectionView {
                 zone: places.zone(number),
-                ..section_view(name, plan, counts, places.in_hall(number))
+                excluded_types: excluded.map(|it| it.name.clone()).collect(),
+                area: areas::section_area(record, number, &counts, now),
+                ..section_view(name, plan, shown, places.in_hall(number))
             }
         })
         .collect();
@@ -162,6 +194,7 @@ fn event_view(
         name: known.name.clone(),
         companion: known.is_companion,
         retired: known.is_retired,
+        needs_adult: known.needs_adult,
     };
     EventView {
         event_id: text::id(record.plan.event.0),
@@ -207,8 +240,15 @@ fn event_view(
         notice: rules.notice,
         version: record.plan.version,
         has_vouchers: !rules.vouchers.is_empty(),
-        counts: CountsView::total(&revision.by_section),
+        counts: areas::total(record, &revision.by_section, now),
         sections,
+        areas: record
+            .details
+            .areas
+            .iter()
+            .map(|it| areas::area_view(record, it))
+            .collect(),
+        days: record.details.days.iter().map(areas::day_view).collect(),
     }
 }
 
@@ -249,12 +289,40 @@ fn section_view(
         category_name,
         zone: 0,
         tier: plan.tier,
+        excluded_types: Vec::new(),
+        area: None,
         counts,
     }
 }
 
-/// A section whose shard has not installed the event yet counts as planned.
+/// The counts as buyers see them: places that are kept for the waiting list are held. For the sum, see [`areas::total`].
 pub fn counts_by_section(
+    context: &SaleContext,
+    record: &EventRecord,
+) -> Result<Vec<CountsView>, Problem> {
+    let mut counts = ledger_counts(context, record)?;
+    for &section in record.plan.rules.kept_sections() {
+        // A place of a pool is held in only one of its members.
+        let once = record
+            .plan
+            .area(section)
+            .map(|_| areas::places_left(record, &counts, ALL_PERCENT, |it| it == section));
+        if let Some(counts) = counts.get_mut(usize::from(section.0)) {
+            let available = once.unwrap_or(counts.available);
+            let capacity = counts.capacity - (counts.available - available);
+            *counts = CountsView {
+                capacity,
+                available,
+                ..*counts
+            }
+            .kept_for_standby();
+        }
+    }
+    Ok(counts)
+}
+
+/// A section whose shard has not installed it yet counts as planned.
+pub fn ledger_counts(
     context: &SaleContext,
     record: &EventRecord,
 ) -> Result<Vec<CountsView>, Problem> {
@@ -267,11 +335,6 @@ pub fn counts_by_section(
                 }
             }
         })?;
-    }
-    for section in record.plan.rules.kept_sections() {
-        if let Some(counts) = counts.get_mut(usize::from(section.0)) {
-            *counts = counts.kept_for_standby();
-        }
     }
     Ok(counts)
 }
@@ -304,7 +367,13 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
 pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> &'static str {
     // Seats that are offered to people on the waiting list can be held for half a day.
     let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
-    let sold_out = counts.available == 0 && is_settled && counts.sold > 0;
+    let opens_later = || {
+        record
+            .plan
+            .areas()
+            .any(|it| it.is_public_admission() && now < it.opens_at)
+    };
+    let sold_out = counts.available == 0 && is_settled && counts.sold > 0 && !opens_later();
     match super::sale_state::state(&record.plan.rules, now) {
         "open" if sold_out => "sold_out",
         "open" | "paused" if super::sale_state::is_over(record, now) => "closed",
@@ -318,6 +387,7 @@ pub struct EventRevision {
     pub version: u64,
     pub sale: &'static str,
     pub sells_in_phases: bool,
+    pub next_area_change: Option<Timestamp>,
     /// A node can have an event before its hall plan.
     pub has_hall: bool,
     /// Revision of what the event's house says about itself.

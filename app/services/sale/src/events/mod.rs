@@ -1,6 +1,7 @@
 //! Events as buyers see them: lists, descriptions, seat maps and the rules for ticket holders.
 
 pub mod about;
+pub mod areas;
 pub mod browse;
 pub mod filter;
 pub mod hall;

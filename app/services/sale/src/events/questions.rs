@@ -1,13 +1,15 @@
-//! Views and ids of the questions for ticket holders.
+//! Views and ids of the questions for ticket holders, and the tickets for which they are asked.
 
 use api_types::questions::Question;
-use catalogue::QuestionKind;
+use catalogue::{EventRecord, QuestionKind};
+use ledger::SectionNo;
 
-pub const KINDS: [(QuestionKind, &str); 4] = [
+pub const KINDS: [(QuestionKind, &str); 5] = [
     (QuestionKind::Name, "name"),
     (QuestionKind::Text, "text"),
     (QuestionKind::Choice, "choice"),
     (QuestionKind::Consent, "consent"),
+    (QuestionKind::Date, "date"),
 ];
 
 pub fn question_view(question: &catalogue::Question) -> Question {
@@ -19,7 +21,26 @@ pub fn question_view(question: &catalogue::Question) -> Question {
         options: question.options.clone(),
         optional: question.is_optional,
         per_order: question.is_per_order,
+        areas: question.areas.clone(),
     }
+}
+
+/// Whether a question concerns the tickets of a section: those of its areas, or else all admissions.
+pub fn is_asked(record: &EventRecord, question: &catalogue::Question, section: SectionNo) -> bool {
+    let area = record.details.area_of(section);
+    match question.areas.is_empty() {
+        true => !area.is_some_and(|it| it.is_extra()),
+        false => area.is_some_and(|it| question.areas.contains(&it.name)),
+    }
+}
+
+/// The questions for a ticket of a section.
+pub fn ticket_questions(
+    record: &EventRecord,
+    section: SectionNo,
+) -> impl Iterator<Item = &catalogue::Question> {
+    let all = record.details.ticket_questions();
+    all.filter(move |it| is_asked(record, it, section))
 }
 
 pub fn id_text(id: u32) -> String {

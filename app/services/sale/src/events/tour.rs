@@ -15,6 +15,7 @@ use ledger::seats::Counts;
 use ledger::{EventId, Timestamp};
 use locale::format::known;
 
+use super::areas;
 use super::browse::{counts_by_section, sale_state};
 use super::sale_state::is_over;
 
@@ -57,20 +58,20 @@ impl Members {
         let (mut nights, mut on_sale) = (Vec::new(), Vec::new());
         for night in &self.nights {
             let sections = counts_by_section(&context, night)?;
-            nights.push(night_view(night, &CountsView::total(&sections), now));
+            nights.push(night_view(night, &areas::total(night, &sections, now), now));
             let is_selling = matches!(night.plan.rules.sale, Sale::Scheduled | Sale::Open)
                 && !is_over(night, now);
-            on_sale.push((
-                night.plan.event,
-                if is_selling { sections } else { Vec::new() },
-            ));
+            on_sale.push((night, if is_selling { sections } else { Vec::new() }));
         }
         let phases = self.terms().map(|(record, phase)| {
             let has_ended = record.plan.rules.has_phase_ended(now);
             let ceiling = if has_ended { 0 } else { phase.ceiling_percent };
             let available = on_sale.iter().map(|(night, sections)| NightCount {
-                event_id: text::id(night.0),
-                seats: sections.iter().map(|it| available_below(it, ceiling)).sum(),
+                event_id: text::id(night.plan.event.0),
+                seats: areas::places_left(night, sections, ceiling, |section| {
+                    let area = night.plan.area(section);
+                    area.is_none_or(|it| it.is_public_admission() && now < it.ends_at)
+                }),
             });
             phase_view(record, phase, available.collect(), now)
         });
@@ -90,7 +91,7 @@ pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
     Members::of(context, &record).view(context, &record)
 }
 
-/// The available seats of a section that a phase with this ceiling can sell.
+/// The available seats of a section that a phase with this ceiling can sell. For areas, see [`areas::places_left`].
 pub fn available_below(section: &CountsView, ceiling_percent: u8) -> u64 {
     let counts = Counts {
         available: section.available as u32,

@@ -8,6 +8,7 @@ use ledger::orders::{Order, SeatPrice};
 use ledger::outcome::{HeldLeg, LegSeats};
 use locale::Language;
 
+use crate::events::areas::kind_view;
 use crate::texts::InvoiceTexts;
 
 /// Name of a ticket type; `None` if all tickets of the event are alike.
@@ -108,9 +109,12 @@ fn add_seat_views(
                     None => groups.push((price, 1)),
                 }
             }
+            let area = record.details.area_of(leg.section);
             let view = |(price, count): (SeatPrice, u8)| {
                 SeatView::Standing(StandingPlaces {
                     section: section.to_owned(),
+                    area: area.map(|it| it.name.clone()),
+                    kind: area.map(|it| kind_view(it.kind)),
                     count,
                     entrance: places.entrance(leg.section),
                     ticket_type: type_name(record, price.ticket_type),

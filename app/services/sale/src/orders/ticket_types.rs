@@ -8,10 +8,10 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::EventRecord;
 use ledger::command::Command;
-use ledger::outcome::LegSeats;
 use ledger::version;
 
 use super::companions::Party;
+use super::conditions::{self, Need, Place};
 use super::find;
 use super::view::order_view;
 
@@ -27,23 +27,21 @@ pub async fn set(
     context.require_version(order.home(), version::TICKET_TYPES)?;
     let record = context.event(held.event)?;
     let types = numbers(&record, &request.types, held.ticket_types())?;
-    let legs = held.held_legs();
-    let seats: usize = legs.iter().map(|leg| usize::from(leg.seats.count())).sum();
-    if types.len() != seats {
-        return Err(Problem::field(
-            "types",
-            format!("{seats} names, one for each seat"),
-        ));
+    // The seats of a held order never change, so the conditions can be checked here.
+    let seats = held.held_seats();
+    if types.len() != seats.len() {
+        let detail = format!("{} names, one for each seat", seats.len());
+        return Err(Problem::field("types", detail));
     }
-    // The seats of a held order never change, so this can be decided here.
-    let seats = legs.iter().flat_map(|leg| {
-        (0..usize::from(leg.seats.count())).map(move |ordinal| match &leg.seats {
-            LegSeats::Numbered(seats) => (leg.section, seats.as_slice().get(ordinal).copied()),
-            LegSeats::Standing(_) => (leg.section, None),
-        })
-    });
+    let places: Vec<Place> = seats
+        .iter()
+        .zip(&types)
+        .map(|(seat, it)| (seat.0, *it))
+        .collect();
+    conditions::check_types(&record, &places, conditions::places_of(&held), "types")?;
+    conditions::check_order(context, &record, buyer, &places, &[Need::Adult]).await?;
     let mut party = Party::default();
-    for (seat, ticket_type) in seats.zip(&types) {
+    for (seat, ticket_type) in seats.into_iter().zip(&types) {
         party.add(&record, seat, *ticket_type);
     }
     if party.unaccompanied() > 0 {

@@ -5,8 +5,9 @@ use api_types::problem::{Code, Problem};
 use api_types::queue::QueueDocument;
 use base::SaleContext;
 use catalogue::{EventRecord, text};
-use ledger::Timestamp;
+use ledger::events::Area;
 use ledger::queue::WaitingRoomState;
+use ledger::{SectionNo, Timestamp};
 
 use super::published::draw_document;
 
@@ -18,7 +19,19 @@ pub(super) fn shown_state(
     now: Timestamp,
 ) -> WaitingRoomState {
     let rules = &record.plan.rules;
-    let kept = rules.standby_sections.len();
+    let public = |section: &SectionNo| {
+        record
+            .plan
+            .area(*section)
+            .is_none_or(Area::is_public_admission)
+    };
+    let all = (0..).map(SectionNo).take(record.plan.sections.len());
+    let kept = rules
+        .standby_sections
+        .iter()
+        .copied()
+        .filter(public)
+        .count();
     match state {
         _ if rules.has_phase_ended(now) => WaitingRoomState::Closed,
         WaitingRoomState::Open | WaitingRoomState::SoldOut
@@ -26,7 +39,7 @@ pub(super) fn shown_state(
         {
             WaitingRoomState::Lobby
         }
-        WaitingRoomState::Open if kept > 0 && kept == record.plan.sections.len() => {
+        WaitingRoomState::Open if kept > 0 && kept == all.filter(public).count() => {
             WaitingRoomState::SoldOut
         }
         other => other,

@@ -1,9 +1,11 @@
 //! Content of a receipt, an invoice or a correction.
 
+use std::iter::repeat_n;
+
 use api_types::orders::currency;
 use api_types::receipts::Address;
 use base::halls::Places;
-use catalogue::{InvoiceFacts, TaxRate};
+use catalogue::{InvoiceFacts, InvoicedArea, TaxRate};
 use ledger::invoices::{Invoice, Issued};
 use ledger::orders::Order;
 use ledger::{SectionNo, Timestamp};
@@ -57,9 +59,90 @@ impl Content {
     }
 }
 
-pub(super) fn block(places: &Places<'_>, section: SectionNo) -> String {
-    let in_hall = places.in_hall(section).and_then(|known| known.block);
-    in_hall.unwrap_or_else(|| places.record().section_name(section).to_owned())
+/// What an invoice states about the tickets of a section.
+pub(super) struct Product<'a> {
+    facts: &'a InvoiceFacts,
+    area: Option<&'a InvoicedArea>,
+    /// The block, or the area with its days.
+    name: String,
+    is_extra: bool,
+}
+
+impl<'a> Product<'a> {
+    pub(super) fn new(places: &Places<'_>, facts: &'a InvoiceFacts, section: SectionNo) -> Self {
+        let record = places.record();
+        let mut areas = record.details.areas.iter().zip(&facts.areas);
+        let area = areas.find(|(area, _)| area.sections().any(|it| it == section));
+        let area = area.map(|(_, stated)| stated);
+        let in_hall = places.in_hall(section).and_then(|known| known.block);
+        let mut name = in_hall.unwrap_or_else(|| record.section_name(section).to_owned());
+        let days = area.map_or(String::new(), |area| area.days.join(", "));
+        if !days.is_empty() && days != record.product_name(section) {
+            name = format!("{name} ({days})");
+        }
+        Self {
+            facts,
+            area,
+            name,
+            is_extra: record.plan.is_extra(section),
+        }
+    }
+
+    /// The text of its line. Extras have no ticket types.
+    pub(super) fn line(&self, ticket_type: &str) -> String {
+        match self.is_extra {
+            true => self.name.clone(),
+            false => format!("{ticket_type}, {}", self.name),
+        }
+    }
+
+    /// A ticket and the fee that its price contains. The rate of an area applies only if the event states a tax.
+    fn split(&self, kind: u8, paid: u64, name: String, t: &InvoiceTexts) -> Vec<Sold> {
+        let tax = self.facts.tax.as_ref();
+        let rate = tax.and_then(|tax| {
+            let own = self.area.and_then(|area| area.tax_rate.as_ref());
+            own.or(tax.rates.get(usize::from(kind)))
+                .or(tax.rates.first())
+        });
+        let fee = tax
+            .and_then(|tax| tax.fee.as_ref())
+            .filter(|_| !self.is_extra);
+        let fee_paid = fee.map_or(0, |fee| fee.amount.min(paid));
+        let mut sold = vec![Sold {
+            name,
+            paid: paid - fee_paid,
+            rate: rate.cloned(),
+        }];
+        if let Some(fee) = fee.filter(|_| fee_paid > 0) {
+            sold.push(Sold {
+                name: t.fee.to_owned(),
+                paid: fee_paid,
+                rate: Some(fee.rate.clone()),
+            });
+        }
+        sold
+    }
+
+    /// When it is first used; `None` for an extra without days.
+    fn starts_at(&self) -> Option<Timestamp> {
+        let own = self.area.and_then(|area| area.starts_at);
+        own.or(self.facts.starts_at.filter(|_| !self.is_extra))
+    }
+}
+
+/// The facts of an invoice for the places in the mask `seats`. Its date of the event is the first day of its tickets.
+fn dated(places: &Places<'_>, order: &Order, seats: u64, facts: &InvoiceFacts) -> InvoiceFacts {
+    let mut dated = facts.clone();
+    if !facts.areas.is_empty() {
+        let legs = order.held_legs().into_iter();
+        let sections = legs.flat_map(|leg| repeat_n(leg.section, leg.seats.count().into()));
+        let own = sections
+            .zip(0u32..)
+            .filter(|(_, place)| seats >> place & 1 == 1);
+        let starts = own.filter_map(|(it, _)| Product::new(places, facts, it).starts_at());
+        dated.starts_at = starts.min().or(facts.starts_at);
+    }
+    dated
 }
 
 /// The tickets at the places in the mask `seats`, returned ones included.
@@ -76,7 +159,7 @@ fn tickets(
     let mut tickets = Vec::new();
     let mut numbers = 0u32..;
     for leg in order.held_legs() {
-        let block = block(places, leg.section);
+        let product = Product::new(places, facts, leg.section);
         for (seat, place) in (0..leg.seats.count() as u8).zip(&mut numbers) {
             let price = order.seat_price(usize::from(leg.leg), seat);
             let (kind, paid) = price.map_or((0, 0), |seat| (seat.ticket_type, seat.price));
@@ -90,33 +173,11 @@ fn tickets(
                 Some(known) => known.name.as_str(),
                 None => t.ticket,
             };
-            let sold = split(facts, kind, paid, format!("{name}, {block}"), t);
+            let sold = product.split(kind, paid, product.line(name), t);
             tickets.push(Ticket { place, sold });
         }
     }
     tickets
-}
-
-/// A ticket and the fee that its price contains.
-fn split(facts: &InvoiceFacts, kind: u8, paid: u64, name: String, t: &InvoiceTexts) -> Vec<Sold> {
-    let tax = facts.tax.as_ref();
-    let rates = tax.map_or(&[][..], |tax| &tax.rates);
-    let rate = rates.get(usize::from(kind)).or(rates.first()).cloned();
-    let fee = tax.and_then(|tax| tax.fee.as_ref());
-    let fee_paid = fee.map_or(0, |fee| fee.amount.min(paid));
-    let mut sold = vec![Sold {
-        name,
-        paid: paid - fee_paid,
-        rate,
-    }];
-    if let Some(fee) = fee.filter(|_| fee_paid > 0) {
-        sold.push(Sold {
-            name: t.fee.to_owned(),
-            paid: fee_paid,
-            rate: Some(fee.rate.clone()),
-        });
-    }
-    sold
 }
 
 /// An invoice of an order, as later documents find it.
@@ -167,10 +228,13 @@ pub fn all(
         ..of.latest.clone()
     };
     let open = |index: usize, issued, recipient, stated: &InvoiceFacts, taxed: &InvoiceFacts| {
-        let remainder = Remainder::new(tickets(places, order, seats[index], taxed, t), t);
+        let tickets = tickets(places, order, seats[index], taxed, t);
+        let listed = tickets.iter().fold(0, |all, it| all | 1 << it.place);
+        let [stated, taxed] = [stated, taxed].map(|it| dated(places, order, listed, it));
+        let remainder = Remainder::new(tickets, t);
         Open {
-            latest: new_invoice(issued, recipient, stated, remainder.amounts()),
-            facts: taxed.clone(),
+            latest: new_invoice(issued, recipient, &stated, remainder.amounts()),
+            facts: taxed,
             remainder,
         }
     };

@@ -57,7 +57,7 @@ impl Found {
         let Some(invoice) = self.order.invoice() else {
             return Ok(Vec::new());
         };
-        let facts = facts::of_order(&self.record, &invoice)?;
+        let facts = facts::of_order(&self.record, &self.order, &invoice)?;
         let places = Places::of(context, &self.record)?;
         let recipients = Some(&self.addresses.recipients);
         Ok(content::all(

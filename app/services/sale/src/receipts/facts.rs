@@ -1,12 +1,13 @@
-//! Event name, venue, time, seller and tax as they were when an order was paid.
+//! Event name, venue, time, seller, tax and the days of areas as they were when an order was paid.
 
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::context::replicas::CURRENT_MS_MAX;
 use catalogue::version::DOCUMENTS_FIXED;
-use catalogue::{EventDetails, EventRecord, InvoiceFacts};
+use catalogue::{AreaDetails, EventDetails, EventRecord, InvoiceFacts, InvoicedArea};
 use ledger::events::Sale;
 use ledger::invoices::Invoice;
+use ledger::orders::Order;
 
 use crate::events::about::place_line;
 
@@ -17,6 +18,11 @@ const MARGIN_MS: u64 = 60_000;
 const ALWAYS_KEPT: usize = 32;
 
 pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> InvoiceFacts {
+    let area = |area: &AreaDetails| InvoicedArea {
+        days: area.days.clone(),
+        starts_at: details.days_of_area(area).next().map(|day| day.starts_at),
+        tax_rate: area.tax_rate.clone(),
+    };
     InvoiceFacts {
         name: name.to_owned(),
         place: place_line([venue, &details.address, &details.town].map(Some)),
@@ -27,29 +33,41 @@ pub(super) fn facts(name: &str, venue: &String, details: &EventDetails) -> Invoi
             false => details.seller.clone(),
         },
         tax: details.tax.clone(),
+        areas: details.areas.iter().map(area).collect(),
     }
 }
 
 /// The details printed on invoices with this [`Invoice::facts`](ledger::invoices::Invoice::facts); `None` if this replica has not applied the
 /// change yet that the order's shard knows.
 pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
-    let before = &record.details.invoiced_before;
-    match usize::from(number) {
-        present if present == before.len() => {
-            Some(facts(&record.name, &record.venue, &record.details))
-        }
-        earlier => before.get(earlier).cloned(),
+    let present = || facts(&record.name, &record.venue, &record.details);
+    let since = record.details.invoiced_before.get(usize::from(number)..)?;
+    let Some((own, later)) = since.split_first() else {
+        return Some(present());
+    };
+    // An area that was added later has the first facts that state it.
+    let mut own = own.clone();
+    let present = (own.areas.len() < record.details.areas.len()).then(present);
+    for later in later.iter().chain(&present) {
+        let added = later.areas.iter().skip(own.areas.len());
+        own.areas.extend(added.cloned());
     }
+    Some(own)
 }
 
 /// The facts of an order's first invoice.
 ///
 /// # Errors
-/// `NOT_READY` if this replica lacks the facts of any of the order's invoices.
-pub fn of_order(record: &EventRecord, invoice: &Invoice) -> Result<InvoiceFacts, Problem> {
+/// `NOT_READY` if this replica lacks one of the order's sections, or the facts of one of its invoices.
+pub fn of_order(
+    record: &EventRecord,
+    order: &Order,
+    invoice: &Invoice,
+) -> Result<InvoiceFacts, Problem> {
     let known = record.details.invoiced_before.len();
-    let mut further = invoice.further.iter();
-    let has_all = further.all(|further| usize::from(further.facts) <= known);
+    let (mut further, mut legs) = (invoice.further.iter(), order.held_legs().into_iter());
+    let has_all = further.all(|further| usize::from(further.facts) <= known)
+        && legs.all(|leg| record.plan.section(leg.section).is_some());
     let first = of_invoice(record, invoice.facts).filter(|_| has_all);
     first.ok_or_else(not_received)
 }
@@ -88,7 +106,20 @@ pub fn keep(
         after.shop_name = shop_name;
     }
     let kept = after.invoiced_before.len();
-    if facts(name, venue, after) == before || (kept >= ALWAYS_KEPT && is_unsold(context, record)) {
+    let present = facts(name, venue, after);
+    // No invoice names an area that is being added, unless it was a standing section without days and rate before.
+    let added = after
+        .areas
+        .iter()
+        .zip(&present.areas)
+        .skip(before.areas.len());
+    before.areas.extend(added.map(|(area, stated)| {
+        match area.sections().any(|it| record.plan.section(it).is_some()) {
+            true => InvoicedArea::default(),
+            false => stated.clone(),
+        }
+    }));
+    if present == before || (kept >= ALWAYS_KEPT && is_unsold(context, record)) {
         return Ok(());
     }
     if kept >= usize::from(u8::MAX) {

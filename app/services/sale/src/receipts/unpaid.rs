@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 use ticket_files::{Receipt, Table};
 
 use super::amounts::{Sold, amounts};
-use super::{content, facts, print};
+use super::content::Product;
+use super::{facts, print};
 use crate::orders::{is_waived, type_label, type_name};
 use crate::texts::{InvoiceTexts, ReservationTexts};
 use crate::tickets::words::{Words, order_name};
@@ -119,16 +120,16 @@ pub fn lines(words: &Words<'_>) -> Vec<String> {
 }
 
 fn tickets(words: &Words<'_>, t: &InvoiceTexts) -> Vec<Sold> {
-    let mut sold = Vec::new();
+    let (record, mut sold) = (words.places.record(), Vec::new());
+    let facts = facts::facts(&record.name, &record.venue, &record.details);
     for leg in words.order.held_legs() {
-        let block = content::block(words.places, leg.section);
+        let product = Product::new(words.places, &facts, leg.section);
         let seats = 0..leg.seats.count() as u8;
         for seat in seats.filter_map(|at| words.order.seat_price(leg.leg.into(), at)) {
-            let name = type_name(words.places.record(), seat.ticket_type);
+            let name = type_name(record, seat.ticket_type);
             let name = type_label(words.profile.language, name, is_waived(seat));
-            let name = format!("{}, {block}", name.as_deref().unwrap_or(t.ticket));
             sold.push(Sold {
-                name,
+                name: product.line(name.as_deref().unwrap_or(t.ticket)),
                 paid: seat.price,
                 rate: None,
             });

@@ -14,6 +14,7 @@
 mod alternatives;
 mod attempts;
 pub mod change_buyer;
+mod extras;
 mod group_legs;
 mod office;
 mod online;
@@ -24,6 +25,7 @@ mod others;
 mod plan;
 mod refusal;
 mod replace;
+pub mod tiers;
 mod with_voucher;
 
 use api_types::problem::Problem;

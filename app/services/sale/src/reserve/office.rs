@@ -10,6 +10,7 @@ use catalogue::backend::SYSTEM;
 use catalogue::{EventRecord, text};
 use cluster::route::registrar;
 use ledger::command::OfficeOrder;
+use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quotas::Claimant;
@@ -18,6 +19,7 @@ use people::PeopleCommand;
 use tokio::time::Instant;
 
 use super::attempts::Attempts;
+use super::tiers::present_tier;
 use super::{Seed, plan, replace};
 use crate::orders::find::with_event;
 use crate::orders::reservation::{is_by_clerk, require_replaceable};
@@ -48,10 +50,17 @@ pub async fn reserve_at_office(
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }
+    let mut general_admission = wish.general_admission;
+    for want in general_admission.iter_mut().take(LEGS_PER_ORDER_MAX) {
+        if let Some(named) = record.section_no(&want.section) {
+            let tier = present_tier(context, record, named, want.count.into())?;
+            record.section_name(tier).clone_into(&mut want.section);
+        }
+    }
     let request = ReserveRequest {
         event_id: text::id(event.0),
         seat_ids: wish.seat_ids,
-        general_admission: wish.general_admission,
+        general_admission,
         best_available: wish.best_available,
         queue_token: None,
         replaces: None,

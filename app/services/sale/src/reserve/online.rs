@@ -20,9 +20,9 @@ use probes::planted;
 use tokio::time::Instant;
 
 use super::attempts::{Attempts, Opened};
-use super::open_order::{HeldOrder, outcome_unknown};
+use super::open_order::{HeldOrder, close_refused, outcome_unknown};
 use super::plan::{self, Plan, named_seat};
-use super::{Seed, orphan_seats, refusal, replace, with_voucher};
+use super::{Seed, extras, orphan_seats, replace, tiers, with_voucher};
 use crate::events::sale_state::check_end;
 use crate::orders::seat_view::{held_seat_views, order_seat_views};
 use crate::orders::{FoundOrder, wait_until_held};
@@ -87,7 +87,16 @@ pub async fn reserve(
         Ok(Some(admitted)) => admitted.ceiling_percent,
         _ => ALL_PERCENT,
     };
-    let (mut plan, pass) = (hold.plan(ceiling_percent)?, pass?);
+    let mut plan = hold.plan(ceiling_percent)?;
+    let has_areas = !record.details.areas.is_empty();
+    let pass = match has_areas && !record.plan.needs_pass(plan.first_legs()) && !plan.best_available
+    {
+        true => None,
+        false => pass?,
+    };
+    if has_areas && let Some(order) = Box::pin(hold.check_extras()).await? {
+        return Ok(answer_at_order_prices(&places, &order));
+    }
     if home.is_none() {
         let claim = hold.seed.claim_home(context, &record.plan, person, &plan);
         if Box::pin(claim).await? && plan.best_available {
@@ -95,7 +104,10 @@ pub async fn reserve(
         }
     }
     let opened = hold.hold(&plan, pass).await?;
-    if hold.voucher.is_some()
+    if has_areas && extras::are_alone(&record, request) {
+        Box::pin(hold.confirm_extras(opened.id)).await?;
+    }
+    if (hold.voucher.is_some() || has_areas && hold.replaced.is_some())
         && let FoundOrder::Open(order) =
             Box::pin(wait_until_held(&context.core()?, opened.id, buyer)).await?
     {
@@ -111,6 +123,11 @@ fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
         || request.replaces.is_some()
         || request.voucher.is_some()
         || !record.plan.rules.standby_sections.is_empty()
+        || !record.details.areas.is_empty()
+            && match request.best_available {
+                Some(_) => record.details.areas.iter().any(|it| !it.is_extra()),
+                None => extras::are_alone(record, request),
+            }
 }
 
 /// The home shard depends on the buyer alone, so that it can enforce the limit of seats per buyer.
@@ -152,6 +169,32 @@ impl HoldRequest<'_> {
             return Err(idempotency::reused());
         }
         Ok(Some(order))
+    }
+
+    /// Returns the order of a repeated request, if the maximum of an extra was lowered since.
+    async fn check_extras(&self) -> Result<Option<Box<Order>>, Problem> {
+        if let Err(problem) = extras::check_max(self.record, self.request) {
+            return self.find_repeated().await?.map(Some).ok_or(problem);
+        }
+        if extras::are_alone(self.record, self.request) {
+            let (context, replaced) = (self.context.core()?, self.replaced.map(|it| it.id));
+            extras::check_alone(&context, self.record, self.request, self.buyer, replaced).await?;
+        }
+        Ok(None)
+    }
+
+    /// Ends an order of extras that has passed [`Self::check_extras`] only because other requests ran at the same time.
+    async fn confirm_extras(&self, order: OrderId) -> Result<(), Problem> {
+        let context = self.context.core()?;
+        match extras::check_alone(&context, self.record, self.request, self.buyer, Some(order))
+            .await
+        {
+            Err(problem) if problem.code().status.is_client_error() => {
+                close_refused(self.context, order, self.buyer).await;
+                Err(problem)
+            }
+            checked => checked.map_err(|_| outcome_unknown(order)),
+        }
     }
 
     /// The seats to ask for, by attempt and shard.
@@ -200,10 +243,21 @@ impl HoldRequest<'_> {
             Some(replaced) => Box::pin(replace::open_instead(&attempts, replaced)).await,
             None => attempts.run().await.map_err(|refused| refused.problem),
         };
-        match admitted.is_some_and(|it| it.ceiling_percent < ALL_PERCENT) {
-            true => opened.map_err(refusal::within_share),
-            false => opened,
-        }
+        opened.map_err(|problem| {
+            let percent = admitted.map_or(ALL_PERCENT, |it| it.ceiling_percent);
+            let named = if plan.best_available {
+                &[]
+            } else {
+                plan.first_legs()
+            };
+            tiers::explain(
+                self.context,
+                self.record,
+                problem,
+                (named, self.replaced),
+                percent,
+            )
+        })
     }
 }
 

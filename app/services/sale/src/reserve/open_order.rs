@@ -128,15 +128,19 @@ async fn hold_legs(
         (Some(why), _) => {
             probes::reached(probes::Mark::OrderCompensated);
             // Before the answer, so that the buyer's next attempt has the whole allowance.
-            close_refused(context, order).await;
+            close_refused(context, order.id, order.buyer).await;
             Err(Failure::Refused(why))
         }
         (None, Some(error)) => {
             probes::reached(probes::Mark::HalfHeld);
             tracing::debug!(order = %order.id, %error, "a shard did not answer; the order may be incomplete");
             if !keyed {
-                propose_in_background(context, order.id, close(order, CloseReason::Cancelled))
-                    .await;
+                propose_in_background(
+                    context,
+                    order.id,
+                    close(order.id, order.buyer, CloseReason::Cancelled),
+                )
+                .await;
             }
             Err(Failure::Problem(outcome_unknown(order.id)))
         }
@@ -152,22 +156,18 @@ async fn hold_legs(
     }
 }
 
-fn close(order: &NewOrder<'_>, why: CloseReason) -> Command {
-    Command::CloseOrder {
-        order: order.id,
-        buyer: order.buyer,
-        why,
-    }
+fn close(order: OrderId, buyer: BuyerId, why: CloseReason) -> Command {
+    Command::CloseOrder { order, buyer, why }
 }
 
 /// Releases the seats of an order that one shard refused. If this fails, the outbox relay reports the refusal
 /// to the home shard, which then closes the order itself.
-async fn close_refused(context: &SaleContext, order: &NewOrder<'_>) {
-    let command = close(order, CloseReason::Refused);
+pub(super) async fn close_refused(context: &SaleContext, order: OrderId, buyer: BuyerId) {
+    let command = close(order, buyer, CloseReason::Refused);
     let deadline = context.config.limits.deadline;
-    let closed = context.backend.propose(order.id.home(), command, deadline);
+    let closed = context.backend.propose(order.home(), command, deadline);
     if let Err(error) = closed.await {
-        tracing::debug!(order = %order.id, %error, "left a refused order to the outbox relay");
+        tracing::debug!(%order, %error, "left a refused order to the outbox relay");
     }
 }
 

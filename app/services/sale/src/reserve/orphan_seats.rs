@@ -26,7 +26,21 @@ pub(crate) fn check(
     plan: &Plan,
     earlier: Option<&Order>,
 ) -> Result<(), Problem> {
-    if plan.best_available {
+    // A buyer who only changes extras keeps seats that were accepted before.
+    let keeps_seats = |order: &Order| {
+        let held = order
+            .held_seats()
+            .into_iter()
+            .filter_map(|(section, seat)| Some((section, seat?)));
+        let wanted = plan.first_legs().iter().flat_map(|leg| match &leg.want {
+            Want::Seats { section, seats } => {
+                Vec::from_iter(seats.as_slice().iter().map(|it| (*section, *it)))
+            }
+            _ => Vec::new(),
+        });
+        BTreeSet::from_iter(held) == BTreeSet::from_iter(wanted)
+    };
+    if plan.best_available || earlier.is_some_and(keeps_seats) {
         return Ok(());
     }
     let mut alone = None;

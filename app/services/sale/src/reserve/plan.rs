@@ -26,6 +26,7 @@ use ledger::{SeatNo, SectionNo, ShardId, version};
 
 use super::Seed;
 use super::others::Search;
+use crate::events::areas::is_public_admission;
 use crate::events::browse::counts_by_section;
 use crate::events::tour::available_below;
 
@@ -39,6 +40,13 @@ pub struct Plan {
     pub best_available: bool,
     /// All attempts that the same request may have made at another time.
     pub possible: Vec<Vec<LegWant>>,
+}
+
+impl Plan {
+    /// The legs of the first attempt.
+    pub fn first_legs(&self) -> &[LegWant] {
+        self.attempts.first().map_or(&[], Vec::as_slice)
+    }
 }
 
 pub(crate) fn plan(
@@ -228,7 +236,7 @@ fn best_attempts(
     let mut candidates = candidates(context, record, best)?;
     if candidates.is_empty() && best.sections.is_empty() && !best.accessible {
         return Ok(Plan {
-            attempts: standing_attempts(context, record, best, seed),
+            attempts: standing_attempts(context, record, best, seed)?,
             best_available: true,
             possible: Vec::new(),
         });
@@ -361,10 +369,17 @@ fn standing_attempts(
     record: &EventRecord,
     best: &BestAvailable,
     seed: &Seed,
-) -> Vec<Vec<LegWant>> {
+) -> Result<Vec<Vec<LegWant>>, Problem> {
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
-    let has_places = |(_, plan): &(SectionNo, &SectionPlan)| {
+    let counts = match record.details.areas.is_empty() {
+        true => Vec::new(),
+        false => counts_by_section(context, record)?,
+    };
+    let has_places = |(section, plan): &(SectionNo, &SectionPlan)| {
+        let counts = counts.get(usize::from(section.0));
         matches!(plan.layout, Layout::Standing { capacity } if capacity >= u32::from(best.count))
+            && is_public_admission(record, *section, context.backend.now())
+            && (plan.area.is_none() || counts.is_some_and(|it| it.available >= best.count.into()))
             && best.max_price.is_none_or(|max| plan.price <= max)
     };
     let mut areas: Vec<_> = numbered.filter(has_places).collect();
@@ -390,7 +405,7 @@ fn standing_attempts(
             want,
         }]
     };
-    areas.into_iter().take(ATTEMPTS_MAX).map(leg).collect()
+    Ok(areas.into_iter().take(ATTEMPTS_MAX).map(leg).collect())
 }
 
 fn candidates(

@@ -73,7 +73,9 @@ pub fn problem_of(rejection: Rejection, event: &EventRecord) -> Problem {
     let (section, seat) = match rejection {
         Rejection::SeatNotAvailable { section, seat }
         | Rejection::SeatUnknown { section, seat } => (section, Some(seat)),
-        Rejection::SectionUnknown { section } => (section, None),
+        Rejection::SectionUnknown { section } | Rejection::AreaNotOnSale { section } => {
+            (section, None)
+        }
         _ => return problem,
     };
     match seat.and_then(|seat| seat_id(event, section, seat)) {

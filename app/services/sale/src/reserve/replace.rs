@@ -75,11 +75,7 @@ pub(crate) async fn open_instead(
     attempts: &Attempts<'_>,
     earlier: &Order,
 ) -> Result<Opened, Problem> {
-    let legs = attempts
-        .plan
-        .attempts
-        .first()
-        .map_or(&[][..], Vec::as_slice);
+    let legs = attempts.plan.first_legs();
     if is_same(legs, earlier) {
         return Ok(Opened {
             id: earlier.id,

@@ -7,6 +7,7 @@ use base::halls::Places;
 use base::halls::seat_ids::seat_id;
 use base::{Context, SaleContext};
 use catalogue::{EventRecord, text};
+use ledger::events::Audience;
 use ledger::seats::SeatStatus;
 use ledger::vouchers::Voucher;
 use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
@@ -43,6 +44,7 @@ pub async fn show(
     Ok(VoucherOfferView {
         discount: DiscountView::of(voucher.discount),
         categories: Places::of(context, &record)?.categories(voucher.sections.iter().copied()),
+        unlocks: unlocked_areas(&record, &voucher.sections),
         seats: seats.collect(),
         left,
         left_for_caller,
@@ -50,6 +52,17 @@ pub async fn show(
         opens_at: voucher.opens_at.map(text::time),
         ends_at: voucher.ends_at.map(text::time),
     })
+}
+
+/// Names of the areas among a voucher's sections that are sold only with a code.
+pub fn unlocked_areas(record: &EventRecord, sections: &[SectionNo]) -> Vec<String> {
+    let hidden = record
+        .details
+        .areas
+        .iter()
+        .filter(|it| it.audience == Audience::Code);
+    let named = hidden.filter(|area| area.sections().any(|it| sections.contains(&it)));
+    named.map(|area| area.name.clone()).collect()
 }
 
 /// The voucher's available seats, according to this node's replicas.

@@ -89,7 +89,8 @@ impl Machine for CheckedLedger {
                 self.transitions.reset_clock(self.ledger.now(), entry.term);
             }
             let changes: Vec<_> = self.ledger.take_changes().collect();
-            self.transitions.check(&changes);
+            self.transitions
+                .check_command(&self.ledger, &command, &changes);
         }
         self.entries += 1;
         if self

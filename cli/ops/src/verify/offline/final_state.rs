@@ -88,7 +88,7 @@ fn check_archive(nodes: &[StoppedNode], system: &StoppedNode, sales: &mut Sales)
     }
 }
 
-fn check_limits_and_draws(ledgers: &[&Ledger], report: &mut VerificationReport) {
+pub(super) fn check_limits_and_draws(ledgers: &[&Ledger], report: &mut VerificationReport) {
     check_purchase_limits(ledgers, report);
     check_ballots(ledgers, report);
     for ledger in ledgers {
@@ -114,7 +114,8 @@ fn check_missing_entries(replicas: &Replicas, are_majority: bool, report: &mut V
     }
 }
 
-/// P7: no buyer has more seats than an event allows, or all nights of a tour together. The box office can exceed the limit.
+/// P7: no buyer has more seats than an event allows, or all nights of a tour together. The box office can exceed the limit, and
+/// extras do not count.
 fn check_purchase_limits(ledgers: &[&Ledger], report: &mut VerificationReport) {
     // The seats and their limit.
     let mut bought: BTreeMap<(Limited, BuyerId), (u32, u16)> = BTreeMap::new();
@@ -134,7 +135,7 @@ fn check_purchase_limits(ledgers: &[&Ledger], report: &mut VerificationReport) {
                 None => Limited::Night(order.event),
             };
             let (seats, max) = bought.entry((limited, order.buyer)).or_default();
-            *seats += u32::from(order.seat_count());
+            *seats += u32::from(ledger.admission_count(order));
             *max = plan.map_or(0, |it| it.rules.buyer_seats_max).max(*max);
         }
     }

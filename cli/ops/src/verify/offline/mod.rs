@@ -12,6 +12,8 @@
 //! Nothing after the end of a log can be judged, and a log that was cut off or zeroed looks like one that ends
 //! earlier. The report therefore names the last entry of each group.
 
+#[cfg(test)]
+mod area_tests;
 mod checked_ledger;
 mod comparison;
 mod expiry;

@@ -7,9 +7,10 @@ use ledger::change::{Change, SeatChange};
 use ledger::command::CloseReason;
 use ledger::limits::HOLD_EXTENSION_MS_MAX;
 use ledger::outcome::LegSeats;
-use ledger::scan::{Movement, RecordedScan, ScanId};
+use ledger::scan::{Movement, Period, RecordedScan, ScanId};
 use ledger::seats::SeatStatus;
-use ledger::{EventId, Ledger, LegKey, OrderId, SeatNo, SectionKey, TicketId, Timestamp};
+use ledger::{Command, EventId, Ledger, LegKey, OrderId, SeatNo, SectionKey, TicketId, Timestamp};
+use server::verification_view::limits;
 
 use super::expiry::{EntryTime, Expiry};
 use crate::verify::report::Promise;
@@ -21,8 +22,12 @@ pub(super) struct TransitionChecker {
     hold_deadlines: BTreeMap<OrderId, Timestamp>,
     admission_cursors: BTreeMap<EventId, u64>,
     paid: BTreeSet<OrderId>,
-    /// Tickets whose holders are inside, with the scan that has admitted them.
-    inside: BTreeMap<TicketId, ScanId>,
+    /// The entries of each ticket that no exit has followed. A pass can have one on each of its days.
+    inside: BTreeMap<TicketId, Vec<RecordedScan>>,
+    /// The days that the scans of the current command state.
+    periods: BTreeMap<(TicketId, ScanId), Period>,
+    /// Standing places that the current command has taken, less those that it has freed.
+    added: BTreeMap<SectionKey, i64>,
     /// Time stamp of the current entry.
     clock: Timestamp,
     /// The last gap between two entries that was longer than an extension of holds makes up for.
@@ -79,22 +84,21 @@ impl TransitionChecker {
         }
     }
 
-    /// Returns whether a ticket comes in that is inside.
+    /// Returns whether a ticket comes in that is inside, on the same day if the scan states one.
     fn move_ticket(&mut self, ticket: TicketId, scan: &RecordedScan) -> bool {
+        let period = self.periods.get(&(ticket, scan.id)).copied();
+        let entries = self.inside.entry(ticket).or_default();
+        let was_inside = entries.iter().any(|it| it.is_within(period));
         match scan.movement {
-            _ if scan.is_undone => {
-                if self.inside.get(&ticket) == Some(&scan.id) {
-                    self.inside.remove(&ticket);
-                }
-                false
+            _ if scan.is_undone => entries.retain(|it| it.id != scan.id),
+            Movement::Entry => {
+                entries.push(*scan);
+                return was_inside;
             }
-            Movement::Entry => self.inside.insert(ticket, scan.id).is_some(),
-            Movement::Exit => {
-                self.inside.remove(&ticket);
-                false
-            }
-            Movement::Clash => false,
+            Movement::Exit => entries.retain(|it| !it.is_within(period)),
+            Movement::Clash => {}
         }
+        false
     }
 
     /// Starts a log entry. All its commands have the same time stamp.
@@ -127,8 +131,53 @@ impl TransitionChecker {
         self.clock = to;
     }
 
-    /// Checks the changes that one command of the entry made.
-    pub(super) fn check(&mut self, changes: &[Change]) {
+    /// Checks the changes that one command of the entry made. `ledger` has applied it.
+    pub(super) fn check_command(&mut self, ledger: &Ledger, command: &Command, changes: &[Change]) {
+        if let Command::RecordScans(recorded) = command {
+            let scans = recorded.scans.iter();
+            let periods = scans.filter_map(|it| Some(((it.ticket, it.id), it.period?)));
+            self.periods.extend(periods);
+        }
+        self.check(changes);
+        self.periods.clear();
+        let added = std::mem::take(&mut self.added);
+        // A repair reinstates lost orders first, and reports what exceeds a capacity.
+        if !matches!(command, Command::Repair(_)) {
+            self.check_capacities(ledger, &added);
+        }
+    }
+
+    /// P1: a command that adds to the places of a day, an area or a tier stays within its present capacity. A capacity that was lowered
+    /// below them is no violation.
+    fn check_capacities(&mut self, ledger: &Ledger, added: &BTreeMap<SectionKey, i64>) {
+        let raised = added.iter().filter(|(_, places)| **places > 0);
+        let events: BTreeSet<EventId> = raised.map(|(key, _)| key.event).collect();
+        let plans = events
+            .iter()
+            .filter_map(|it| Some(&ledger.event(*it)?.plan));
+        for plan in plans.filter(|plan| plan.has_areas()) {
+            let mut sums = BTreeMap::new();
+            for section in ledger.seats().sections(plan.event) {
+                for limit in limits(plan, section.key().section) {
+                    let (taken, new) = sums.entry(limit).or_insert((0, 0));
+                    *taken += section.counts().taken();
+                    *new += added.get(&section.key()).unwrap_or(&0);
+                }
+            }
+            for (limit, (taken, new)) in sums {
+                if new > 0 && taken > limit.capacity {
+                    let (name, event) = (limit.name, catalogue::text::id(plan.event.0));
+                    let capacity = limit.capacity;
+                    let found = format!(
+                        "{name} of event {event} has sold beyond its capacity of {capacity}"
+                    );
+                    self.add(Promise::P1, found);
+                }
+            }
+        }
+    }
+
+    fn check(&mut self, changes: &[Change]) {
         for change in changes {
             self.changes += 1;
             self.check_change(change);
@@ -231,6 +280,9 @@ impl TransitionChecker {
     /// Checks that all seats had the status `from` (`None`: free) and belonged to the same leg.
     fn set_status(&mut self, moved: &SeatChange, from: Option<SeatStatus>, to: SeatStatus) {
         let LegSeats::Numbered(seats) = &moved.seats else {
+            if from.is_none() {
+                *self.added.entry(moved.section).or_default() += i64::from(moved.seats.count());
+            }
             return;
         };
         for &seat in seats.as_slice() {
@@ -248,6 +300,7 @@ impl TransitionChecker {
 
     fn free(&mut self, moved: &SeatChange, from: &[SeatStatus]) {
         let LegSeats::Numbered(seats) = &moved.seats else {
+            *self.added.entry(moved.section).or_default() -= i64::from(moved.seats.count());
             return;
         };
         for &seat in seats.as_slice() {

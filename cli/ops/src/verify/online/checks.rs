@@ -111,6 +111,7 @@ pub fn check(evidence: &Evidence<'_>, report: &mut VerificationReport) {
     let replica = ReplicaIndex::new(evidence.replica);
     let orders = evidence.orders.unwrap_or_default();
     check_seats_sold_once(orders, &replica, report);
+    check_capacities(evidence.replica, report);
     report.judged(Promise::P1);
     check_orders_complete(orders, &replica, report);
     check_tickets_unique(orders, &replica, report);
@@ -161,6 +162,30 @@ fn check_seats_sold_once(
             report.double_sold += 1;
             let what = format!("{seat} is sold to {}", join(&orders));
             report.add_violation(Promise::P1, what);
+        }
+    }
+}
+
+/// P1: no day, area or price tier has more tickets and reservations than places. Sections that share a limit are in one group.
+fn check_capacities(replica: &Replica, report: &mut VerificationReport) {
+    let mut taken = BTreeMap::new();
+    for section in replica.groups.iter().flat_map(|group| &group.sections) {
+        let places = section.held + section.pinned + section.sold;
+        for limit in &section.limits {
+            *taken.entry((&section.event_id, limit)).or_insert(0) += places;
+        }
+    }
+    for ((event, limit), taken) in taken {
+        let (name, capacity) = (&limit.name, u64::from(limit.capacity));
+        let what = format!(
+            "{name} of event {event} has {taken} places taken, and a capacity of {capacity}"
+        );
+        match (taken > capacity, limit.may_be_lowered) {
+            (false, _) => {}
+            (true, false) => report.add_violation(Promise::P1, what),
+            (true, true) => {
+                report.not_judged(Promise::P1, what + ", which a correction may have lowered")
+            }
         }
     }
 }

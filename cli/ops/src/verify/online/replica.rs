@@ -1,7 +1,7 @@
 //! The state of one node's replicas, as `GET /admin/audit?group=N` shows it for each shard.
 
 use serde::Deserialize;
-use server::verification_view::VerificationView;
+use server::verification_view::{LimitView, VerificationView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
@@ -108,6 +108,9 @@ pub struct Section {
     /// Seats that are not for sale.
     pub blocked: u64,
     pub sold_seats: Vec<SoldSeat>,
+    /// Empty unless it is a price tier.
+    #[serde(default)]
+    pub limits: Vec<LimitView>,
 }
 
 impl Section {

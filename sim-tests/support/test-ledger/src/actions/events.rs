@@ -6,6 +6,7 @@ use ledger::queue::beacon::{Beacon, test_value};
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::*;
 
+use super::areas;
 use crate::commands::{install, set_rules};
 use crate::{Action, Scenario, World};
 
@@ -84,6 +85,9 @@ pub fn create(world: &mut dyn Scenario) -> Option<()> {
         },
     });
     vary_rules(world, &mut plan);
+    if world.has_version(version::AREAS) && world.rng.one_in(3) {
+        (0..3).for_each(|_| areas::append(world, &mut plan));
+    }
     plan.rules.sale = Sale::Open;
     world.plans.push(plan.clone());
     let (event, shard) = (plan.event, plan.rules.waiting_room_shard);
@@ -95,7 +99,7 @@ pub fn create(world: &mut dyn Scenario) -> Option<()> {
 }
 
 /// Chooses what a correction can change.
-fn vary_section(world: &World, section: &mut SectionPlan) {
+pub(super) fn vary_section(world: &World, section: &mut SectionPlan) {
     section.price = world.rng.one_of(&PRICES);
     let types = section.type_prices.len().max(2);
     section.type_prices = vec![0; types];

@@ -1,5 +1,6 @@
 //! Actions for all commands but those of the archive and of repairs, which `proto/tests/sequences/` adds.
 
+pub mod areas;
 pub mod events;
 pub mod money;
 pub mod orders;
@@ -21,6 +22,7 @@ pub fn all() -> Vec<(usize, Action)> {
         tickets::ACTIONS,
         money::ACTIONS,
         tours::ACTIONS,
+        areas::ACTIONS,
     ];
     tables.concat()
 }

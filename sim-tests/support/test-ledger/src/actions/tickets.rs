@@ -4,7 +4,7 @@ use ledger::command::*;
 use ledger::credit::Credit;
 use ledger::events::EventPlan;
 use ledger::office::OfficeWay;
-use ledger::scan::{ScanAction, ScanId};
+use ledger::scan::{Period, ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::Ticket;
 use ledger::*;
@@ -280,6 +280,20 @@ fn scan_anything(world: &mut dyn Scenario) -> Option<()> {
                 .rng
                 .one_of(&[now, now, Timestamp(0), Timestamp(u64::MAX)]),
             is_offline: world.rng.one_in(2),
+            // Shards below the version of areas ignore it. The last one is empty.
+            period: world
+                .rng
+                .one_of(&[
+                    None,
+                    None,
+                    Some((0, now.0)),
+                    Some((now.0, u64::MAX)),
+                    Some((now.0, 0)),
+                ])
+                .map(|(from, until)| Period {
+                    from: Timestamp(from),
+                    until: Timestamp(until),
+                }),
         });
     }
     let scans = RecordScans {

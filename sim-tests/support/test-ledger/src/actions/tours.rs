@@ -73,9 +73,9 @@ fn add(world: &mut dyn Scenario, plan: EventPlan) {
 pub fn add_night(world: &mut dyn Scenario) -> Option<()> {
     let mut night = new_member(world)?;
     (nights(world, night.tour_id()).len() < NIGHTS_MAX).then_some(())?;
-    // The same shards, with other sections in each.
+    // The same shards, with other sections in each. The members of a pool have to stay together.
     let mut shards: Vec<_> = night.sections.iter().map(|it| it.shard).collect();
-    shards.rotate_left(1);
+    shards.rotate_left(usize::from(!night.has_areas()));
     for (section, shard) in night.sections.iter_mut().zip(shards) {
         section.shard = shard;
     }

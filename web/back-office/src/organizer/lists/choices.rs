@@ -75,16 +75,18 @@ impl Select {
     }
 }
 
-/// Parts of the hall, price categories and ticket types, where there are several.
+/// Parts of the hall, price categories with areas, and ticket types, where there are several.
 pub fn places(l: &ListTexts, event: &EventView, input: &mut FormState) -> Vec<Select> {
     let mut blocks: Vec<String> = Vec::new();
     let mut categories: Vec<String> = Vec::new();
     for section in &event.sections {
         let block = section.block.as_ref().unwrap_or(&section.name);
-        if !blocks.contains(block) {
+        if section.area.is_none() && !blocks.contains(block) {
             blocks.push(block.clone());
         }
-        let category = section.category_name.as_ref();
+        let area = section.area.as_ref().map(|area| &area.name);
+        let beside_areas = Some(&section.name).filter(|_| !event.areas.is_empty());
+        let category = section.category_name.as_ref().or(area).or(beside_areas);
         categories.extend(category.filter(|name| !categories.contains(name)).cloned());
     }
     let types = event.ticket_types.iter().map(|kind| kind.name.clone());

@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `words`, `texts` | the figures in words |
 //! | `charts`, `shapes` | the drawings |
-//! | `tables` | categories and days |
+//! | `tables` | categories, areas, extras and days |
 //! | `crowd` | the time for sign-in codes |
 //! | `message` | alerts |
 //! | `summary` | the parts that are not refreshed |
@@ -38,7 +38,7 @@ use self::charts::Charts;
 use self::crowd::Crowd;
 use self::message::Message;
 use self::summary::Summary;
-use self::tables::{CategoryLine, DayLine};
+use self::tables::{CategoryLine, CountsTable, DayLine};
 use self::words::{Clock, headline, numbers, waiting_room};
 use super::events::{Sold, state};
 use super::form_state::FormState;
@@ -84,6 +84,7 @@ struct LivePage {
     crowd: Option<Crowd>,
     suggested_rate: String,
     input: FormState,
+    tables: Vec<CountsTable>,
     categories: Vec<CategoryLine>,
     days: Vec<DayLine>,
 }
@@ -235,6 +236,7 @@ impl LivePage {
             crowd,
             suggested_rate: fill(o.rate_suggested, &[&suggested]),
             input,
+            tables: CountsTable::all(language, &live),
             categories: CategoryLine::all(language, &live),
             days: DayLine::all(language, &live),
             hall: live.chart_id,

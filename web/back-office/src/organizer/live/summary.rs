@@ -1,10 +1,10 @@
 //! The parts of the overview that are read once for each visit: prices, refunds, resale, and the state of archiving.
 
 use api_types::client::calls;
-use api_types::events::{ArchiveState, EventView, SeatMap};
+use api_types::events::{ArchiveState, EventView, SeatMap, SectionView};
 use api_types::office::EndedReservation;
 use locale::format::fill;
-use web::shop::categories::{Category, categories};
+use web::shop::categories::{categories, letter};
 use web::shop::format::ticket_price;
 use web::shop::{Language, Refusal, Visitor};
 
@@ -62,20 +62,46 @@ impl Summary {
     }
 }
 
+/// A line for each category, and for each price tier of an area.
 fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
-    let line = |category: &Category<'_>| {
-        let first = category.first();
-        let prices = std::iter::once(&first.price).chain(&first.type_prices);
+    let line = |letter, name, section: &SectionView| {
+        let prices = std::iter::once(&section.price).chain(&section.type_prices);
         let mut types = event.ticket_types.iter();
-        let prices = prices.filter(|_| types.next().is_none_or(|it| !it.retired));
-        let prices = prices.map(|price| ticket_price(language, *price, &event.currency));
+        let prices = prices.filter_map(|price| match types.next() {
+            Some(kind) if kind.retired => None,
+            Some(kind) if section.excluded_types.contains(&kind.name) => Some("–".to_owned()),
+            _ => Some(ticket_price(language, *price, &event.currency)),
+        });
         PriceLine {
-            letter: category.letter,
-            name: category.label(),
+            letter,
+            name,
             prices: prices.collect(),
         }
     };
-    categories(event).iter().map(line).collect()
+    let categories = categories(event);
+    let categories = categories.iter().filter(|it| it.first().area.is_none());
+    let mut lines: Vec<_> = categories
+        .map(|it| line(it.letter, it.label(), it.first()))
+        .collect();
+    for area in &event.areas {
+        for (tier, section) in event.tiers_of(area) {
+            let name = tier
+                .name
+                .as_ref()
+                .map(|tier| format!("{} – {tier}", area.name));
+            let letter = if area.is_extra() {
+                ""
+            } else {
+                letter(section.zone)
+            };
+            lines.push(line(
+                letter,
+                name.unwrap_or_else(|| area.name.clone()),
+                section,
+            ));
+        }
+    }
+    lines
 }
 
 async fn resold(visitor: &Visitor, event: &EventView) -> Result<String, Refusal> {

@@ -1,5 +1,6 @@
 //! The lines of the tables: categories with their places, and days with what was sold on them.
 
+use api_types::events::CountsView;
 use api_types::live::{CategoryView, DayView, LiveSale};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -16,24 +17,89 @@ const DAYS: usize = 30;
 /// More names of sections would not fit into a line.
 const NAMES: usize = 4;
 
+/// A table of places by their state.
+pub struct CountsTable {
+    /// Of its heading, and of the part that the script replaces.
+    pub id: &'static str,
+    pub title: &'static str,
+    /// Heading of the first column.
+    pub head: &'static str,
+    /// Can be empty.
+    pub note: &'static str,
+    pub lines: Vec<CategoryLine>,
+}
+
 pub struct CategoryLine {
+    /// Empty for a day, a price tier and an extra.
     pub letter: &'static str,
     pub name: String,
     /// Sold, reserved and free places, and all of them.
     pub counts: [String; 4],
 }
 
-impl CategoryLine {
+impl CountsTable {
+    /// Days of the event, categories with areas, and extras, as far as the event has them.
     pub fn all(language: Language, live: &LiveSale) -> Vec<Self> {
-        let line = |category: &CategoryView| {
-            let counts = category.counts;
-            let counts = [counts.sold, counts.held, counts.available, counts.capacity];
-            Self {
-                letter: letter(category.zone),
-                name: name(category),
-                counts: counts.map(|count| number(language, count)),
-            }
+        let l = LiveTexts::of(language);
+        let line = |name, counts| CategoryLine::new(language, "", name, counts);
+        let with_tiers = |category: &CategoryView, letter| {
+            let own = CategoryLine::new(language, letter, name(category), category.counts);
+            let tiers = category.tiers.iter().map(|tier| {
+                let name = [&*own.name, &tier.name].join(" – ");
+                line(name.trim_end_matches([' ', '–']).to_owned(), tier.counts)
+            });
+            let tiers: Vec<_> = tiers.collect();
+            std::iter::once(own).chain(tiers)
         };
+        let days = live.event_days.iter();
+        let days = days.map(|day| line(day.name.clone(), day.counts));
+        let categories = live.categories.iter();
+        let is_shared =
+            !live.event_days.is_empty() || categories.clone().any(|it| !it.tiers.is_empty());
+        let categories = categories.flat_map(|it| with_tiers(it, letter(it.zone)));
+        let extras = live.extras.iter().flat_map(|it| with_tiers(it, ""));
+        let table = |id, [title, head, note]: [&'static str; 3], lines| Self {
+            id,
+            title,
+            head,
+            note,
+            lines,
+        };
+        let shared = if is_shared { l.shared_places } else { "" };
+        let mut tables = vec![
+            table(
+                "event-days",
+                [l.event_days, l.day, l.event_days_more],
+                days.collect(),
+            ),
+            table(
+                "categories",
+                [l.by_category, l.category, shared],
+                categories.collect(),
+            ),
+            table(
+                "extras",
+                [l.extras, l.extra, l.extras_more],
+                extras.collect(),
+            ),
+        ];
+        tables.retain(|table| !table.lines.is_empty());
+        tables
+    }
+}
+
+impl CategoryLine {
+    fn new(language: Language, letter: &'static str, name: String, counts: CountsView) -> Self {
+        let counts = [counts.sold, counts.held, counts.available, counts.capacity];
+        Self {
+            letter,
+            name,
+            counts: counts.map(|count| number(language, count)),
+        }
+    }
+
+    pub fn all(language: Language, live: &LiveSale) -> Vec<Self> {
+        let line = |it: &CategoryView| Self::new(language, letter(it.zone), name(it), it.counts);
         live.categories.iter().map(line).collect()
     }
 }

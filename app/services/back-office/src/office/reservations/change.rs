@@ -22,7 +22,7 @@ use super::create::{announce, event_to_reserve};
 use super::hand_over::hand_over;
 use super::open::{Content, Opening, Source};
 use super::record::Request;
-use super::seats::{self, Wish};
+use super::seats::Wish;
 use super::tickets::{self, Kind};
 use super::{deadline, find};
 
@@ -136,9 +136,9 @@ fn content<'a>(
     let wish = match Wish::read(record, &wanted.seat_ids, &wanted.sections, kinds.len())? {
         Some(wish) => wish,
         None if !is_same_event => Wish::similar(order, from, record),
-        None if opening.is_renewal() => Wish::Again(seats::of_order(order)),
+        None if opening.is_renewal() => Wish::Again(order.held_seats()),
         None if tickets.iter().map(|ticket| &ticket.kind).eq(&present) => return Ok(None),
-        None => Wish::Resized(seats::of_order(order)),
+        None => Wish::Resized(order.held_seats()),
     };
     Ok(Some(Content {
         source: Source::Earlier(order, from),

@@ -12,6 +12,7 @@ use ledger::{Acceptance, BuyerId, Command, OrderId, Rejection, ShardId, Timestam
 use people::PeopleCommand;
 use sale::orders::answers::StoredAnswers;
 use sale::orders::answers::stored::{answers_of, save_answers};
+use sale::orders::conditions::{self, Need};
 use sale::orders::find::read_local;
 use sale::orders::{FoundOrder, answers_kept_until, unknown_order};
 use sale::receipts::address;
@@ -20,7 +21,7 @@ use sale::vouchers::text::{code_of, find_code};
 
 use super::find;
 use super::record::Request;
-use super::seats::{self, Search, Wish};
+use super::seats::{Search, Wish};
 use super::tickets::{self, Ticket};
 
 /// Others can take the seats between the search and the log entry. The ledger remembers a refused id, so each attempt has its own.
@@ -158,7 +159,7 @@ impl Opening<'_> {
             Source::Earlier(order, _) => self.instead_of().map(|_| order),
             Source::Entered { .. } => None,
         };
-        let before = earlier.map_or(Vec::new(), seats::of_order);
+        let before = earlier.map_or(Vec::new(), Order::held_seats);
         let search = Search {
             context,
             record,
@@ -169,6 +170,15 @@ impl Opening<'_> {
         let legs = group_legs(record, &seats)?;
         let tickets = tickets::seated(record, &content.tickets, &seats, &before)?;
         let office = office_order(&tickets, content.until);
+        let places = Vec::from_iter(
+            seats
+                .iter()
+                .zip(&office.types)
+                .map(|(seat, it)| (seat.0, *it)),
+        );
+        let present = earlier.map_or(Vec::new(), conditions::places_of);
+        conditions::check_types(record, &places, present, "tickets")?;
+        conditions::check_order(context, record, self.buyer, &places, &[Need::Adult]).await?;
         let voucher = self.voucher(&content.source);
         if voucher.is_some() && office.complimentary != 0 {
             return Err(Problem::field(

@@ -6,34 +6,19 @@ use api_types::problem::{Code, Problem};
 use base::Context;
 use base::halls::seat_ids::seat_id;
 use catalogue::EventRecord;
-use ledger::events::{Layout, SectionPlan};
+use ledger::events::{Area, Layout, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use ledger::orders::Order;
-use ledger::outcome::LegSeats;
 use ledger::seats::SeatStatus;
 use ledger::{SeatNo, SectionNo};
+use sale::events::browse::ledger_counts;
 use sale::reserve::named_seat;
+use sale::reserve::tiers::{office_places, present_tier};
 
 use super::together::Cells;
 
 /// Without a number in a standing section.
 pub type Seat = (SectionNo, Option<SeatNo>);
-
-/// In the order of its places.
-pub fn of_order(order: &Order) -> Vec<Seat> {
-    let seats = order
-        .held_legs()
-        .into_iter()
-        .flat_map(|leg| match leg.seats {
-            LegSeats::Standing(count) => vec![(leg.section, None); count.into()],
-            LegSeats::Numbered(list) => list
-                .as_slice()
-                .iter()
-                .map(|seat| (leg.section, Some(*seat)))
-                .collect(),
-        });
-    seats.collect()
-}
 
 pub enum Wish {
     Named(Vec<Seat>),
@@ -79,7 +64,8 @@ impl Wish {
 
     /// The seats with the same names at another event, as far as it has them.
     pub fn similar(order: &Order, from: &EventRecord, to: &EventRecord) -> Self {
-        let seats = of_order(order)
+        let seats = order
+            .held_seats()
             .into_iter()
             .filter_map(|(section, seat)| match seat {
                 Some(seat) => {
@@ -135,14 +121,39 @@ impl Search<'_> {
         };
         let detail = "not that many seats are available together";
         let mut seats = found.ok_or_else(|| Problem::new(Code::NOT_ENOUGH_SEATS, detail))?;
+        self.choose_tiers(&mut seats)?;
         seats.sort_by_key(|(section, _)| *section);
         Ok(seats)
+    }
+
+    /// Places that the reservation has keep their tiers, also in a closed area. Further ones get the present tier.
+    fn choose_tiers(&self, seats: &mut [Seat]) -> Result<(), Problem> {
+        for area in &self.record.details.areas {
+            let is_tier = |seat: &Seat| area.sections().any(|it| it == seat.0);
+            let mut wanted = seats.iter_mut().filter(|it| is_tier(it));
+            for (own, seat) in self.own.iter().filter(|it| is_tier(it)).zip(&mut wanted) {
+                *seat = *own;
+            }
+            let further: Vec<_> = wanted.collect();
+            if let Some(named) = further.first() {
+                let tier = present_tier(self.context, self.record, named.0, further.len())?;
+                further.into_iter().for_each(|it| it.0 = tier);
+            }
+        }
+        Ok(())
     }
 
     fn together(&self, wanted: &BTreeSet<SectionNo>) -> Result<Option<Vec<Seat>>, Problem> {
         let all = (0..).map(SectionNo).take(self.record.plan.sections.len());
         let mut sections: Vec<_> = all
-            .filter(|it| wanted.is_empty() || wanted.contains(it))
+            .filter(|it| match wanted.is_empty() {
+                true => self
+                    .record
+                    .plan
+                    .area(*it)
+                    .is_none_or(Area::is_public_admission),
+                false => wanted.contains(it),
+            })
             .collect();
         let rank = |section: &SectionNo| {
             let plan = self.plan(*section);
@@ -178,8 +189,17 @@ impl Search<'_> {
 
     fn resized(&self, present: &[Seat]) -> Result<Option<Vec<Seat>>, Problem> {
         let mut seats: Vec<Seat> = present.iter().copied().take(self.count).collect();
-        let sections: BTreeSet<SectionNo> = seats.iter().map(|seat| seat.0).collect();
-        for section in sections.into_iter().rev() {
+        // Further tickets are admissions, if the reservation has any.
+        let sections = seats
+            .iter()
+            .map(|seat| (!self.record.plan.is_extra(seat.0), seat.0));
+        let sections: BTreeSet<(bool, SectionNo)> = sections.collect();
+        let has_admissions = sections.last().is_some_and(|it| it.0);
+        for (_, section) in sections
+            .into_iter()
+            .rev()
+            .filter(|it| it.0 == has_admissions)
+        {
             let Some(cells) = self.cells(section, &[])? else {
                 seats.resize(self.count, (section, None));
                 break;
@@ -220,6 +240,14 @@ impl Search<'_> {
     }
 
     fn available(&self, section: SectionNo) -> Result<usize, Problem> {
+        if let Some(area) = self.record.details.area_of(section) {
+            let own = self
+                .own
+                .iter()
+                .filter(|seat| area.sections().any(|it| it == seat.0));
+            let places = office_places(area, &ledger_counts(self.context, self.record)?);
+            return Ok(own.count() + places as usize);
+        }
         let own = self.own.iter().filter(|seat| seat.0 == section).count();
         let (shard, event) = (self.plan(section).shard, self.record.plan.event);
         self.context.read_seats(shard, event, |seats, _| {

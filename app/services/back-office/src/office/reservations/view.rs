@@ -23,7 +23,7 @@ use sale::orders::{FoundOrder, status};
 use sale::tickets::words::order_name;
 
 use super::pro_forma::ProForma;
-use super::{find, seats, tickets};
+use super::{find, tickets};
 
 const LISTED_MAX: usize = 2_000;
 
@@ -152,7 +152,7 @@ pub(super) fn rows(
     order: &Order,
     name: impl Fn(&str, &str, &str) -> String,
 ) -> Vec<String> {
-    let mut seats = remaining(order, seats::of_order(order));
+    let mut seats = remaining(order, order.held_seats());
     seats.sort_unstable();
     let (mut numbered, mut standing) = (Vec::new(), BTreeMap::<_, u8>::new());
     for (section, seat) in seats {

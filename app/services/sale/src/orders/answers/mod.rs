@@ -21,12 +21,12 @@ use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::Ticket;
 use ledger::step::Step;
-use ledger::{BuyerId, OrderId, Timestamp};
+use ledger::{BuyerId, OrderId, SectionNo, Timestamp};
 
 use super::corrections::report_correction;
 use super::find::{self, FoundOrder};
 use super::seat_view::type_name;
-use crate::events::questions::{id_text, question_view};
+use crate::events::questions::{id_text, is_asked, question_view, ticket_questions};
 use stored::{answers_of, is_missing, save_answers};
 
 pub(crate) use stored::Answered;
@@ -188,15 +188,16 @@ pub(crate) async fn copy_answers(
 /// An answer is not valid, or one that the organizer needs is missing. `field` names the answers in the request.
 pub fn holder_answers(
     record: &EventRecord,
+    section: SectionNo,
     given: &BTreeMap<String, String>,
     field: &str,
 ) -> Result<Answered, Problem> {
     let mut answered = Answered::new();
     for (id, answer) in given {
-        answer_question(record.details.ticket_questions(), &mut answered, id, answer)
+        answer_question(ticket_questions(record, section), &mut answered, id, answer)
             .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
     }
-    let mut questions = record.details.ticket_questions();
+    let mut questions = ticket_questions(record, section);
     if let Some(question) = questions.find(|question| is_missing(question, Some(&answered))) {
         let field = format!("{field}.{}", id_text(question.id));
         return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
@@ -296,19 +297,36 @@ pub fn seats(order: &Order) -> impl Iterator<Item = (usize, u8)> + '_ {
     })
 }
 
+/// The section of a leg that [`seats`] has named.
+pub fn section_of(order: &Order, leg: usize) -> SectionNo {
+    let held = order.legs.get(leg).and_then(|it| it.held(leg as u8));
+    held.map(|it| it.section).unwrap_or_default()
+}
+
+/// The questions that are asked once for this order, because they concern one of its tickets.
+fn order_questions<'a>(
+    record: &'a EventRecord,
+    order: &'a Order,
+) -> impl Iterator<Item = &'a Question> {
+    record.details.order_questions().filter(move |question| {
+        let mut legs = order.held_legs().into_iter();
+        legs.any(|leg| is_asked(record, question, leg.section))
+    })
+}
+
 /// The request's field for the first required answer that is missing.
 fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<String> {
     let seats = seats(order).enumerate();
     let mut missing = seats.flat_map(|(at, (leg, seat))| {
         let answered = answers.of_seat(leg, seat);
-        let questions = record.details.ticket_questions();
+        let questions = ticket_questions(record, section_of(order, leg));
         questions
             .filter(move |question| is_missing(question, answered))
             .map(move |question| format!("tickets[{at}].{}", id_text(question.id)))
     });
     missing.next().or_else(|| {
         let answered = answers.of_order();
-        let mut questions = record.details.order_questions();
+        let mut questions = order_questions(record, order);
         let question = questions.find(|question| is_missing(question, Some(&answered)))?;
         Some(format!("order.{}", id_text(question.id)))
     })
@@ -339,7 +357,7 @@ pub fn apply_answers(
         for (id, answer) in given {
             let refused = |detail: String| Problem::field(format!("tickets[{at}].{id}"), detail);
             answer_question(
-                record.details.ticket_questions(),
+                ticket_questions(record, section_of(order, seat.0)),
                 &mut answered,
                 &id,
                 &answer,
@@ -350,13 +368,8 @@ pub fn apply_answers(
     }
     let mut answered = answers.of_order();
     for (id, answer) in request.order {
-        answer_question(
-            record.details.order_questions(),
-            &mut answered,
-            &id,
-            &answer,
-        )
-        .map_err(|detail| Problem::field(format!("order.{id}"), detail))?;
+        answer_question(order_questions(record, order), &mut answered, &id, &answer)
+            .map_err(|detail| Problem::field(format!("order.{id}"), detail))?;
     }
     answers.set_of_order(answered);
     Ok(())
@@ -365,6 +378,11 @@ pub fn apply_answers(
 /// Whether a question for a name or a text accepts this answer.
 pub fn is_text_answer(answer: &str) -> bool {
     is_line(answer, ANSWER_CHARS_MAX)
+}
+
+pub fn is_date(answer: &str) -> bool {
+    let date = answer.parse::<jiff::civil::Date>();
+    date.is_ok_and(|it| it.year() > 0 && it.to_string() == answer)
 }
 
 /// # Errors
@@ -376,7 +394,7 @@ pub fn answer_question<'a>(
     answer: &str,
 ) -> Result<(), String> {
     let question = questions.find(|question| id_text(question.id) == id);
-    let question = question.ok_or("the event has no such question")?;
+    let question = question.ok_or("no such question is asked here")?;
     let answer = answer.trim();
     if answer.is_empty() {
         answered.remove(id);
@@ -390,6 +408,7 @@ pub fn answer_question<'a>(
             return Err(format!("one of: {}", question.options.join(", ")));
         }
         QuestionKind::Consent if answer != "yes" => return Err("yes, or nothing".to_owned()),
+        QuestionKind::Date if !is_date(answer) => return Err("a date as YYYY-MM-DD".to_owned()),
         _ => {}
     }
     answered.insert(id.to_owned(), answer.to_owned());
@@ -414,13 +433,16 @@ pub fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> Answ
             .map(|place| format!("{} {}", place.row_label, place.seat_label));
         let price = order.seat_price(number, ordinal);
         let ticket = order.leg_tickets(number).get(usize::from(ordinal)).copied();
+        let all = record.details.ticket_questions();
+        let not_asked = all.filter(|it| !is_asked(record, it, leg.section));
         TicketAnswers {
+            not_asked: not_asked.map(|it| id_text(it.id)).collect(),
             ticket_id: ticket.map(|id| catalogue::text::id(id.0)),
             transferred: false,
             seat,
             section: match place {
                 Some(place) => place.block,
-                None => record.section_name(leg.section).to_owned(),
+                None => record.product_name(leg.section).to_owned(),
             },
             ticket_type: type_name(record, price.map_or(0, |price| price.ticket_type)),
             complimentary: price
@@ -439,11 +461,7 @@ pub fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> Answ
             .map(question_view)
             .collect(),
         tickets: seats(order).map(ticket).collect(),
-        order_questions: record
-            .details
-            .order_questions()
-            .map(question_view)
-            .collect(),
+        order_questions: order_questions(record, order).map(question_view).collect(),
         order: answers.of_order(),
         complete: missing(record, order, answers).is_none(),
     }

@@ -1,0 +1,197 @@
+//! Views of areas and days, and the totals of an event whose sections share capacities.
+
+use api_types::events::{
+    Amount, Area, AreaKind, Audience, CountsView, Day, PriceTier, SalePeriod, SectionArea,
+};
+use api_types::receipts::TaxRate;
+use catalogue::{AreaDetails, EventRecord, Tier, text};
+use ledger::events::{self, ALL_PERCENT};
+use ledger::seats::Counts;
+use ledger::{SectionNo, Timestamp};
+use locale::format::known;
+
+pub fn day_view(day: &catalogue::Day) -> Day {
+    Day {
+        name: day.name.clone(),
+        starts_at: text::time(day.starts_at),
+        ends_at: text::time(day.ends_at),
+        capacity: day.capacity,
+    }
+}
+
+pub fn kind_view(kind: events::AreaKind) -> AreaKind {
+    match kind {
+        events::AreaKind::Admission => AreaKind::Ticket,
+        events::AreaKind::Extra => AreaKind::Extra,
+        events::AreaKind::Donation => AreaKind::Donation,
+    }
+}
+
+/// An area as the request that would leave it unchanged.
+pub fn area_view(record: &EventRecord, area: &AreaDetails) -> Area {
+    Area {
+        name: area.name.clone(),
+        description: known(&area.description),
+        kind: kind_view(area.kind),
+        audience: match area.audience {
+            events::Audience::Public => Audience::Public,
+            events::Audience::Code => Audience::Code,
+            events::Audience::Office => Audience::BoxOffice,
+            events::Audience::Closed => Audience::Closed,
+        },
+        opens_at: area.opens_at.map(text::time),
+        ends_at: area.ends_at.map(text::time),
+        capacity: area.capacity,
+        days: area.days.clone(),
+        tiers: area.tiers.iter().map(|it| tier_view(record, it)).collect(),
+        needs_ticket: area.needs_ticket,
+        max_per_order: area.order_max,
+        tax_rate: area.tax_rate.as_ref().map(TaxRate::of),
+    }
+}
+
+fn tier_view(record: &EventRecord, tier: &Tier) -> PriceTier {
+    let plan = record.plan.section(tier.section);
+    let further = record.details.ticket_types.iter().skip(1);
+    let prices = further.zip(plan.iter().flat_map(|plan| &plan.type_prices));
+    let sold = prices.filter(|(kind, _)| kind.is_sold_in(tier.section));
+    PriceTier {
+        name: known(&tier.name),
+        price: plan.map_or(0, |plan| plan.price),
+        type_prices: sold
+            .map(|(it, price)| (it.name.clone(), Amount(*price)))
+            .collect(),
+        quantity: tier.quantity,
+        until: tier.until.map(text::time),
+    }
+}
+
+/// `None` unless the section is a tier.
+pub fn section_area(
+    record: &EventRecord,
+    section: SectionNo,
+    counts: &CountsView,
+    now: Timestamp,
+) -> Option<SectionArea> {
+    let (terms, area) = (record.plan.area(section)?, record.details.area_of(section)?);
+    let tier = (0..).zip(&area.tiers).find(|(_, it)| it.section == section);
+    Some(SectionArea {
+        name: area.name.clone(),
+        tier: tier.map(|(number, _)| number),
+        period: match terms.audience {
+            events::Audience::Closed => SalePeriod::Ended,
+            _ if now >= terms.ends_at => SalePeriod::Ended,
+            _ if now < terms.opens_at => SalePeriod::Scheduled,
+            _ => SalePeriod::Open,
+        },
+        remaining: counts.available,
+    })
+}
+
+/// The first tier of an area that is in its sale period and has `count` places.
+pub fn tier_for(
+    record: &EventRecord,
+    area: &AreaDetails,
+    by_section: &[CountsView],
+    count: u64,
+    now: Timestamp,
+) -> Option<SectionNo> {
+    area.tiers.iter().map(|tier| tier.section).find(|section| {
+        let counts = by_section.get(usize::from(section.0));
+        record
+            .plan
+            .area(*section)
+            .is_some_and(|it| it.is_in_period(now))
+            && counts.is_some_and(|it| it.available >= count.max(1))
+    })
+}
+
+/// Whether a section has admissions that everybody can reserve now.
+pub fn is_public_admission(record: &EventRecord, section: SectionNo, now: Timestamp) -> bool {
+    let area = record.plan.area(section);
+    area.is_none_or(|it| it.is_public_admission() && it.is_in_period(now))
+}
+
+/// Whether buyers without a code are offered a section now. Of an area, that is only its current tier.
+pub fn is_offered(
+    record: &EventRecord,
+    section: SectionNo,
+    by_section: &[CountsView],
+    now: Timestamp,
+) -> bool {
+    record.plan.area(section).is_none_or(|terms| {
+        let area = record.details.area_of(section);
+        let current = area.and_then(|area| tier_for(record, area, by_section, 1, now));
+        terms.is_on_public_sale(now) && current == Some(section)
+    })
+}
+
+/// [`ledger::events::EventPlan::places_left`] for the counts of all sections.
+pub fn places_left(
+    record: &EventRecord,
+    by_section: &[CountsView],
+    percent: u8,
+    is_offered: impl Fn(SectionNo) -> bool,
+) -> u64 {
+    let counts = |section: SectionNo| {
+        let counts = by_section
+            .get(usize::from(section.0))
+            .copied()
+            .unwrap_or_default();
+        Counts {
+            available: counts.available as u32,
+            held: counts.held as u32,
+            sold: counts.sold as u32,
+            ..Counts::default()
+        }
+    };
+    record.plan.places_left(counts, percent, is_offered).into()
+}
+
+/// The admissions of an event, without extras. A place that several areas share counts once, and as blocked unless everybody can buy it
+/// now.
+pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> CountsView {
+    if record.details.areas.is_empty() {
+        return CountsView::total(by_section);
+    }
+    let (plan, mut total) = (&record.plan, CountsView::default());
+    let numbered = (0..).map(SectionNo).zip(by_section);
+    for (_, counts) in numbered.filter(|(section, _)| !plan.is_extra(*section)) {
+        total.add(*counts);
+    }
+    let is_public = |it| is_public_admission(record, it, now);
+    let available = places_left(record, by_section, ALL_PERCENT, is_public);
+    let unsold = places_left(record, by_section, ALL_PERCENT, |it| !plan.is_extra(it));
+    let blocked = total.blocked + unsold.saturating_sub(available);
+    CountsView {
+        capacity: available + total.held + total.sold + blocked,
+        available,
+        blocked,
+        ..total
+    }
+}
+
+/// The lowest and the highest price of an admission that everybody can buy. Of an area, its current tier counts, or else its last one.
+/// `by_section` is only read for areas.
+pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> (u64, u64) {
+    let is_shown = |section: SectionNo| {
+        record.plan.area(section).is_none_or(|terms| {
+            let shown = record.details.area_of(section).and_then(|area| {
+                let at = now.max(terms.opens_at);
+                let last = area.tiers.last().map(|tier| tier.section);
+                tier_for(record, area, by_section, 1, at).or(last)
+            });
+            terms.is_public_admission() && shown == Some(section)
+        })
+    };
+    let sections = (0..).map(SectionNo).zip(&record.plan.sections);
+    let prices = sections
+        .filter(|(it, _)| is_shown(*it))
+        .map(|(_, plan)| plan.price);
+    let range = prices.fold(None, |range: Option<(u64, u64)>, price| {
+        Some(range.map_or((price, price), |(min, max)| {
+            (min.min(price), max.max(price))
+        }))
+    });
+    range.unwrap_or_default()
+}

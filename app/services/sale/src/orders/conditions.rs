@@ -1,0 +1,259 @@
+//! Conditions of areas and ticket types: the sections in which a type is sold, extras that need a ticket, and children who need an adult.
+//!
+//! A need is met by a ticket of the same order, or by a paid one that the buyer holds. The ledger knows none of this (ADR 0137), so
+//! needs are checked again before a payment and before a ticket is given up. Transfers are not restricted.
+
+use std::collections::BTreeMap;
+
+use api_types::problem::{Code, Problem};
+use base::Context;
+use catalogue::{EventRecord, TicketType};
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::seats::TicketState;
+use ledger::{BuyerId, SectionNo, TicketId};
+
+/// The section and the type of a ticket.
+pub type Place = (SectionNo, u8);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Need {
+    /// Of an extra: any admission.
+    Ticket,
+    /// Of a ticket type: for each of its days, an admission of a type without this need.
+    Adult,
+}
+
+impl Need {
+    pub const ALL: [Self; 2] = [Self::Ticket, Self::Adult];
+
+    fn exists_at(self, record: &EventRecord) -> bool {
+        match self {
+            Self::Ticket => record.details.areas.iter().any(|it| it.needs_ticket),
+            Self::Adult => record.details.ticket_types.iter().any(|it| it.needs_adult),
+        }
+    }
+
+    /// Whether `place` has this need, and none of `others` meets it.
+    fn is_unmet(self, record: &EventRecord, (section, kind): Place, others: &[Place]) -> bool {
+        let details = &record.details;
+        let is_child = |kind: u8| ticket_type(record, kind).is_some_and(|it| it.needs_adult);
+        let mut admissions = others.iter().filter(|it| !record.plan.is_extra(it.0));
+        match self {
+            Self::Ticket => {
+                details.area_of(section).is_some_and(|it| it.needs_ticket)
+                    && admissions.next().is_none()
+            }
+            Self::Adult if is_child(kind) => {
+                let days_of = |section| details.area_of(section).map_or(&[][..], |it| &it.days[..]);
+                let adults = admissions.filter(|it| !is_child(it.1));
+                let adults: Vec<_> = adults.map(|it| days_of(it.0)).collect();
+                // A ticket without days admits once, on any day.
+                let undated = adults.iter().filter(|days| days.is_empty()).count();
+                let alone = days_of(section)
+                    .iter()
+                    .filter(|day| !adults.iter().any(|it| it.contains(day)));
+                adults.is_empty() || alone.count() > undated
+            }
+            Self::Adult => false,
+        }
+    }
+
+    fn problem(self, record: &EventRecord, (section, kind): Place) -> Problem {
+        match self {
+            Self::Ticket => {
+                let detail = "this extra is sold only with a ticket, or to its holder";
+                Problem::new(Code::EXTRA_NEEDS_TICKET, detail)
+                    .with("area", record.product_name(section))
+            }
+            Self::Adult => {
+                let detail = "a ticket of this type needs an adult's ticket for each of its days";
+                let name = ticket_type(record, kind).map_or("", |it| &it.name);
+                Problem::new(Code::ADULT_NEEDED, detail).with("ticket_type", name)
+            }
+        }
+    }
+}
+
+fn ticket_type(record: &EventRecord, kind: u8) -> Option<&TicketType> {
+    record.details.ticket_types.get(usize::from(kind))
+}
+
+/// The places of an order, returned ones included.
+pub fn places_of(order: &Order) -> Vec<Place> {
+    let sections = order.held_seats().into_iter().map(|(section, _)| section);
+    sections.zip(order.ticket_types()).collect()
+}
+
+/// Refuses a ticket type in a section that does not sell it. Places that are among the `present` ones stay possible.
+pub fn check_types(
+    record: &EventRecord,
+    places: &[Place],
+    mut present: Vec<Place>,
+    field: &str,
+) -> Result<(), Problem> {
+    for &(section, kind) in places.iter().filter(|it| it.1 > 0) {
+        if let Some(at) = present.iter().position(|it| *it == (section, kind)) {
+            present.swap_remove(at);
+        } else if let Some(known) = ticket_type(record, kind)
+            && (record.plan.is_extra(section) || !known.is_sold_in(section))
+        {
+            let (name, product) = (&known.name, record.product_name(section));
+            let detail = format!("the ticket type {name:?} is not sold for {product:?}");
+            return Err(Problem::field(field, detail).with("ticket_type", &**name));
+        }
+    }
+    Ok(())
+}
+
+/// Checks these `needs` for the places of an unpaid order. The buyer's other tickets are read only if the order does not meet them.
+pub async fn check_order(
+    context: &Context,
+    record: &EventRecord,
+    buyer: BuyerId,
+    places: &[Place],
+    needs: &[Need],
+) -> Result<(), Problem> {
+    let unmet = |others: &[Place]| {
+        needs.iter().find_map(|need| {
+            let place = places
+                .iter()
+                .find(|it| need.is_unmet(record, **it, others))?;
+            Some(need.problem(record, *place))
+        })
+    };
+    if unmet(places).is_none() {
+        return Ok(());
+    }
+    let held = Holdings::read(context, record, buyer, None).await?.tickets;
+    let all: Vec<Place> = held.into_values().chain(places.iter().copied()).collect();
+    unmet(&all).map_or(Ok(()), Err)
+}
+
+/// Checks an order before its buyer pays it. A clerk who has reserved an extra has seen the ticket.
+pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<(), Problem> {
+    let record = context.event(order.event)?;
+    let applies =
+        |need: &Need| need.exists_at(&record) && (*need == Need::Adult || !order.is_by_office());
+    let needs: Vec<Need> = Need::ALL.into_iter().filter(applies).collect();
+    if needs.is_empty() || order.phase() != OrderPhase::Held {
+        return Ok(());
+    }
+    check_order(context, &record, order.buyer, &places_of(order), &needs).await
+}
+
+/// Refuses to give up paid tickets, or to get others for them, if more of the holder's tickets would have an unmet need than before.
+/// The tickets of `order` count too, whoever holds them.
+pub async fn check_change(
+    context: &Context,
+    record: &EventRecord,
+    (holder, order): (BuyerId, Option<&Order>),
+    leaving: &[TicketId],
+    added: &[Place],
+) -> Result<(), Problem> {
+    if !Need::ALL.iter().any(|it| it.exists_at(record)) {
+        return Ok(());
+    }
+    let Holdings {
+        mut tickets,
+        in_payment,
+    } = Holdings::read(context, record, holder, order).await?;
+    let before: Vec<Place> = tickets.values().copied().collect();
+    tickets.retain(|id, _| !leaving.contains(id));
+    let after: Vec<Place> = tickets.into_values().chain(added.iter().copied()).collect();
+    for need in Need::ALL {
+        // A payment can fail, so its places meet only the needs of their own order.
+        let unmet = |paid: &[Place]| {
+            let mut unmet = Vec::from_iter(
+                paid.iter()
+                    .copied()
+                    .filter(|it| need.is_unmet(record, *it, paid)),
+            );
+            for places in &in_payment {
+                let all = [paid, &places[..]].concat();
+                unmet.extend(places.iter().filter(|it| need.is_unmet(record, **it, &all)));
+            }
+            unmet
+        };
+        if let Some(place) = unmet(&after).get(unmet(&before).len()) {
+            let problem = need.problem(record, *place);
+            return Err(match need {
+                Need::Ticket => problem.restated(
+                    Code::EXTRAS_REMAIN,
+                    "extras that need a ticket would remain; return them too",
+                ),
+                Need::Adult => problem,
+            });
+        }
+    }
+    Ok(())
+}
+
+/// The places that a person has at an event.
+struct Holdings {
+    /// The valid ones that are not listed for resale.
+    tickets: BTreeMap<TicketId, Place>,
+    /// By order.
+    in_payment: Vec<Vec<Place>>,
+}
+
+impl Holdings {
+    /// Reads the acknowledged state. `whole`: an order whose tickets count whoever holds them.
+    async fn read(
+        context: &Context,
+        record: &EventRecord,
+        person: BuyerId,
+        whole: Option<&Order>,
+    ) -> Result<Self, Problem> {
+        let event = record.plan.event;
+        context.catch_up_event(&record.plan).await?;
+        let mut ids: Vec<TicketId> = whole.into_iter().flat_map(Order::tickets).collect();
+        let mut in_payment = Vec::new();
+        for shard in record.plan.shards() {
+            context.read(shard, |ledger, _| {
+                for order in ledger.orders_of_buyer(event, person) {
+                    match order.phase() {
+                        OrderPhase::Paid => ids.extend(order.tickets()),
+                        OrderPhase::Paying
+                        | OrderPhase::InDoubt
+                        | OrderPhase::AwaitingBuyer
+                        | OrderPhase::Committed => {
+                            in_payment.push(places_of(order));
+                        }
+                        _ => {}
+                    }
+                }
+                let received = ledger.tickets().handed_to(person).map(|(ticket, _)| ticket);
+                ids.extend(
+                    received
+                        .filter(|it| it.section.event == event)
+                        .map(|it| it.id),
+                );
+            })?;
+        }
+        let mut tickets = BTreeMap::new();
+        for id in ids {
+            let found = context.read(id.shard(), |ledger, _| {
+                let ticket = ledger.tickets().get(id)?;
+                let is_own =
+                    ticket.buyer == person || whole.is_some_and(|it| it.id == ticket.order);
+                let is_listed = ledger.tickets().ownership(id).resale.is_some();
+                (is_own && !is_listed && ticket.state == TicketState::Valid).then_some(ticket)
+            })?;
+            let Some(ticket) = found else {
+                continue;
+            };
+            let price = context.read(ticket.order.home(), |ledger, _| {
+                ledger
+                    .order(ticket.order)
+                    .filter(|it| it.is_paid())?
+                    .ticket_price(id)
+            })?;
+            tickets.extend(price.map(|it| (id, (ticket.section.section, it.ticket_type))));
+        }
+        Ok(Self {
+            tickets,
+            in_payment,
+        })
+    }
+}

@@ -1,0 +1,133 @@
+//! Choice of an area's tier for the box office, and the next tier for a buyer whose request was refused.
+
+use api_types::events::CountsView;
+use api_types::problem::{Code, Problem};
+use base::SaleContext;
+use catalogue::{AreaDetails, EventRecord};
+use ledger::command::{LegWant, Want};
+use ledger::events::{ALL_PERCENT, Audience};
+use ledger::orders::Order;
+use ledger::{Rejection, SectionNo};
+use serde_json::json;
+
+use super::refusal::{problem_of, within_share};
+use crate::events::areas::places_left;
+use crate::events::browse::{counts_by_section, ledger_counts};
+
+/// The section in which the box office sells `count` places that it has named by `section`. For an area that is the first tier whose
+/// quantity and end allow them. The ledger checks the shared capacities, because a move can give places back.
+///
+/// # Errors
+/// `AREA_NOT_ON_SALE` if the area is closed.
+pub fn present_tier(
+    context: &SaleContext,
+    record: &EventRecord,
+    section: SectionNo,
+    count: usize,
+) -> Result<SectionNo, Problem> {
+    let Some(area) = record.details.area_of(section) else {
+        return Ok(section);
+    };
+    if area.audience == Audience::Closed {
+        return Err(problem_of(Rejection::AreaNotOnSale { section }, record));
+    }
+    let (counts, now) = (ledger_counts(context, record)?, context.backend.now());
+    let present = area.tiers.iter().find(|tier| {
+        let taken = counts
+            .get(usize::from(tier.section.0))
+            .map_or(0, |it| it.held + it.sold);
+        tier.until.is_none_or(|end| now < end)
+            && tier
+                .quantity
+                .is_none_or(|max| taken + count as u64 <= max.into())
+    });
+    Ok(present.map_or(section, |tier| tier.section))
+}
+
+/// The places that the box office can sell in all tiers of an area. The last tier has no quantity.
+pub fn office_places(area: &AreaDetails, by_section: &[CountsView]) -> u64 {
+    let last = area
+        .tiers
+        .last()
+        .filter(|_| area.audience != Audience::Closed);
+    let counts = last.and_then(|tier| by_section.get(usize::from(tier.section.0)));
+    counts.map_or(0, |it| it.available)
+}
+
+/// Names the tier that lacks places, and a later one that has them, according to the local replicas. `percent`: the share of the
+/// buyer's phase.
+pub(super) fn explain(
+    context: &SaleContext,
+    record: &EventRecord,
+    problem: Problem,
+    (legs, replaced): (&[LegWant], Option<&Order>),
+    percent: u8,
+) -> Problem {
+    let is_short = problem.code() == Code::NOT_ENOUGH_SEATS;
+    let by_share = |problem| {
+        if percent < ALL_PERCENT {
+            within_share(problem)
+        } else {
+            problem
+        }
+    };
+    if record.details.areas.is_empty() || !(is_short || problem.code() == Code::AREA_NOT_ON_SALE) {
+        return by_share(problem);
+    }
+    // The refusal is right without these members.
+    let Ok(counts) = counts_by_section(context, record) else {
+        return by_share(problem);
+    };
+    let (plan, now) = (&record.plan, context.backend.now());
+    let standing = legs.iter().filter_map(|leg| match leg.want {
+        Want::Standing { section, count } => Some(std::iter::repeat_n(section, count.into())),
+        _ => None,
+    });
+    let wanted: Vec<SectionNo> = standing.flatten().collect();
+    let own: Vec<SectionNo> = replaced
+        .into_iter()
+        .flat_map(Order::held_seats)
+        .map(|it| it.0)
+        .collect();
+    let added = |is_meant: &dyn Fn(SectionNo) -> bool| {
+        let count = |all: &[SectionNo]| all.iter().filter(|it| is_meant(**it)).count() as i64;
+        count(&wanted) - count(&own)
+    };
+    let left = |section| match plan.area(section).is_none_or(|it| it.is_in_period(now)) {
+        true => places_left(record, &counts, percent, |it| it == section) as i64,
+        false => 0,
+    };
+    let tightest = wanted
+        .iter()
+        .copied()
+        .min_by_key(|&section| left(section) - added(&|it| it == section));
+    let Some((section, area)) = tightest.and_then(|it| Some((it, record.details.area_of(it)?)))
+    else {
+        return by_share(problem);
+    };
+    let pools = |section| plan.area(section).map_or(&[][..], |it| &it.pools[..]);
+    let needed = added(&|other| pools(other).iter().any(|it| pools(section).contains(it)));
+    // The ledger has named the section of a closed, hidden or ended area.
+    let has_ended = plan
+        .area(section)
+        .is_some_and(|it| now >= it.ends_at || it.audience == Audience::Closed);
+    let is_sold =
+        matches!(area.audience, Audience::Public | Audience::Code) && (is_short || has_ended);
+    let position = area.tiers.iter().position(|it| it.section == section);
+    let mut later = area
+        .tiers
+        .iter()
+        .skip(position.map_or(0, |at| at + 1))
+        .map(|it| it.section);
+    let is_open = |tier| plan.area(tier).is_some_and(|it| it.is_in_period(now));
+    let next = later.find(|tier| is_sold && is_open(*tier) && left(*tier) >= needed);
+    let problem = match is_short {
+        true => problem.with("section", record.section_name(section)),
+        false => problem,
+    };
+    match next.and_then(|it| Some((record.section_name(it), plan.section(it)?.price))) {
+        Some((name, price)) => problem.with("next_tier", json!({"section": name, "price": price})),
+        None if area.is_extra() => problem,
+        None => by_share(problem),
+    }
+}

@@ -1,0 +1,61 @@
+//! Stock that is not the sum of an event's sections: that of areas, and that of phases, which is the seats of all nights within a share.
+
+use super::{ALL_PERCENT, EventPlan, Sale};
+use crate::ids::{EventId, Timestamp};
+use crate::messages::Message;
+use crate::seats::Stock;
+use crate::state::Ledger;
+
+impl Ledger {
+    /// `None` unless the event has areas.
+    pub(super) fn area_stock(&self, event: EventId, now: Timestamp) -> Option<Stock> {
+        let plan = Some(&self.events.get(&event)?.plan).filter(|it| it.has_areas())?;
+        Some(plan.stock(self.seats.section_counts(event), ALL_PERCENT, now, |_| true))
+    }
+
+    /// `None` unless the event is a phase. The seats of a paused night count as held, because they may become available again.
+    pub(super) fn phase_stock(&self, event: EventId, now: Timestamp) -> Option<Stock> {
+        let ceiling = self.events.get(&event)?.plan.rules.phase()?.ceiling_percent;
+        let mut stock = Stock::default();
+        let on_sale = |night: &&EventPlan| !night.rules.has_night_ended(now);
+        for night in self.other_nights(event).filter(on_sale) {
+            let kept = &night.rules.standby_sections;
+            let counts = self.seats.section_counts(night.event);
+            let own = night.stock(counts, ceiling, now, |it| !kept.contains(&it));
+            let sum = match night.rules.sale {
+                Sale::Paused => &mut stock.held,
+                _ => &mut stock.available,
+            };
+            *sum = sum.saturating_add(own.available);
+            stock.held = stock.held.saturating_add(own.held);
+        }
+        Some(stock)
+    }
+
+    /// Schedules the reports of the remaining phases of an event's tour, after a change of the event or its seats.
+    pub(crate) fn schedule_phase_stock(&mut self, event: EventId, now: Timestamp) {
+        let phases = self
+            .phases(event)
+            .filter(|it| !it.rules.has_phase_ended(now));
+        let phases = phases.map(|it| it.event);
+        let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();
+        for phase in phases {
+            self.seats.schedule_stock_report(phase, now, &mut self.due);
+        }
+    }
+
+    /// Asks for the reports that other shards may have sent before this one had the waiting room, if its stock does not follow from
+    /// the plan.
+    pub(super) fn request_stock(&mut self, plan: &EventPlan) {
+        let shards = match &plan.rules.tour {
+            _ if plan.rules.waiting_room_shard != self.shard => return,
+            Some(tour) if plan.is_phase() => tour.shards(),
+            _ if plan.has_areas() && plan.rules.queue.is_some() => plan.shards(),
+            _ => return,
+        };
+        for shard in shards.into_iter().filter(|it| *it != self.shard) {
+            let event = plan.event;
+            self.outboxes.send(shard, Message::ReportStock { event });
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The terms of areas for a new order, and the places of an order that are extras.
+
+use probes::planted;
+
+use super::Order;
+use crate::command::{OpenOrder, Want};
+use crate::events::{Area, Audience, EventPlan};
+use crate::hooks::Privileges;
+use crate::ids::{OrderId, SeatNo, SectionKey, SectionNo, Timestamp};
+use crate::outcome::{LegSeats, Rejection};
+use crate::state::Ledger;
+
+/// Checks that a buyer can reserve in the requested areas. An order keeps the places of the one that it replaces after their sale has
+/// ended, so that a buyer who adds an extra keeps the price tier.
+pub(super) fn check_areas(
+    plan: &EventPlan,
+    open: &OpenOrder,
+    replaced: Option<&Order>,
+    privileges: &Privileges,
+    now: Timestamp,
+) -> Result<(), Rejection> {
+    for leg in &open.legs {
+        let Want::Standing { section, count } = leg.want else {
+            continue;
+        };
+        let Some(area) = plan.area(section) else {
+            continue;
+        };
+        let is_kept = replaced.is_some_and(|order| {
+            order
+                .voucher()
+                .is_none_or(|used| Some(used.code) == open.voucher)
+                && order.places_in(section) >= count.into()
+        });
+        let is_open = area.is_in_period(now) || is_kept || planted!(EndedTierSells);
+        match area.audience {
+            Audience::Public if is_open => {}
+            Audience::Code if is_open => privileges.check_unlocks(plan, open, section)?,
+            Audience::Office | Audience::Closed if is_kept => {}
+            _ => return Err(Rejection::AreaNotOnSale { section }),
+        }
+    }
+    Ok(())
+}
+
+impl Order {
+    /// Section and seat of each place that is held so far, returned ones included. Standing places have no seat.
+    pub fn held_seats(&self) -> Vec<(SectionNo, Option<SeatNo>)> {
+        let mut all = Vec::new();
+        for leg in self.held_legs() {
+            match leg.seats {
+                LegSeats::Standing(count) => all.extend((0..count).map(|_| (leg.section, None))),
+                LegSeats::Numbered(seats) => {
+                    all.extend(seats.as_slice().iter().map(|it| (leg.section, Some(*it))));
+                }
+            }
+        }
+        all
+    }
+
+    fn places_in(&self, section: SectionNo) -> u16 {
+        let legs = self
+            .legs
+            .iter()
+            .filter(|leg| leg.section() == Some(section));
+        legs.map(|leg| leg.count()).sum()
+    }
+
+    /// The places in areas for which `is_meant` holds, returned ones included.
+    pub fn places_in_areas(&self, plan: &EventPlan, is_meant: impl Fn(&Area) -> bool) -> u64 {
+        let (mut places, mut first) = (0, 0u8);
+        for leg in self.legs.iter() {
+            let area = leg.named_section().and_then(|it| plan.area(it));
+            if area.is_some_and(&is_meant) {
+                places |= super::mask(first..first.saturating_add(leg.count() as u8));
+            }
+            first = first.saturating_add(leg.count() as u8);
+        }
+        places
+    }
+
+    /// Number of the places that count towards purchase limits: those that were not returned, without extras.
+    pub fn admission_count(&self, plan: &EventPlan) -> u16 {
+        match self.places_in_areas(plan, Area::is_extra) {
+            0 => self.seat_count(),
+            extras => (self.places_left() & !extras).count_ones() as u16,
+        }
+    }
+}
+
+impl Ledger {
+    /// Gives an order the prices and ticket types of the one that it replaces, if both have the same admissions: the buyer has only
+    /// changed extras. Returns whether it has.
+    pub(crate) fn keep_admissions(&mut self, id: OrderId, earlier: &Order) -> bool {
+        let state = self
+            .events
+            .get(&earlier.event)
+            .filter(|it| it.plan.has_areas());
+        let Some((state, order)) = state.zip(self.orders.get_mut(&id)) else {
+            return false;
+        };
+        let plan = &state.plan;
+        let typed = earlier.held_seats().into_iter().zip(earlier.ticket_types());
+        let mut left: Vec<_> = typed
+            .filter(|((section, _), _)| !plan.is_extra(*section))
+            .collect();
+        let types = order
+            .held_seats()
+            .into_iter()
+            .map(|seat| match plan.is_extra(seat.0) {
+                true => Some(0),
+                false => Some(left.remove(left.iter().position(|it| it.0 == seat)?).1),
+            });
+        let types: Option<Vec<u8>> = types.collect();
+        let Some(types) = types.filter(|_| left.is_empty() && order.all_held()) else {
+            return false;
+        };
+        let voucher = order.voucher();
+        order.keep_prices_of(earlier, plan);
+        order.set_prices(plan, &types, voucher).is_some()
+    }
+
+    /// [`Order::admission_count`] by the installed plan.
+    pub fn admission_count(&self, order: &Order) -> u16 {
+        match self.events.get(&order.event) {
+            Some(state) => order.admission_count(&state.plan),
+            None => order.seat_count(),
+        }
+    }
+
+    /// [`Order::places_in_areas`] by the installed plan.
+    pub(crate) fn places_in_areas(&self, order: &Order, is_meant: impl Fn(&Area) -> bool) -> u64 {
+        let state = self.events.get(&order.event);
+        state.map_or(0, |state| order.places_in_areas(&state.plan, is_meant))
+    }
+
+    /// Number of the admissions among some places of an order.
+    pub(crate) fn admissions_among(&self, order: &Order, places: u64) -> u16 {
+        (places & !self.places_in_areas(order, Area::is_extra)).count_ones() as u16
+    }
+
+    pub fn is_extra(&self, section: SectionKey) -> bool {
+        let state = self.events.get(&section.event);
+        state.is_some_and(|state| state.plan.is_extra(section.section))
+    }
+}

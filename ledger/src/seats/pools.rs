@@ -1,0 +1,157 @@
+//! Pools: a maximum for the taken places of several standing sections (P1, ADR 0137).
+//!
+//! Each member's `available` is lowered to what its pools allow, so a hold checks nothing else. Pools are not stored: between commands
+//! they follow from the plan and the legs. Within a command, places that were freed can be taken again, also in a pool that has
+//! more taken places than its capacity after a correction.
+
+use std::collections::BTreeMap;
+
+use probes::planted;
+
+use super::{ELSEWHERE, EventSeats, SeatMask, SeatStatus, SeatTable};
+use crate::command::Want;
+use crate::events::{EventPlan, share_of};
+use crate::ids::*;
+use crate::outcome::Rejection;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Pools {
+    all: Vec<PoolState>,
+    /// By index in `SeatTable::sections`: the indexes of the section's pools in `all`.
+    members: BTreeMap<u32, Vec<usize>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct PoolState {
+    capacity: u32,
+    left: u32,
+}
+
+impl Pools {
+    /// [`SeatTable::settle_pools`] has to follow. `sections`: see [`EventSeats::sections`].
+    pub(super) fn new(plan: &EventPlan, sections: &[u32]) -> Self {
+        let (mut pools, mut indexes) = (Self::default(), BTreeMap::new());
+        let owned = sections.iter().zip(&plan.sections);
+        for (at, section) in owned.filter(|(at, _)| **at != ELSEWHERE) {
+            for pool in section.area.iter().flat_map(|area| &area.pools) {
+                let index = *indexes.entry(pool.number).or_insert_with(|| {
+                    let (capacity, left) = (pool.capacity, 0);
+                    pools.all.push(PoolState { capacity, left });
+                    pools.all.len() - 1
+                });
+                pools.members.entry(*at).or_default().push(index);
+            }
+        }
+        pools
+    }
+
+    #[inline]
+    pub(super) fn has(&self, section_at: u32) -> bool {
+        self.members.contains_key(&section_at)
+    }
+
+    fn of(&self, section_at: u32) -> &[usize] {
+        self.members.get(&section_at).map_or(&[], Vec::as_slice)
+    }
+
+    /// What the pools of a section allow until `percent` of each is taken; `None` if it has none.
+    pub(super) fn left_below(&self, section_at: u32, percent: u8) -> Option<u32> {
+        let left = |PoolState { capacity, left }| {
+            left.saturating_sub(capacity - share_of(capacity, percent))
+        };
+        self.of(section_at)
+            .iter()
+            .map(|it| left(self.all[*it]))
+            .min()
+    }
+}
+
+impl SeatTable {
+    /// Follows a change of the status of `places` in a pooled section.
+    pub(super) fn change_pools(
+        &mut self,
+        section_at: u32,
+        places: u32,
+        from: SeatStatus,
+        to: SeatStatus,
+    ) {
+        let event_at = self.sections[section_at as usize].event_at();
+        let Pools { all, members } = &mut self.events[event_at].pools;
+        for pool in members.get(&section_at).into_iter().flatten() {
+            let left = &mut all[*pool].left;
+            match (from, to) {
+                (SeatStatus::Available, _) => *left = left.saturating_sub(places),
+                (_, SeatStatus::Available) => *left += places,
+                _ => return,
+            }
+        }
+        self.limit_members(event_at, false);
+    }
+
+    /// Calculates the pools of an event from the taken places.
+    pub(super) fn settle_pools(&mut self, event_at: usize) {
+        let Pools { all, members } = &mut self.events[event_at].pools;
+        all.iter_mut().for_each(|pool| pool.left = pool.capacity);
+        for (at, pools) in members {
+            let section = &self.sections[*at as usize];
+            // Tickets that were listed for resale before their section joined a pool are still valid.
+            let taken = section.counts().taken() + self.on_sale.count(section.key());
+            let skipped = usize::from(pools.len() > 2 && planted!(PassMissesADay));
+            for pool in &pools[skipped..] {
+                all[*pool].left = all[*pool].left.saturating_sub(taken);
+            }
+        }
+        self.limit_members(event_at, true);
+    }
+
+    fn limit_members(&mut self, event_at: usize, is_settled: bool) {
+        let EventSeats { pools, counts, .. } = &mut self.events[event_at];
+        for (at, own) in &pools.members {
+            let section = &mut self.sections[*at as usize];
+            let before = section.counts();
+            let left = own.iter().map(|pool| pools.all[*pool].left).min();
+            section.limit(left.unwrap_or(u32::MAX), is_settled);
+            counts.replace(&before, &section.counts());
+        }
+    }
+
+    /// Checks that the pools allow all of these places together, once the places `given_back` are free.
+    pub(super) fn check_pools<'a>(
+        &self,
+        event: EventId,
+        wants: impl Iterator<Item = &'a Want>,
+        given_back: &[(LegKey, SeatMask)],
+    ) -> Result<(), Rejection> {
+        let Some(seats) = self.event(event).filter(|it| !it.pools.all.is_empty()) else {
+            return Ok(());
+        };
+        let pools_of = |section| seats.pools.of(seats.section(section).unwrap_or(ELSEWHERE));
+        let mut left: Vec<u32> = seats.pools.all.iter().map(|pool| pool.left).collect();
+        for (leg, places) in given_back {
+            if let Some(leg) = self.leg(*leg).filter(|leg| leg.event == event) {
+                let freed = places.without(leg.on_sale.with(leg.returned)).count();
+                for pool in pools_of(leg.section) {
+                    left[*pool] += u32::from(freed);
+                }
+            }
+        }
+        for (section, places) in wants.filter_map(Want::named) {
+            for pool in pools_of(section) {
+                let rest = left[*pool].checked_sub(places.count().into());
+                left[*pool] = rest.ok_or(Rejection::NotEnoughSeats { left: left[*pool] })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether two sections of an event limit each other.
+    pub(super) fn share_a_pool(&self, section_at: u32, other: SectionNo) -> bool {
+        let event = &self.events[self.sections[section_at as usize].event_at()];
+        let others = event.pools.of(event.section(other).unwrap_or(ELSEWHERE));
+        event
+            .pools
+            .of(section_at)
+            .iter()
+            .any(|it| others.contains(it))
+    }
+}
