@@ -132,9 +132,10 @@ test("a stadium's list is searched quickly, and each ticket opens only its own d
     assert.deepEqual(await found.detailsOf(code), { seat: `R ${i}`, name: "Änne", ticket_type: "", section: null, event_section: null });
   }
   const fifth = hashOf(tickets[5]).toString("base64url");
-  assert.deepEqual(found.stateOf(fifth), { used: { door: "Door 3", at: 1766345040 }, hasLeft: false, renewed: true });
+  const entry = ["used", "Door 3", 1766345040];
+  assert.deepEqual(found.stateOf(fifth), { used: { door: "Door 3", at: 1766345040 }, hasLeft: false, renewed: true, scans: [entry] });
   found.apply([fifth, "valid"]);
-  assert.deepEqual(found.stateOf(fifth), { renewed: true });
+  assert.deepEqual(found.stateOf(fifth), { renewed: true, scans: [entry, ["valid", undefined, undefined]] });
   const other = await readCode(typedCode(newTicket({})));
   assert.equal(found.has(other.hash), false);
   assert.equal(await found.detailsOf(other), null);
