@@ -52,6 +52,8 @@ fn event_change(picture: &str, other_date: &str) -> Value {
         "name": "Summer Dream", "venue": "Barn", "opens_at": "2027-06-02T10:00:00Z", "max_per_order": 5, "max_per_buyer": 15,
         "sections": [{"name": "A", "price": 7000}], "held_back": [], "date_of": other_date,
         "ticket_types": [{"name": "Adults", "ordinary": true}],
+        "days": [{"name": "Monday", "starts_at": "2028-02-21T19:00:00Z", "ends_at": "2028-02-22T01:00:00Z"}],
+        "areas": [{"name": "Parking", "kind": "extra", "tax_rate": {"rate": 700}, "tiers": [{"price": 500}]}],
         "about": {
             "starts_at": "2028-02-21T19:00:00Z", "doors_at": "2028-02-20T17:00:00Z", "ends_at": "2028-02-23T00:00:00Z",
             "sale_ends_at": "2028-02-19T00:00:00Z", "time_zone": "Pacific/Auckland", "town": "Bern", "address": "Lake Road 1",
