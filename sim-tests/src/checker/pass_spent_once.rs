@@ -53,7 +53,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 Want::Standing { section, .. } => extras.contains(&(open.event, section)),
                 Want::Seats { .. } | Want::Best { .. } => false,
             };
-            if open.legs.iter().all(is_extra) {
+            if !open.legs.is_empty() && open.legs.iter().all(is_extra) {
                 continue;
             }
             // The box office and holders of early vouchers do not wait.
