@@ -5,6 +5,9 @@
 use api_types::events::{Area, AreaKind, Audience, EventView, SalePeriod, SaleState, SectionView};
 use api_types::orders::OrderView;
 
+/// Below this, the tickets that are left in a category or an area are counted.
+pub const FEW_IN_CATEGORY: u64 = 50;
+
 /// Whether an area is listed for a buyer whose promo code names the `unlocked` ones.
 pub fn is_listed(area: &Area, unlocked: &[String]) -> bool {
     match area.audience {

@@ -69,7 +69,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
         "Saturday 7 July 2040, 14:00 – 03:00",
         "Both days <live> Valid on Friday 6 July and Saturday 7 July.",
         "Early €99 while supplies last, then Regular €129 until Thu 1 Mar 2040, 00:00 CET, then Late €149.",
-        "Child Free only with an adult",
+        "Child free only with an adult",
         "On sale from Fri 1 Jun 2040, 10:00 CEST.",
         "€50 to €99",
     ] {
@@ -100,7 +100,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
     assert_eq!(changed.status, 409);
     changed.has("The price has changed. Weekend now costs €129 each instead of €99.");
     let fewer = ben.click(&changed, "Choose only 1 at €99").await;
-    fewer.has("Weekend 1 left");
+    fewer.has("Weekend 1 left at this price");
     let bens_extras = ben.press(&changed, "Continue", &[]).await;
 
     // A double click adds the extras once, and the child stays free.

@@ -13,14 +13,15 @@ use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use payments::{Checkout, NotPayable, Offer, PaymentForm, Purchase};
 
 use super::credit::CreditChoice;
+use super::extras_links;
 use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
-use super::seats::extras;
 use super::unpaid::{self, Unpaid};
 use crate::shop::after_sale::checkout_policy;
 use crate::shop::areas::admission_count;
-use crate::shop::format::{Time, event_time, price, ticket_price};
+use crate::shop::event_facts::{EventFacts, dates};
+use crate::shop::format::{Time, price, ticket_price};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::visitor::ProviderOrigins;
@@ -268,7 +269,7 @@ pub async fn checkout(
     let credit = CreditChoice::of(visitor, order, event).await?;
     let unpaid = unpaid::others(visitor, order).await;
     // Replacing an offer of the waiting list would lose it.
-    let extras = extras::step(visitor, event, order)
+    let extras = extras_links::step(visitor, event, order)
         .await?
         .filter(|_| !time.is_long());
     let mut lines = lines(language, order, event);
@@ -286,11 +287,13 @@ pub async fn checkout(
         order_id: &order.order_id,
         title,
         offered,
-        when: event_time(
-            language,
-            event.about.starts_at.as_deref(),
-            event.about.time_zone.as_deref(),
-        ),
+        when: match event.days.is_empty() {
+            true => dates(language, event),
+            false => {
+                EventFacts::of_tickets(language, event, order.seats.iter().map(SeatView::section))
+                    .when
+            }
+        },
         ordinary_type: (event.ticket_types.first())
             .filter(|_| lines.iter().any(|it| !it.types.is_empty()))
             .map(|it| &*it.name),

@@ -12,12 +12,13 @@ use locale::format::LocalTime;
 
 use super::code::Offer;
 use super::current_order;
-use super::events::{FEW, prices as prices_between};
+use super::events::prices as prices_between;
+use super::extras_links;
 use super::other_dates::OtherDates;
 use super::phases::{self, TourSection};
-use super::seats::extras;
 use super::seats::products::{Listing, Products};
 use crate::shop::after_sale::with_rules;
+use crate::shop::areas::FEW_IN_CATEGORY;
 use crate::shop::areas::public_admissions;
 use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
@@ -31,8 +32,6 @@ use crate::texts::{CodeTexts, PageTexts, StandbyTexts, TourTexts};
 
 /// A longer first line of the description is not shown below the name.
 const TAGLINE_CHARS_MAX: usize = 100;
-/// Below this, the tickets that are left in a category or an area are counted.
-pub const FEW_IN_CATEGORY: u64 = FEW * 5;
 /// Sections of one price that are named; of more, only the number is given.
 const NAMED_SECTIONS_MAX: usize = 3;
 
@@ -221,7 +220,7 @@ impl<'a> EventPage<'a> {
         let shown = EventFacts::of(language, event);
         let doors = Some(shown.doors.clone()).filter(|doors| !doors.is_empty());
         let ends = about.ends_at.as_deref().and_then(text::parse_time);
-        let ends = ends.map(|at| {
+        let ends = ends.filter(|_| event.days.is_empty()).map(|at| {
             let at = LocalTime::new(at, zone.unwrap_or_default());
             let is_same_day = when.starts_with(&at.date(language));
             let end = if is_same_day {
@@ -406,7 +405,7 @@ fn extras_link(
     event: &EventView,
     unlocked: &[String],
 ) -> Option<(&'static str, String)> {
-    extras::link(visitor, event, unlocked).filter(|_| event.sale() != SaleState::Scheduled)
+    extras_links::link(visitor, event, unlocked).filter(|_| event.sale() != SaleState::Scheduled)
 }
 
 fn products(language: Language, event: &EventView, unlocked: &[String]) -> Products {

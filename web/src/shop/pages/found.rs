@@ -11,8 +11,8 @@ use serde::Deserialize;
 
 use super::checkout::{Countdown, checkout};
 use super::current_order::CurrentOrder;
+use super::extras_links;
 use super::order::{Chosen, load};
-use super::seats::extras;
 use crate::shop::areas::{admission_count, counted_name};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::format::{event_time, ticket_price};
@@ -96,7 +96,7 @@ pub async fn show(
         amount => ticket_price(language, amount, &order.price.currency),
     };
     let time = Countdown::of(shop, language, &order, &event);
-    let next = extras::step(visitor, &event, &order).await?;
+    let next = extras_links::step(visitor, &event, &order).await?;
     let frame = visitor.frame(t.found).of_event(shop, &event);
     let mut frame = frame.with_script("order.js");
     frame.path = format!("/o/{id}/found");

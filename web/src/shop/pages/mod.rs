@@ -16,6 +16,7 @@ mod current_order;
 mod draw;
 pub mod event;
 mod events;
+mod extras_links;
 pub mod files;
 mod found;
 mod give_back;

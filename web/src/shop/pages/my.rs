@@ -15,8 +15,8 @@ use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 
+use super::extras_links;
 use super::kept::{Keep, KeptQuery};
-use super::seats::extras;
 use super::{LONGEST_PAGE, offers, refunds, standby};
 use crate::shop::areas::{counted_name, product_name};
 use crate::shop::categories::{Plate, letter_of};
@@ -423,7 +423,7 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
             line.valid_tickets().map(|it| &*it.section),
         ),
         letter: plates.first().map_or("A", |plate| plate.letter),
-        extras: extras::link(visitor, line.event, &[]),
+        extras: extras_links::link(visitor, line.event, &[]),
         plates,
     }
 }

@@ -4,6 +4,7 @@
 
 use api_types::after_sale::{OfferRequest, OfferedTickets};
 use api_types::client::calls;
+use api_types::events::AreaKind;
 use api_types::problem::Code;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
@@ -77,6 +78,7 @@ pub async fn held_tickets(caller: &Caller, order: &str) -> Result<Vec<TicketView
     }
     tickets.retain(|ticket| matches!(ticket.state(), TicketState::Valid | TicketState::Used));
     tickets.sort_by(|a: &TicketView, b| a.seat_order().cmp(&b.seat_order()));
+    tickets.sort_by_key(|it| it.kind.is_some_and(|kind| kind != AreaKind::Ticket));
     Ok(tickets)
 }
 

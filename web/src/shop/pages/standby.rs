@@ -8,7 +8,8 @@ use askama::Template;
 use catalogue::text;
 use http::StatusCode;
 
-use crate::shop::format::{Time, deadline, event_time};
+use crate::shop::event_facts::dates;
+use crate::shop::format::{Time, deadline};
 use crate::shop::texts::fill;
 use crate::shop::{
     Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, private_html,
@@ -164,7 +165,7 @@ impl StandbyPage {
             },
             wish: wish.unwrap_or_else(ordinary),
             entry: entry.map(|entry| view(&entry, &visitor.shop, language)),
-            when: event_time(language, event.about.starts_at.as_deref(), zone),
+            when: dates(language, &event),
             event,
             list,
         })

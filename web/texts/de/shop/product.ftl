@@ -4,6 +4,7 @@ change-extras = Extras hinzufügen oder ändern
 other-tickets = Andere Tickets: zum Warteraum
 valid-on = Gültig am { $days }.
 opens = Verkauf ab { $time }.
+left-at-price = noch { $count } zu diesem Preis
 needs-ticket = Nur mit einem Ticket.
 needs-adult = nur mit einem Erwachsenen
 steps = in Schritten von { $amount }

@@ -8,6 +8,7 @@ other-tickets = Other tickets: go to the waiting room
 # $days is a list of dates.
 valid-on = Valid on { $days }.
 opens = On sale from { $time }.
+left-at-price = { $count } left at this price
 needs-ticket = Only with a ticket.
 # Condition of a ticket type.
 needs-adult = only with an adult

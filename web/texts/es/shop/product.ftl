@@ -4,6 +4,11 @@ change-extras = Añadir o cambiar extras
 other-tickets = Otras entradas: ir a la sala de espera
 valid-on = Válido el { $days }.
 opens = A la venta desde el { $time }.
+left-at-price =
+    { $count ->
+        [one] queda { $count } a este precio
+       *[other] quedan { $count } a este precio
+    }
 needs-ticket = Solo con una entrada.
 needs-adult = solo con un adulto
 steps = en múltiplos de { $amount }

@@ -4,6 +4,7 @@ change-extras = Ajouter ou modifier des options
 other-tickets = Autres billets : aller en salle d’attente
 valid-on = Valable le { $days }.
 opens = En vente à partir du { $time }.
+left-at-price = encore { $count } à ce prix
 needs-ticket = Uniquement avec un billet.
 needs-adult = uniquement avec un adulte
 steps = par tranches de { $amount }

@@ -16,7 +16,7 @@ use serde::Deserialize;
 
 use super::wish::Wish;
 use crate::shop::areas::counted_name;
-use crate::shop::format::event_time;
+use crate::shop::event_facts::dates;
 use crate::shop::own_path::encode;
 use crate::shop::places::{joined, names};
 use crate::shop::texts::fill;
@@ -285,11 +285,7 @@ impl ChosenBefore {
         // Signing in does not depend on it.
         let event = visitor.caller().send(calls::event_show(&id)).await.ok()?;
         Some(Self {
-            when: event_time(
-                visitor.language,
-                event.about.starts_at.as_deref(),
-                event.about.time_zone.as_deref(),
-            ),
+            when: dates(visitor.language, &event),
             seats: query.choice(None).description(
                 &visitor.shop,
                 &event,

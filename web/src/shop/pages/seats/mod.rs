@@ -135,7 +135,7 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         }
         None if found.is_some() => redirect(&format!("/o/{}/found", order.order_id)),
         None if request.sells_extras(&event).await? => {
-            redirect(&extras::path(&id, Some(&order.order_id)))
+            redirect(&super::extras_links::path(&id, Some(&order.order_id)))
         }
         None => redirect(&format!("/o/{}", order.order_id)),
     };
@@ -292,12 +292,15 @@ impl<'a> SeatsRequest<'a> {
         earlier: Option<&OrderView>,
     ) -> Result<ReserveAnswer, Refusal> {
         let key = request_key(form, wanted, earlier);
-        let body = ReserveRequest {
+        let mut body = ReserveRequest {
             event_id: self.event.to_owned(),
             queue_token: self.queue_token(event).await?.map(str::to_owned),
             replaces: earlier.map(|order| order.order_id.clone()),
             ..wanted.clone()
         };
+        // Orders list their extras after their tickets.
+        let is_extra = |want: &StandingWant| !event.admissions().any(|it| it.name == want.section);
+        body.general_admission.sort_by_key(is_extra);
         caller.send(calls::reserve(&body).key(&key)).await
     }
 

@@ -13,9 +13,10 @@ use locale::format::LocalTime;
 
 use super::choice::{Choice, field_name};
 use super::wish::COUNT_MAX;
-use crate::shop::areas::{is_listed, is_to_come, period, product_name, shown_tier};
+use crate::shop::areas::{
+    FEW_IN_CATEGORY, is_listed, is_to_come, period, product_name, shown_tier,
+};
 use crate::shop::format::{number, price, ticket_price};
-use crate::shop::pages::event::FEW_IN_CATEGORY;
 use crate::shop::places::joined;
 use crate::shop::texts::fill;
 use crate::shop::{Language, Refusal};
@@ -163,7 +164,11 @@ impl<'a> Listing<'a> {
                 0 if self.may_return(area, name) => t.reserved.to_owned(),
                 0 => t.sold_out.to_owned(),
                 _ if area.is_some_and(|it| it.kind == AreaKind::Donation) => String::new(),
-                few if few < FEW_IN_CATEGORY => fill(t.left, &[&number(self.language, few)]),
+                few if few < FEW_IN_CATEGORY => {
+                    let has_more = self.sections(name).any(|it| self.places(it) > few);
+                    let left = if has_more { p.left_at_price } else { t.left };
+                    fill(left, &[&number(self.language, few)])
+                }
                 _ => String::new(),
             },
             is_gone: places == 0 && !opens_later,
