@@ -62,15 +62,26 @@ impl EventFacts {
         Self {
             name: beside(event.name.clone(), event.previous_name.as_deref()),
             when: beside(
-                schedule(event, &[])
-                    .dates(language)
-                    .unwrap_or_else(|| time(&about.starts_at)),
+                dates(language, event),
                 Some(&*before).filter(|before| !before.is_empty()),
             ),
             place: beside(place(event), event.previous_place.as_deref()),
             doors: doors.unwrap_or_default(),
         }
     }
+}
+
+/// The start of an event, or its first and last day; empty if they are not known.
+pub fn dates(language: Language, event: &EventView) -> String {
+    let about = &event.about;
+    let start = || {
+        event_time(
+            language,
+            about.starts_at.as_deref(),
+            about.time_zone.as_deref(),
+        )
+    };
+    schedule(event, &[]).dates(language).unwrap_or_else(start)
 }
 
 /// The times of tickets with these days.

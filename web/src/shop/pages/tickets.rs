@@ -176,7 +176,7 @@ impl TicketsPage {
         let s = TicketStateTexts::of(language);
         let number = order_name(text::parse_order(order).ok_or(Failure::NotFound)?);
         let mut ways = ways(language, order, event, &tickets);
-        ways.extend(super::seats::extras::link(visitor, event, &[]));
+        ways.extend(super::extras_links::link(visitor, event, &[]));
         let has_donation = tickets.iter().any(|it| it.is_donation() && is_own(it));
         tickets.retain(|ticket| !ticket.is_donation());
         tickets.sort_by_key(|ticket| ticket.kind == Some(AreaKind::Extra));
