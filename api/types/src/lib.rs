@@ -5,6 +5,7 @@
 
 pub mod accounts;
 pub mod after_sale;
+mod area_kind;
 pub mod auth;
 pub mod batches;
 pub mod client;

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use catalogue::EventRecord;
 use serde::{Deserialize, Serialize};
 
-use crate::events::AreaKind;
+use crate::area_kind::AreaKind;
 use crate::halls::PlaceView;
 use crate::questions::Question;
 use crate::schema::{IntoParams, ToSchema};

@@ -1,6 +1,7 @@
 //! The events that a shard knows: their plans and tours, and the schedule of the waiting rooms that it keeps.
 
 mod area;
+mod area_queries;
 mod correct;
 mod install;
 mod members;

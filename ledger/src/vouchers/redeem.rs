@@ -264,6 +264,10 @@ impl Order {
 }
 
 impl Voucher {
+    pub fn counts_in(&self, plan: &EventPlan, section: SectionNo) -> bool {
+        self.sections.is_empty() && !plan.is_extra(section) || self.sections.contains(&section)
+    }
+
     /// Number of the requested places for which the voucher counts.
     fn tickets_in(&self, plan: &EventPlan, open: &OpenOrder) -> u32 {
         let wanted = open.legs.iter().map(|leg| match &leg.want {

@@ -1,6 +1,5 @@
 //! Definition of a voucher: its codes, discount, reserved seats, limits and presale.
 
-use crate::events::EventPlan;
 use crate::ids::{SeatNo, SectionNo, Timestamp};
 
 /// A part of an event's rules.
@@ -90,10 +89,6 @@ impl VoucherCode {
 }
 
 impl Voucher {
-    pub fn counts_in(&self, plan: &EventPlan, section: SectionNo) -> bool {
-        self.sections.is_empty() && !plan.is_extra(section) || self.sections.contains(&section)
-    }
-
     pub fn has_code(&self, code: VoucherCode) -> bool {
         match &self.codes {
             VoucherCodes::Common(_) => code.single == 0,

@@ -61,6 +61,7 @@ async fn publish(olga: &mut Browser) -> String {
     let list = olga.enter(&endless, &[("quantity-2", "5")]).await;
     list.has("Early bird €99 · limited to 2");
     let saturday = area(olga, &draft, "ticket", "Saturday ticket").await;
+    saturday.has("Child optional");
     olga.enter(&saturday, &[("price-0-1", "10")]).await;
     let prices = olga.open(&prices.path).await;
     olga.enter(&prices, &[("type-1", "Child")])
@@ -81,7 +82,8 @@ async fn publish(olga: &mut Browser) -> String {
         .has("This question is asked only here.");
 
     let preview = olga.click(&list, "Next: preview").await;
-    assert!(!preview.html.contains("Is this right?"));
+    assert!(preview.html.contains("Up to 10,010 tickets can be sold."));
+    assert!(!preview.html.contains(" costs ") && !preview.html.contains("first day is not"));
     olga.press(&preview, "Publish", &[])
         .await
         .path

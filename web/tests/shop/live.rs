@@ -51,6 +51,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
         "areas": [
             {"name": "Lawn", "days": ["Friday"], "tiers": tiers},
             {"name": "Parking", "kind": "extra", "capacity": 7, "tiers": [{"price": 500}]},
+            {"name": "Donation", "kind": "donation", "tiers": [{"price": 500}]},
         ],
     });
     let (path, token) = (
@@ -66,6 +67,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
         "Lawn 0 0 9 9",
         "Lawn – Early 0 0 4 4",
         "Parking 0 0 7 7",
+        "Donation 0 0 – –",
         "Lawn – Late €12",
     ] {
         live.has(line);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+pub use crate::area_kind::AreaKind;
 use crate::events::{Amount, EventView, SectionView};
 use crate::receipts::TaxRate;
 use crate::schema::ToSchema;
@@ -72,17 +73,6 @@ pub struct Area {
     /// Replaces the event's rates on invoices.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax_rate: Option<TaxRate>,
-}
-
-/// Extras and donations count neither as admissions nor towards purchase limits. A donation has no ticket code, and its price is one
-/// step. The kind of an area never changes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum AreaKind {
-    #[default]
-    Ticket,
-    Extra,
-    Donation,
 }
 
 /// Who can buy: everybody, holders of a promo code that names the area, the box office only, or no one.

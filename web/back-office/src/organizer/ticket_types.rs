@@ -13,9 +13,10 @@ use web::shop::{
 };
 
 use super::all_dates::{Change, DateChoice, is_all, is_changeable};
+use super::areas::are_ready;
 use super::form_state::FormState;
 use super::production::event_to_change;
-use super::{amounts, areas, facts};
+use super::{amounts, facts};
 use crate::texts::{AreaSetupTexts, OrganizerTexts, TicketTypeTexts};
 
 /// The API's limit.
@@ -250,7 +251,7 @@ impl TicketTypesPage {
             y,
             areas: event.areas.first().map(|_| AreaSetupTexts::of(language)),
             edited,
-            offers_conditions: areas::are_ready(&visitor.shop),
+            offers_conditions: are_ready(&visitor.shop),
             lines,
             prices,
             is_changeable: is_changeable(&visitor.shop, &event),

@@ -12,7 +12,7 @@ use base::{Context, rejections};
 use catalogue::version::{AREAS, PREVIOUS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
     AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
-    CorrectEvent, EventRecord, ProductionId, text,
+    CorrectEvent, Day, EventRecord, ProductionId, text,
 };
 use ledger::{EventId, Timestamp};
 use sale::events::about::place_line;
@@ -275,6 +275,10 @@ fn changed_texts(
         facts::keep(context, record, &name, &venue, &mut details)?;
     }
     let (before, after) = (&record.details, &details);
+    let has_moved = |day: &Day| {
+        let mut known = before.days.iter();
+        known.any(|it| it.name == day.name && it.starts_at != day.starts_at)
+    };
     let changed = [
         ("name", name != record.name),
         ("venue", venue != record.venue),
@@ -282,6 +286,10 @@ fn changed_texts(
         ("address", after.address != before.address),
         ("starts_at", after.starts_at != before.starts_at),
         ("doors_at", after.doors_at != before.doors_at),
+        (
+            "days",
+            after.starts_at == before.starts_at && after.days.iter().any(has_moved),
+        ),
     ];
     let changed = changed.into_iter().filter(|(_, differs)| *differs);
     let changed: Vec<String> = changed.map(|(field, _)| field.to_owned()).collect();

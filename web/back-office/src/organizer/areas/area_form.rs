@@ -43,6 +43,7 @@ pub struct AreaPage<'a> {
     a: &'static AreaSetupTexts,
     t: &'static TaxTexts,
     setup: &'a Setup,
+    title: String,
     /// The area before the change. A new one has no name.
     stored: Area,
     input: FormState,
@@ -119,6 +120,7 @@ impl<'a> AreaPage<'a> {
         };
         let mut page = Self {
             frame: visitor.frame(title),
+            title: title.to_owned(),
             o: OrganizerTexts::of(visitor.language),
             a,
             t: TaxTexts::of(visitor.language),

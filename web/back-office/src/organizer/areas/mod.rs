@@ -15,17 +15,18 @@ mod days_form;
 mod overview;
 mod rows;
 mod setup;
+mod version;
 pub mod wizard;
 
 use api_types::events::{AreaKind, Audience};
-use catalogue::version;
 use serde::Deserialize;
-use web::shop::{Failure, Form, PageResult, Params, Shop, Visitor, invalid_form, private_html};
+use web::shop::{Failure, Form, PageResult, Params, Visitor, invalid_form, private_html};
 
 use self::area_form::AreaPage;
 use self::days_form::DaysPage;
 use self::overview::OverviewPage;
 use self::setup::Setup;
+pub use self::version::are_ready;
 use super::form_state::FormState;
 use super::owner::Owner;
 
@@ -39,11 +40,6 @@ pub struct PageQuery {
     /// The area or standing section in that form; empty for a new area.
     name: String,
     done: String,
-}
-
-/// Whether the cluster version has areas, conditions of ticket types, and questions for a date.
-pub fn are_ready(shop: &Shop) -> bool {
-    shop.state.backend.version() >= version::AREAS
 }
 
 pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>, owner: Owner) -> PageResult {

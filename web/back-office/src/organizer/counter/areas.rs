@@ -11,7 +11,7 @@ use crate::organizer::offers::{self, AreaOffer};
 
 pub struct AreaRow {
     pub name: String,
-    /// Its tier, and the places that are left.
+    /// The places that are left, and its tier.
     pub note: String,
     pub quantities: Vec<Quantity>,
 }
@@ -122,10 +122,12 @@ impl Counter<'_> {
                 0 => Some(self.k.sold_out.to_owned()),
                 left => Some(fill(self.k.left, &[&number(self.language, left)])),
             };
-            let notes = tier
-                .and_then(|(it, _)| it.name.clone())
-                .into_iter()
-                .chain(left);
+            let tier = tier.and_then(|(it, _)| Some((it.name.as_ref()?, it.quantity)));
+            let tier = tier.map(|(name, quantity)| match quantity {
+                Some(_) => format!("{name}: {}", number(self.language, section.remaining())),
+                None => name.clone(),
+            });
+            let notes = left.into_iter().chain(tier);
             let max = offer
                 .area
                 .max_per_order

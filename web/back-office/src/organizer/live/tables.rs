@@ -5,6 +5,7 @@ use api_types::live::{CategoryView, DayView, LiveSale};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
+use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::format::{LocalTime, price};
 use web::shop::Language;
 use web::shop::categories::letter;
@@ -90,11 +91,17 @@ impl CountsTable {
 
 impl CategoryLine {
     fn new(language: Language, letter: &'static str, name: String, counts: CountsView) -> Self {
-        let counts = [counts.sold, counts.held, counts.available, counts.capacity];
+        // An extra without a capacity has the largest one.
+        let is_unlimited = letter.is_empty() && counts.capacity == u64::from(STANDING_CAPACITY_MAX);
+        let limit = |count| match is_unlimited {
+            true => "–".to_owned(),
+            false => number(language, count),
+        };
+        let [sold, held] = [counts.sold, counts.held].map(|count| number(language, count));
         Self {
             letter,
             name,
-            counts: counts.map(|count| number(language, count)),
+            counts: [sold, held, limit(counts.available), limit(counts.capacity)],
         }
     }
 

@@ -26,7 +26,7 @@ others-moved = The seats have changed for tickets you transferred: { $seats }. W
 instead-of = { $new } (instead of { $old })
 # For tickets that are delivered later.
 later-subject = Order confirmed: { $event }
-later = Your seats are confirmed. Your tickets will be delivered by email and in the shop on { $time }, before doors open. You do not need to do anything.
+later = Your order is confirmed. Your tickets will be delivered by email and in the shop on { $time }, before doors open. You do not need to do anything.
 # After a change, before the sentence about the tickets.
 changed-later = Your booking has changed. The new details are below.
 event-cancelled = The event is cancelled.
