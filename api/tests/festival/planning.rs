@@ -41,6 +41,12 @@ async fn bad_areas_and_days_are_refused_with_their_cause_at_creation_and_later()
             "last_tier_ends",
         ),
         (
+            "/areas/2/tiers/2/price",
+            json!(12_899),
+            tier(2, "price"),
+            "tier_is_cheaper",
+        ),
+        (
             "/areas/2/days/2",
             json!("Monday"),
             "areas[2].days".to_owned(),

@@ -285,6 +285,28 @@ async fn adding_an_extra_keeps_the_seats_types_prices_and_promo_code_of_a_presal
 }
 
 #[tokio::test]
+async fn replacing_an_order_keeps_neither_a_closed_area_for_longer_nor_an_old_price_for_more_extras()
+ {
+    let festival = Festival::new().await;
+    let ann = festival.buyer("ann").await;
+    let places = |parking| [("Friday", 1), ("Parking", parking)];
+    let first = festival.reserve(&ann, &places(1)).await.expect(201);
+    let mut areas = festival.request()["areas"].take();
+    areas[0]["audience"] = json!("closed");
+    areas[6]["tiers"][0]["price"] = json!(4_000);
+    let change = json!({"areas": [areas[0], areas[6]]});
+    festival.change(change).await.expect(200);
+
+    let instead = json!({"replaces": first["order_id"]});
+    let second = festival
+        .reserve_with(&ann, &places(3), instead)
+        .await
+        .expect(201);
+    assert_eq!(second["price"]["amount"], 5_000 + 3 * 4_000);
+    assert_eq!(second["held_until"], first["held_until"]);
+}
+
+#[tokio::test]
 async fn a_child_needs_an_adult_on_each_day_until_the_end() {
     let festival = Festival::with(super::with_returns).await;
     let ann = festival.buyer("ann").await;

@@ -83,12 +83,12 @@ impl Ledger {
         if !(probes::planted!(ExtraLiftsLimit) && plan.extras_among(&open.legs) > 0) {
             self.buyers.check_allowance(key, seats, max)?;
         }
-        check_areas(plan, open, replaced, privileges, now)?;
+        let latest = check_areas(plan, open, replaced, privileges, now)?;
         self.check_reserved_sections(plan, open, privileges)?;
         Ok(Admission {
             seats,
             session,
-            until: now.plus_ms(plan.rules.hold_ms),
+            until: now.plus_ms(plan.rules.hold_ms).min(latest),
         })
     }
 

@@ -4,21 +4,22 @@ use probes::planted;
 
 use super::Order;
 use crate::command::{OpenOrder, Want};
-use crate::events::{Area, Audience, EventPlan};
+use crate::events::{Area, Audience, EventPlan, NEVER};
 use crate::hooks::Privileges;
 use crate::ids::{OrderId, SeatNo, SectionKey, SectionNo, Timestamp};
 use crate::outcome::{LegSeats, Rejection};
 use crate::state::Ledger;
 
 /// Checks that a buyer can reserve in the requested areas. An order keeps the places of the one that it replaces after their sale has
-/// ended, so that a buyer who adds an extra keeps the price tier.
+/// ended, so that a buyer who adds an extra keeps the price tier. Returns the latest deadline, which is then that of the replaced order.
 pub(super) fn check_areas(
     plan: &EventPlan,
     open: &OpenOrder,
     replaced: Option<&Order>,
     privileges: &Privileges,
     now: Timestamp,
-) -> Result<(), Rejection> {
+) -> Result<Timestamp, Rejection> {
+    let mut latest = NEVER;
     for leg in &open.legs {
         let Want::Standing { section, count } = leg.want else {
             continue;
@@ -26,21 +27,20 @@ pub(super) fn check_areas(
         let Some(area) = plan.area(section) else {
             continue;
         };
-        let is_kept = replaced.is_some_and(|order| {
-            order
-                .voucher()
-                .is_none_or(|used| Some(used.code) == open.voucher)
-                && order.places_in(section) >= count.into()
-        });
-        let is_open = area.is_in_period(now) || is_kept || planted!(EndedTierSells);
-        match area.audience {
-            Audience::Public if is_open => {}
-            Audience::Code if is_open => privileges.check_unlocks(plan, open, section)?,
-            Audience::Office | Audience::Closed if is_kept => {}
-            _ => return Err(Rejection::AreaNotOnSale { section }),
+        let is_open = matches!(area.audience, Audience::Public | Audience::Code)
+            && (area.is_in_period(now) || planted!(EndedTierSells));
+        if !is_open {
+            let kept = replaced.filter(|order| {
+                let code = order.voucher().map(|used| used.code);
+                (code.is_none() || code == open.voucher) && order.places_in(section) >= count.into()
+            });
+            latest = latest.min(kept.ok_or(Rejection::AreaNotOnSale { section })?.until);
+        }
+        if area.audience == Audience::Code {
+            privileges.check_unlocks(plan, open, section)?;
         }
     }
-    Ok(())
+    Ok(latest)
 }
 
 impl Order {
@@ -58,7 +58,7 @@ impl Order {
         all
     }
 
-    fn places_in(&self, section: SectionNo) -> u16 {
+    pub(super) fn places_in(&self, section: SectionNo) -> u16 {
         let legs = self
             .legs
             .iter()
@@ -90,7 +90,7 @@ impl Order {
 
 impl Ledger {
     /// Gives an order the prices and ticket types of the one that it replaces, if both have the same admissions: the buyer has only
-    /// changed extras. Returns whether it has.
+    /// changed extras. An extra of which it has more has its present price. Returns whether it has.
     pub(crate) fn keep_admissions(&mut self, id: OrderId, earlier: &Order) -> bool {
         let state = self
             .events
@@ -116,7 +116,12 @@ impl Ledger {
             return false;
         };
         let voucher = order.voucher();
+        let mut increased = order.held_legs();
+        increased.retain(|leg| leg.seats.count() > earlier.places_in(leg.section));
         order.keep_prices_of(earlier, plan);
+        for leg in increased {
+            order.legs[usize::from(leg.leg)].hold(&leg);
+        }
         order.set_prices(plan, &types, voucher).is_some()
     }
 

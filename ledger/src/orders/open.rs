@@ -155,7 +155,7 @@ impl Ledger {
             if let Some(held) = remote.get(&key(leg)) {
                 return Ok(OrderLeg::held_at_once(&open.legs[leg], held));
             }
-            let phase = open.limiting_phase(&open.legs[leg].want, replaced);
+            let phase = self.limiting_phase(open, &open.legs[leg].want, replaced);
             let ceiling = self.ceiling(open.event, phase, &open.legs[leg].want)?;
             let hold = HoldLeg {
                 leg: key(leg),

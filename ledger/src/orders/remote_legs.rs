@@ -41,7 +41,7 @@ impl Ledger {
         let mut legs = RemoteLegs::new();
         let holds = holds(order, &open.legs, until).filter(|(shard, _)| *shard != self.shard);
         let steps = holds.map(|(shard, hold)| {
-            let phase = open.limiting_phase(&hold.want, replaced);
+            let phase = self.limiting_phase(open, &hold.want, replaced);
             let hold = HoldLeg { phase, ..hold };
             let unblocked = privileges.unblocked(&hold.want);
             let replaced = replaced.map_or(Vec::new(), |order| legs_in(order, shard).collect());

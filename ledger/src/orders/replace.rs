@@ -13,33 +13,42 @@ use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
 use crate::version;
 
-impl OpenOrder {
+impl Ledger {
     /// The number of the phase whose share limits a leg; 0 for none. Named seats need no share if the replaced order has as many in
-    /// their section.
+    /// their section, and in each section that shares a pool with it.
     #[inline]
-    pub(super) fn limiting_phase(&self, want: &Want, replaced: Option<&Order>) -> u8 {
-        let phase = Pass::phase_of(self.pass);
+    pub(super) fn limiting_phase(
+        &self,
+        open: &OpenOrder,
+        want: &Want,
+        replaced: Option<&Order>,
+    ) -> u8 {
+        let phase = Pass::phase_of(open.pass);
         let Some((order, (section, _))) = replaced
             .filter(|_| phase > 0)
             .and_then(|it| Some((it, want.named()?)))
         else {
             return phase;
         };
-        // A search can end in any section.
-        let wants = self.legs.iter().map(|leg| &leg.want);
-        let wants = wants.filter(|it| it.named().is_none_or(|(of, _)| of == section));
-        let held = order
-            .held_legs()
-            .into_iter()
-            .filter(|it| it.section == section);
-        match wants.map(Want::count).sum::<u16>() <= held.map(|it| it.seats.count()).sum() {
-            true => 0,
-            false => phase,
+        let wants = || open.legs.iter().map(|leg| &leg.want);
+        let grows = |section| {
+            // A search can end in any section.
+            let own = wants().filter(|it| it.named().is_none_or(|(of, _)| of == section));
+            own.map(Want::count).sum::<u16>() > order.places_in(section)
+        };
+        let plan = self.events.get(&open.event).map(|state| &state.plan);
+        let pools = |of| {
+            let area = plan.and_then(|plan| plan.area(of));
+            area.map_or(&[][..], |area| &area.pools)
+        };
+        let shares_a_pool = |of| pools(of).iter().any(|it| pools(section).contains(it));
+        let mut named = wants().filter_map(Want::named).map(|(of, _)| of);
+        match grows(section) || named.any(|of| shares_a_pool(of) && grows(of)) {
+            true => phase,
+            false => 0,
         }
     }
-}
 
-impl Ledger {
     /// Opens an order in the place of `earlier`. If that one has ended or is paid, there is nothing to replace.
     pub(super) fn open_instead(
         &mut self,

@@ -66,7 +66,7 @@ fn archive(sequence: &mut Sequence) -> Option<()> {
     Some(())
 }
 
-fn others(sequence: &mut Sequence, most: usize) {
+pub(super) fn others(sequence: &mut Sequence, most: usize) {
     let actions = actions::all();
     for _ in 0..sequence.rng.below(most + 1) {
         let (_, action) = sequence.rng.one_of(&actions);

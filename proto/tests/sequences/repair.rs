@@ -16,6 +16,10 @@ fn keep_copy(sequence: &mut Sequence) -> Option<()> {
 }
 
 fn repair(sequence: &mut Sequence) -> Option<()> {
+    if sequence.copy.is_none() {
+        keep_copy(sequence);
+        super::archive::others(sequence, 8);
+    }
     let mut copy = sequence.copy.take()?;
     let shard = copy.shard();
     // A repair leaves events alone that only some shards have archived, and the catalogue removes deleted ones again.

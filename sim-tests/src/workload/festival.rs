@@ -121,9 +121,7 @@ impl<D: Endpoint> Festival<D> {
             .call_until_final(TRIES, method, &path, key, body)
             .await;
         organizer.note(&format!("festival, {method} {path}: {}", reply.code()));
-        // A capacity can be below the places that are taken.
-        let is_valid =
-            reply.code() != "BODY_INVALID" || method == "PATCH" && reply.contains(".capacity");
+        let is_valid = reply.code() != "BODY_INVALID";
         organizer.must(is_valid, "a valid request about a festival", reply.clone());
         match reply {
             Reply::Answered(200..300, answer) => Some(answer),

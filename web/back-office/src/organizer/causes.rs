@@ -101,6 +101,7 @@ pub fn event_refusal(language: Language, refusal: &Refusal) -> Localized {
         (FieldCause::TierNeverEnds, _) => ("This tier would overlap the next one. Give it a quantity or an end.", "Diese Preisstufe würde sich mit der nächsten überschneiden. Geben Sie ihr eine Menge oder ein Ende."),
         (FieldCause::TierEndsTooEarly, _) => ("This tier has to end after the earlier tiers, and after the sale starts.", "Diese Preisstufe muss nach den früheren Stufen und nach dem Verkaufsbeginn enden."),
         (FieldCause::LastTierEnds, _) => ("No price would follow. Leave the quantity and the end of the last tier empty, or add another tier.", "Danach gäbe es keinen Preis. Lassen Sie Menge und Ende der letzten Preisstufe leer, oder fügen Sie eine weitere hinzu."),
+        (FieldCause::TierIsCheaper, _) => ("No price can be lower than in an earlier tier. For a last-minute offer, add a ticket whose sale starts later.", "Kein Preis darf niedriger sein als in einer früheren Preisstufe. Fügen Sie für ein Last-Minute-Angebot ein Ticket hinzu, dessen Verkauf später beginnt."),
         (FieldCause::DayUnknown { name }, _) => (&format!("The event has no day “{name}”."), &format!("Die Veranstaltung hat keinen Tag „{name}“.")),
         (FieldCause::DayInUse { name, area }, _) => (&format!("“{area}” is valid on the day “{name}”, so this day has to stay."), &format!("„{area}“ gilt am Tag „{name}“. Dieser Tag muss deshalb bleiben.")),
         (FieldCause::DayEndsBeforeStart, _) => ("The day has to end after it starts.", "Der Tag muss nach seinem Beginn enden."),

@@ -242,7 +242,11 @@ fn remove(world: &mut dyn Scenario) -> Option<()> {
 }
 
 fn join(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world.plan_or_phase()?;
+    let is_any = world.rng.one_in(4);
+    let plans = world.plans.iter();
+    let plan = world
+        .rng
+        .pick(plans.filter(|it| is_any || it.rules.queue.is_some()))?;
     let buyers = (0..world.rng.below(10)).map(|_| BuyerId(world.rng.below(12) as u128));
     let (event, buyers) = (plan.event, buyers.collect());
     let shard = plan.rules.waiting_room_shard;
@@ -266,7 +270,11 @@ fn draw(world: &mut dyn Scenario) -> Option<()> {
     let plan = world
         .plan_or_phase()
         .filter(|plan| plan.rules.queue.is_some())?;
-    let shard = plan.rules.waiting_room_shard;
+    draw_in(world, plan.rules.waiting_room_shard)
+}
+
+/// Makes one of the draws that are due in a shard.
+pub(super) fn draw_in(world: &mut dyn Scenario, shard: ShardId) -> Option<()> {
     world.attempt(shard, Command::Tick);
     let (event, _, round) = world.rng.pick(world.shard(shard).pending_draws())?;
     world.now = world.now.plus_ms(world.rng.one_of(&[0, 3_000]));

@@ -1,11 +1,13 @@
 //! Actions of buyers who pay, of the payment provider, and of the mail worker.
 
 use ledger::mail::MailResult;
+use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::{ActionUrl, PaymentDue, PaymentResult, PaymentStep};
 use ledger::payments::{Attempt, AttemptKey};
 use ledger::*;
 
+use super::tickets;
 use crate::commands::{self, CASH};
 use crate::{Action, Scenario, World};
 
@@ -172,12 +174,22 @@ fn act_at_bank(world: &mut dyn Scenario) -> Option<()> {
     world.attempt(order.home(), command)
 }
 
+/// Sometimes so often that an order has no payment number left for a further return or a move.
 fn return_in_dashboard(world: &mut dyn Scenario) -> Option<()> {
     let order = world.order(OrderPhase::Paid)?;
-    let money = world.shard(order.id.home()).money_of(&order);
-    let more = world
-        .rng
-        .one_of(&[0, 1, 1, 1, 7, 7, 700, money.paid / 2, money.paid]);
+    if world.rng.one_in(4) {
+        (0..5).for_each(|_| _ = record_returned(world, &order, 1));
+        world.focus.set(Some(order.id));
+        return tickets::move_tickets(world);
+    }
+    let paid = world.shard(order.id.home()).money_of(&order).paid;
+    let more = world.rng.one_of(&[0, 1, 1, 1, 7, 7, 700, paid / 2, paid]);
+    record_returned(world, &order, more)
+}
+
+fn record_returned(world: &mut dyn Scenario, order: &Order, more: u64) -> Option<()> {
+    let home = world.shard(order.id.home());
+    let money = home.money_of(home.order(order.id)?);
     let command = Command::RecordReturned {
         order: order.id,
         attempt: order.attempts,

@@ -4,7 +4,7 @@ use ledger::events::*;
 use ledger::queue::beacon::Beacon;
 use ledger::*;
 
-use super::events::{publish, relay};
+use super::events::{draw_in, publish, relay};
 use crate::commands::{install, set_rules};
 use crate::{Action, Scenario, World};
 
@@ -116,7 +116,7 @@ pub fn add_phase(world: &mut dyn Scenario) -> Option<()> {
     vary_phase(world, &mut plan.rules);
     let (event, shard, tour) = (plan.event, plan.rules.waiting_room_shard, plan.tour_id());
     add(world, plan);
-    let buyers = (0..world.rng.one_of(&[0, 2, 3])).map(BuyerId).collect();
+    let buyers = (0..world.rng.one_of(&[0, 2, 3, 3])).map(BuyerId).collect();
     world.attempt(shard, Command::JoinQueue { event, buyers });
     follow_phases(world, tour)
 }
@@ -168,6 +168,10 @@ pub fn join_with_codes(world: &mut dyn Scenario) -> Option<()> {
 
 fn record_ballot_mails(world: &mut dyn Scenario) -> Option<()> {
     let plan = any_phase(world).or_else(|| world.plan())?;
+    if let Some(ballot) = plan.rules.ballot().filter(|_| !world.rng.one_in(4)) {
+        world.now = world.now.max(ballot.closes_at).plus_ms(100);
+        draw_in(world, plan.rules.waiting_room_shard);
+    }
     let positions = || match world.is_unusual(8) {
         true => vec![u32::MAX],
         false => world.rng.some_of(vec![2, 0, 1]),
