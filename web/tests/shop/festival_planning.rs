@@ -61,7 +61,7 @@ async fn publish(olga: &mut Browser) -> String {
     let list = olga.enter(&endless, &[("quantity-2", "5")]).await;
     list.has("Early bird €99 · limited to 2");
     let saturday = area(olga, &draft, "ticket", "Saturday ticket").await;
-    saturday.has("Child optional");
+    saturday.has("Kid optional");
     olga.enter(&saturday, &[("price-0-1", "10")]).await;
     let prices = olga.open(&prices.path).await;
     olga.enter(&prices, &[("type-1", "Child")])
