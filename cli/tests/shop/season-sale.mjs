@@ -123,10 +123,10 @@ export async function offerStandbyList(season) {
     await chooseRows(page, season.secondDate, "A: 1-2");
     await press(page, "Put on sale");
     await shows(page, "These seats are for sale.");
-    await reloadUntil(cleo, /Seats are reserved for you/);
+    await reloadUntil(cleo, /Tickets are reserved for you/);
     await mailTo("cleo@example.org", /We have reserved 2 tickets for you/);
   });
-  await follow(cleo, "View your seats");
+  await follow(cleo, "View your reservation");
   await pay(cleo, "€52");
   season.orders.cleo = orderOf(cleo);
 }

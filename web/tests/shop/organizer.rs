@@ -190,8 +190,9 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     server.backend.advance(60_000);
     let mut buyer = signed_in(&server, "bob").await;
     let page = buyer.open("/").await;
-    let seats = buyer.click(&page, "Choose seats").await;
-    buyer.find(&seats, &[]).await.has("Checkout");
+    let list = buyer.click(&page, "Choose tickets").await;
+    let two = [("standing-Stalls", "2")];
+    buyer.press(&list, "Continue", &two).await.has("Checkout");
     olga.open("/organizer")
         .await
         .has("0 sold 2 reserved 158 available");

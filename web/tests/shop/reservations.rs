@@ -81,7 +81,7 @@ async fn the_first_link_reaches_the_reservation_after_a_choice_in_the_shop_and_a
         .refused(404, "ORDER_UNKNOWN");
 
     let page = browser.open(&link).await;
-    browser.press(&page, "Yes, release all seats", &[]).await;
+    browser.press(&page, "Yes, release all tickets", &[]).await;
     browser
         .open(&page.path)
         .await
