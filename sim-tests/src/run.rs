@@ -161,7 +161,7 @@ pub async fn run(plan: Plan) -> Verdict {
     tasks.extend(tour.map(|tour| tokio::spawn(tour.play())));
     tasks.extend(tour_sale.map(|sale| tokio::spawn(sale.play())));
     tasks.extend(world.scenario.festival.then(|| {
-        let scenario = world.scenario.clone();
+        let scenario = (*world.scenario).clone();
         tokio::spawn(workload::festival::sell(
             world.clone(),
             history.clone(),

@@ -101,7 +101,9 @@ export class TicketList {
 
   /** The state by the scans of one day. @param {{from: number, until: number}} day as `dayAt` returns it */
   stateOn(hash, { from, until }) {
-    const { scans = [], used, hasLeft, ...state } = this.stateOf(hash);
+    const { scans = [], ...state } = this.stateOf(hash);
+    delete state.used;
+    delete state.hasLeft;
     // An undone entry without a time is meant for all days.
     for (const scan of scans) if (!scan[2] || (from <= scan[2] && scan[2] < until)) applyScan(state, scan);
     return state;
