@@ -95,20 +95,6 @@ fn used_although_sent_away(record: &RunRecord, counted: &BTreeSet<ScanId>) -> Ve
 fn admitted_twice(record: &RunRecord) -> Vec<String> {
     let mut admitted: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     let mut may_come_again: BTreeSet<&str> = BTreeSet::new();
-    let scans = record.ops.iter().filter(|op| op.path == SCANS);
-    for op in scans {
-        let scan = &op.body["scans"][0];
-        let text = |field: &str| scan[field].as_str().unwrap_or_default();
-        if text("kind") != "entry" {
-            may_come_again.insert(text("code"));
-        }
-        if let Reply::Answered(200, answer) = &op.reply
-            && answer["results"][0]["result"] == "admitted"
-        {
-            let scans = admitted.entry(text("code")).or_default();
-            scans.insert(text("scan_id"));
-        }
-    }
     let shown = record.ops.iter().filter_map(|op| match &op.reply {
         Reply::Answered(200, ticket) => {
             Some((ticket["code"].as_str()?, ticket["days"].as_array()?.len()))
@@ -116,6 +102,23 @@ fn admitted_twice(record: &RunRecord) -> Vec<String> {
         _ => None,
     });
     let days: BTreeMap<&str, usize> = shown.collect();
+    let scans = record.ops.iter().filter(|op| op.path == SCANS);
+    for op in scans {
+        let scan = &op.body["scans"][0];
+        let text = |field: &str| scan[field].as_str().unwrap_or_default();
+        if text("kind") != "entry" {
+            may_come_again.insert(text("code"));
+        }
+        // A door without a connection reports an entry on any day, which leaves the ticket's own days. The log is checked for each day.
+        let is_reported = scan["offline"] == true && days.contains_key(text("code"));
+        if let Reply::Answered(200, answer) = &op.reply
+            && answer["results"][0]["result"] == "admitted"
+            && !is_reported
+        {
+            let scans = admitted.entry(text("code")).or_default();
+            scans.insert(text("scan_id"));
+        }
+    }
     let twice = admitted.into_iter().filter(|(code, scans)| {
         scans.len() > *days.get(code).unwrap_or(&1) && !may_come_again.contains(code)
     });
