@@ -2,11 +2,14 @@
 
 use after_sale::standby::process_standby_list;
 use catalogue::text;
+use locale::Language;
+use locale::format::LocalTime;
 use serde_json::{Value, json};
 
 use super::{Festival, with_returns};
+use crate::after_sale::mail_to;
 use crate::support::server::Answer;
-use crate::tours::id;
+use crate::tours::{HOUR_MS, id};
 
 async fn offer(festival: &Festival, holder: &str, ticket: &str, to: &str) -> Answer {
     let offer = json!({"ticket_ids": [ticket], "email": format!("{to}@example.org")});
@@ -36,9 +39,17 @@ async fn a_pass_is_transferred_until_its_first_entry_and_extras_separately() {
     let (_, tickets) = festival
         .buy(&ann, &[("Weekend", 3), ("Parking", 1), ("Donation", 1)])
         .await;
-    festival
-        .buy(&festival.buyer("cem").await, &[("Saturday", 6)])
-        .await;
+    let cem = festival.buyer("cem").await;
+    let (_, saturday) = festival.buy(&cem, &[("Saturday", 6)]).await;
+    offer(&festival, &cem, &saturday[0], "dan")
+        .await
+        .expect(204);
+    let mail = mail_to(&festival.server, "dan@example.org", "Lakeside").await;
+    let names = |hour: u64| {
+        let start = LocalTime::new(festival.began.plus_ms(hour * HOUR_MS), "Europe/Berlin");
+        mail.contains(&start.short_with_year(Language::EN))
+    };
+    assert_eq!([100, 124].map(names), [false, true], "{mail}");
     transfer(&festival, &ann, &tickets[3], "cem").await;
     offer(&festival, &ann, &tickets[4], "ben")
         .await

@@ -77,6 +77,35 @@ async fn the_box_office_sells_the_present_tier_of_every_area_that_is_not_closed(
 }
 
 #[tokio::test]
+async fn the_box_office_changes_extras_without_releasing_seats_or_their_tier() {
+    let seats = json!([{"name": "Stand", "rows": 1, "seats_per_row": 2, "price": 7000, "type_prices": [0]}]);
+    let festival = Festival::with(|event| event["sections"] = seats).await;
+    let counter = async |places: &[(&str, u8)], fields: Value| {
+        let mut want = festival.want(places);
+        for (field, value) in fields.as_object().expect("fields") {
+            want[field] = value.clone();
+        }
+        festival.server.post(ORDERS, &festival.olga, want).await
+    };
+    let instead_of = |order: &Value| json!({"replaces": order["order_id"], "seat_ids": ["Stand-1-1", "Stand-1-2"]});
+    let best = json!({"best_available": {"count": 2}});
+    let first = counter(&[("Weekend", 2)], best).await.expect(201);
+    assert_eq!(first["price"]["amount"], 2 * 7_000 + 2 * 9_900);
+
+    // The order's own places count as free, so the third pass is the last one of the first tier.
+    let more = counter(&[("Weekend", 3), ("Camping", 1)], instead_of(&first));
+    let more = more.await.expect(201);
+    assert_eq!(more["price"]["amount"], 2 * 7_000 + 3 * 9_900 + 1_500);
+    counter(&[("Weekend", 3), ("Camping", 9)], instead_of(&more))
+        .await
+        .refused(409, "NOT_ENOUGH_SEATS");
+    let fewer = counter(&[("Weekend", 3)], instead_of(&more));
+    let fewer = fewer.await.expect(201);
+    assert_eq!(fewer["price"]["amount"], 2 * 7_000 + 3 * 9_900);
+    assert_eq!(festival.view().await["counts"]["held"], 5);
+}
+
+#[tokio::test]
 async fn a_move_or_exchange_takes_the_present_tier_and_leaves_extras_alone() {
     let festival = Festival::with(|it| it["days"][0]["capacity"] = json!(5)).await;
     let (server, ann) = (&festival.server, festival.buyer("ann").await);

@@ -65,7 +65,7 @@ pub struct LiveSale {
     /// Revenue less refunds, in minor units. 0 if chargebacks have made it negative.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub income: u64,
-    /// Without extras. A place that several areas share counts once, and as blocked unless everybody can buy it now.
+    /// Without extras. A place that several areas share counts once, and as blocked unless it is on public sale now.
     pub counts: CountsView,
     /// Seats that are being paid. `counts.held` contains them.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]

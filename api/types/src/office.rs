@@ -58,11 +58,11 @@ pub struct OfficeRequest {
     #[serde(default)]
     #[schema(max_items = 8)]
     pub general_admission: Vec<StandingWant>,
-    /// Alternatively, the best available seats.
+    /// The best available seats, instead of `seat_ids`. `general_admission` can then name only areas.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub best_available: Option<BestAvailable>,
-    /// Alternatively, the seats of this unpaid order of the box office, which is cancelled. The new order has the ordinary prices, and no
-    /// `names`.
+    /// An unpaid order of the box office, which is cancelled if the new one is opened. The request can name its seats; if it names none,
+    /// it gets them all. The new order has the ordinary prices, and no names from the earlier one.
     #[schema(format = "uuid")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaces: Option<String>,

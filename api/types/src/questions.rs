@@ -35,3 +35,13 @@ pub struct Question {
     #[schema(max_items = 200)]
     pub areas: Vec<String>,
 }
+
+impl Question {
+    /// Whether it is asked for a place in this area, or outside of areas.
+    pub fn concerns(&self, area: Option<&str>, is_extra: bool) -> bool {
+        match &self.areas[..] {
+            [] => !is_extra,
+            areas => areas.iter().any(|it| area == Some(it)),
+        }
+    }
+}

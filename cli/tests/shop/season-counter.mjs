@@ -139,7 +139,7 @@ export async function reserveByPhone({ clerk: page, premiere }) {
     await fill(page, { email: "clara@exmaple.example", name: "Clara Voss", until: dayIn(10) });
     await press(page, "Reserve, pay later");
     await heading(page, "Clara Voss");
-    await reloadUntil(page, /€72, reserved, not paid/, /The seats are reserved until/);
+    await reloadUntil(page, /€72, reserved, not paid/, /The tickets are reserved until/);
   });
 
   await task("split a reservation", async () => {

@@ -46,7 +46,7 @@ export async function sellWithVouchers(season) {
     await openEvent(page, premiere, "Prices", "Promo codes");
     await heading(page, "Promo codes");
     await page.locator("[name=gives]").selectOption("No discount");
-    await unfold(page, "Seats and times");
+    await unfold(page, "Tickets and times");
     await fill(page, { code: "MEMBERS", from: `${dayIn(-1)}T10:00` });
     await createVoucher(page);
     await buyEarly(ann, premiere);

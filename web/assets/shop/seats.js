@@ -7,6 +7,8 @@ const sum = list.querySelector(".sum");
 const max = Number(list.dataset.max);
 /** Whether seats can be chosen that somebody has, as the box office does to block them. */
 export const takesAny = "any" in list.dataset;
+/** The quantities of standing sections and of areas. Those of areas are outside the list. */
+const quantities = [...list.elements].filter((field) => field.matches("select[data-price]"));
 /** The form for the best seats. The box office has none, and keeps no choice in the address. */
 const find = document.querySelector(".find");
 /** Terms of the visitor's promo code (`seats/promo.rs`). */
@@ -14,7 +16,7 @@ export const promo = document.getElementById("promo")?.dataset;
 
 function chosen() {
   const seats = [...list.querySelectorAll("input[name=seat]:checked")].map((seat) => Number(seat.dataset.price));
-  for (const places of list.querySelectorAll("select[data-price]")) {
+  for (const places of quantities) {
     seats.push(...Array(Number(places.value)).fill(Number(places.dataset.price)));
   }
   return seats;
@@ -120,6 +122,7 @@ list.addEventListener("change", () => {
   update();
   remember();
 });
+for (const places of quantities.filter((field) => !list.contains(field))) places.addEventListener("change", update);
 update();
 find?.addEventListener("change", remember);
 

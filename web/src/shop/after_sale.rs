@@ -8,7 +8,6 @@ use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill, percent};
 use sale::events::holder_rules::RESALE_BEFORE_DOORS_MS;
 
-use super::areas::allows_resale;
 use super::texts::Language;
 use crate::texts::RuleTexts;
 
@@ -62,7 +61,8 @@ fn resale_end(event: &EventView) -> Option<Timestamp> {
 /// The rules that the organizer has set and the shop enforces.
 fn enforced_rules(event: &EventView, language: Language) -> Vec<String> {
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let has_resale = event.sections.iter().any(|it| allows_resale(event, it));
+    let mut areas = event.sections.iter().map(|it| it.area.as_ref());
+    let has_resale = areas.any(|area| area.is_none_or(|it| it.allows_resale));
     let rules = event.about.after_sale.clone().map(|rules| AfterSaleRules {
         resale: rules.resale.filter(|_| has_resale),
         ..rules

@@ -56,17 +56,6 @@ pub fn sells_extras(event: &EventView, unlocked: &[String]) -> bool {
     ) && extras.any(|it| is_listed(it, unlocked) && event.tier_for(it, 1).is_some())
 }
 
-/// Whether tickets of a section can be listed for resale, if the event has resale. The ledger decides; this only chooses the words.
-pub fn allows_resale(event: &EventView, section: &SectionView) -> bool {
-    event.area_of(section).is_none_or(|it| {
-        it.kind == AreaKind::Ticket
-            && it.audience == Audience::Public
-            && it.tiers.len() == 1
-            && it.days.is_empty()
-            && it.ends_at.is_none()
-    })
-}
-
 /// The name of a section's area, which is the same for all tiers, or else the section's own.
 pub fn product_name<'a>(event: &'a EventView, section: &'a str) -> &'a str {
     let known = event.sections.iter().find(|it| it.name == section);
@@ -74,11 +63,16 @@ pub fn product_name<'a>(event: &'a EventView, section: &'a str) -> &'a str {
     area.map_or(section, |it| &it.name)
 }
 
+pub fn is_donation(event: &EventView, section: &str) -> bool {
+    let name = product_name(event, section);
+    let mut areas = event.areas.iter();
+    areas.any(|it| it.name == name && it.kind == AreaKind::Donation)
+}
+
 /// `2 × Weekend`. A donation has no quantity, because its places are steps of one amount.
 pub fn counted_name(event: &EventView, section: &str, count: usize) -> String {
     let name = product_name(event, section);
-    let mut areas = event.areas.iter();
-    match areas.any(|it| it.name == name && it.kind == AreaKind::Donation) {
+    match is_donation(event, section) {
         true => name.to_owned(),
         false => format!("{count} × {name}"),
     }

@@ -104,7 +104,7 @@ async fn a_caller_gets_seats_that_are_kept_until_a_day(placement: Placement) {
     let day = day.to_zoned(jiff::tz::TimeZone::UTC).date() + jiff::Span::new().days(14);
     let until = [("until", &*day.to_string())];
     let order = olga.press(&refused, "Reserve, pay later", &until).await;
-    order.has("The seats are reserved.");
+    order.has("The tickets are reserved.");
     order.has("Tilda Berg");
     order.has("arrived in your bank account?");
     let paid = olga.press(&order, "Bank transfer", &[]).await;

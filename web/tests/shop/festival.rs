@@ -90,6 +90,11 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
         .press(&list, "Continue", &[("type1-Weekend", "1")])
         .await;
     child.has("An adult’s ticket is needed.");
+    ann.open(&list.path).await.has_not("Reserved until");
+    let mut guest = Browser::new(shop(&server, None));
+    let guests_list = guest.open(&list.path).await;
+    let nothing = guest.press(&guests_list, "Continue", &[]).await;
+    nothing.has("Choose a quantity in the list.");
     let anns_extras = ann
         .press(&child, "Continue", &[("standing-Weekend", "2")])
         .await;
@@ -148,9 +153,19 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
         .press(&later, "Continue", &[("standing-Parking", "1")])
         .await;
     parking.has_not("Change tickets");
-    ben.press(&parking, "Pay €10", &[]).await.has("Parking");
+    let parked = ben.press(&parking, "Pay €10", &[]).await;
+    parked.has("Parking");
+    parked.has_not("Edit attendee details");
+    let later = ben.click(&parked, "Buy extras").await;
+    let donation = [("standing-Donation", "2")];
+    let donation = ben.press(&later, "Continue", &donation).await;
+    donation.has_not("transfer");
+    ben.press(&donation, "Pay €10", &[]).await;
+    let orders = ben.open("/my").await.text();
+    assert_eq!(orders.matches("Show tickets").count(), 2, "{orders}");
 
     let giving_back = ann.click(&tickets, "Return tickets").await;
+    giving_back.has("Weekend, Child");
     let ids = giving_back.values("ticket");
     let is_camping = |id: &&String| {
         let rest = giving_back.html.split(&**id).nth(1).expect("a line");
@@ -171,6 +186,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
         .expect("a button");
     let refused = ann.press(&chosen, button, &[]).await;
     refused.has("Return your extras too.");
+    assert_eq!(refused.values("ticket"), ids, "all can be chosen again");
     for page in [
         page, alone, list, child, changed, gone, checkout, tickets, parking, refused,
     ] {
@@ -200,6 +216,10 @@ async fn a_promo_code_opens_its_area_beside_the_waiting_room_and_seats_have_extr
         .press(&extras, "Continue", &[("standing-Parking", "1")])
         .await;
     checkout.has("Total (incl. fees) €50");
+
+    let only_by_code = |it: &mut Value| it["areas"] = json!([it["areas"][4], it["areas"][5]]);
+    festival(&server, only_by_code).await;
+    ann.open("/").await.has_not("free");
 
     let stalls = json!([{"name": "Stalls", "rows": 2, "seats_per_row": 8, "price": 4000, "type_prices": [1000]}]);
     let event = festival(&server, |it| it["sections"] = stalls).await;

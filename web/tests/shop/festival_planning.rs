@@ -190,7 +190,10 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
     ];
     let refused = olga.enter(&reservations, &group).await;
     refused.has("This ticket type is not sold for your choice");
-    olga.enter(&refused, &[("count-1", "")]).await.has("€198");
+    let crowd = [("count-0", "30"), ("count-1", "")];
+    let refused = olga.enter(&refused, &crowd).await;
+    refused.has("Weekend pass: 6 available at one price.");
+    olga.enter(&refused, &[("count-0", "2")]).await.has("€198");
 
     let limits = olga.open(&format!("{own}/correct")).await;
     let review = olga.enter(&limits, &[("limit", "6")]).await;
@@ -262,9 +265,27 @@ async fn a_seated_event_gets_an_extra_a_tier_and_a_type_for_one_category() {
         !circle.html.contains("name=\"count-1\""),
         "children are not offered in the circle"
     );
+    // Other extras keep the seats, although better ones have become free.
+    let stalls = [("zone", "0"), ("area-0-0", "0")];
+    let ahead = olga.press(&counter, crate::counter::PROPOSE, &stalls).await;
+    let behind = olga.enter(&circle, &[stalls[0], ("area-0-0", "1")]).await;
+    let token = server.token("olga", "organizer").await;
+    let seats_of = async |page: &Page| {
+        let path = format!("/api/v1/orders/{}", page.values("order")[0]);
+        let order = server.get(&path, &token).await.expect(200);
+        [0, 1].map(|at| {
+            order["seats"][at]["seat_id"]
+                .as_str()
+                .expect("a seat")
+                .to_owned()
+        })
+    };
+    let proposed = seats_of(&behind).await;
+    olga.press(&ahead, "Start over", &[]).await;
     let stalls = olga
-        .enter(&circle, &[("zone", "0"), ("count-1", "1")])
+        .enter(&behind, &[("area-0-0", "2"), ("count-1", "1")])
         .await;
+    assert_eq!(seats_of(&stalls).await, proposed);
     olga.press(&stalls, "Card", &[])
         .await
         .has("Card terminal €96");
@@ -274,7 +295,6 @@ async fn a_seated_event_gets_an_extra_a_tier_and_a_type_for_one_category() {
         .press(&edit, "Save", &[("excluded-1", ""), ("price-1", "12")])
         .await;
     everywhere.has("Stalls: €20; Circle: €12; Floor: €5");
-    let token = server.token("olga", "organizer").await;
     let event = server
         .get(&format!("/api/v1/events/{id}"), &token)
         .await

@@ -36,7 +36,7 @@ async fn enter_at_the_counter_reserves_under_the_typed_name(placement: Placement
     asked.has("Total €136");
     let day = in_two_weeks(&server);
     let order = olga.enter(&asked, &[("until", &day)]).await;
-    order.has("The seats are reserved.");
+    order.has("The tickets are reserved.");
     order.has("Tilda Berg");
     olga.open("/organizer/takings").await.has("Nothing yet.");
 
@@ -76,7 +76,7 @@ async fn enter_keeps_chosen_seats_and_counted_money(placement: Placement) {
     let school = [("name", "Harbour School"), ("until", &day)];
     let form = olga.click(&chosen, "Reserve until a date").await;
     let order = olga.enter(&form, &school).await;
-    order.has("The seats are reserved.");
+    order.has("The tickets are reserved.");
     olga.press(&order, "Cash", &[]).await;
 
     let till = olga.open("/organizer/closings").await;

@@ -80,7 +80,7 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody(placem
     let day = day.to_zoned(jiff::tz::TimeZone::UTC).date() + jiff::Span::new().days(5);
     let school = [("name", "Hill School"), ("until", &*day.to_string())];
     let kept = olga.press(&nobody, "Reserve", &school).await;
-    kept.has("The seats are reserved.");
+    kept.has("The tickets are reserved.");
     kept.has("Hill School");
     let found = olga.open("/organizer/orders?text=hill").await;
     found.has("Hill School");

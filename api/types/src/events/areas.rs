@@ -75,7 +75,7 @@ pub struct Area {
     pub tax_rate: Option<TaxRate>,
 }
 
-/// Who can buy: everybody, holders of a promo code that names the area, the box office only, or no one.
+/// Who can buy: the public, holders of a promo code that names the area, the box office only, or no one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Audience {
@@ -118,9 +118,11 @@ pub struct SectionArea {
     pub tier: Option<u8>,
     pub period: SalePeriod,
     /// Places that its quantity and the shared capacities allow. The section's `available` is 0 unless it is the current tier of an area
-    /// that everybody can buy now.
+    /// that is on public sale now.
     #[schema(minimum = 0, maximum = 1000000)]
     pub remaining: u64,
+    /// Whether its tickets can be listed for resale, if the event has resale.
+    pub allows_resale: bool,
 }
 
 /// Whether a tier can be reserved now, by its own times and those of its area. Those of a closed area have ended.

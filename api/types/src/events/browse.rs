@@ -32,7 +32,7 @@ pub struct EventSummary {
     pub opens_at: String,
     /// ISO 4217.
     pub currency: String,
-    /// The lowest price of an admission that everybody can buy, in minor units.
+    /// The lowest price of an admission on public sale, in minor units.
     #[serde(default)]
     #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub price_min: u64,

@@ -8,7 +8,9 @@ use locale::format::{decimal, decimals};
 /// currencies with three decimals.
 pub fn read(input: &str, currency: &str) -> Option<u64> {
     let decimals = decimals(currency) as usize;
-    let is_currency = |letter: char| letter.is_alphabetic() || "€£$¥".contains(letter);
+    // Alone, these letters are mistyped digits: 9O is not 9.
+    let has_name = input.contains(|it: char| it.is_alphabetic() && !"OoIl".contains(it));
+    let is_currency = |letter: char| has_name && letter.is_alphabetic() || "€£$¥".contains(letter);
     let text = input.trim().trim_matches(is_currency).trim();
     let is_space = |letter: char| matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’');
     let text: String = text.chars().filter(|letter| !is_space(*letter)).collect();

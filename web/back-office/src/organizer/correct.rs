@@ -415,7 +415,10 @@ impl CorrectPage {
             }
         };
         Self {
-            frame: visitor.frame(c.title),
+            frame: visitor.frame(match event.has_seats() {
+                true => c.title,
+                false => c.title_without_seats,
+            }),
             o: OrganizerTexts::of(language),
             c,
             areas: event.areas.first().map(|_| AreaSetupTexts::of(language)),

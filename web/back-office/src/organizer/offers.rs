@@ -5,7 +5,11 @@
 use api_types::events::{Area, AreaKind, Audience, EventView, SectionView};
 use catalogue::text;
 use ledger::Timestamp;
+use locale::Language;
+use locale::format::{fill, number};
 use web::shop::categories::{self, Category, letter};
+
+use crate::texts::CounterTexts;
 
 /// The categories of the sections that are not areas.
 pub fn categories(event: &EventView) -> Vec<Category<'_>> {
@@ -41,6 +45,12 @@ impl<'a> AreaOffer<'a> {
             .map(|it| it.remaining())
             .max()
             .unwrap_or(0)
+    }
+
+    /// The message for a clerk who has asked for more than the `places` of its largest tier.
+    pub fn too_few(&self, language: Language, places: u64) -> String {
+        let pattern = CounterTexts::of(language).too_few;
+        fill(pattern, &[&self.area.name, &number(language, places)])
     }
 }
 

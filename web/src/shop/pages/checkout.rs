@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use api_types::client::calls;
-use api_types::events::EventView;
+use api_types::events::{AreaKind, EventView};
 use api_types::orders::{OrderView, SeatView};
 use api_types::problem::Code;
 use askama::Template;
@@ -277,6 +277,7 @@ pub async fn checkout(
         line.types = ticket_types(order, event, seat);
     }
     let own = format!("/o/{}", order.order_id);
+    let is_donation = |seat: &SeatView| seat.kind() == Some(AreaKind::Donation);
     let first_title = offered.as_ref().map_or(title, |_| t.found);
     let frame = visitor.frame(first_title).of_event(shop, event);
     let mut frame = frame.with_script("order.js");
@@ -347,7 +348,10 @@ pub async fn checkout(
             true => ReceiptTexts::of(language).company,
             false => "",
         },
-        refund_rules: checkout_policy(event, language),
+        refund_rules: match order.seats.iter().all(is_donation) {
+            true => String::new(),
+            false => checkout_policy(event, language),
+        },
         asks_name: email.is_some() && name.is_none(),
         known_name: name.map(|name| (name, TicketStateTexts::of(language).edit_name)),
         wrong_name: chosen

@@ -175,7 +175,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let tickets: Vec<&str> = form.all("ticket").collect();
-    let mut error = String::new();
+    let (mut error, mut needs_other_choice) = (String::new(), false);
     if form.get("action") == "return" {
         let amount: u64 = form.parse("refund")?;
         let credit: u64 = match form.get("credit") {
@@ -199,13 +199,17 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 let event = encode(form.get("event"));
                 return Ok(redirect(&format!("/my?done={done}&event={event}")));
             }
-            Err(refusal) => (_, error) = explained(visitor.language, refusal)?,
+            Err(refusal) => {
+                needs_other_choice = refusal.is_any(&[Code::EXTRAS_REMAIN, Code::ADULT_NEEDED]);
+                (_, error) = explained(visitor.language, refusal)?;
+            }
         }
     }
     let mut page = page(visitor, &id, &tickets).await?;
     if page.chosen.is_none() && error.is_empty() {
         error = PassOnTexts::of(visitor.language).nothing.to_owned();
     }
+    page.chosen.take_if(|_| needs_other_choice);
     let status = form_status(!error.is_empty());
     page.error = error;
     Ok(private_html_with(status, &page))

@@ -18,7 +18,7 @@ use serde::Deserialize;
 use super::extras_links;
 use super::kept::{Keep, KeptQuery};
 use super::{LONGEST_PAGE, offers, refunds, standby};
-use crate::shop::areas::{counted_name, product_name};
+use crate::shop::areas::{counted_name, is_donation, product_name};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Time, event_time};
@@ -81,6 +81,8 @@ struct Evening {
     /// Letter of the first ticket's price zone.
     letter: &'static str,
     plates: Vec<Plate>,
+    /// Donations have none.
+    has_codes: bool,
     /// The text and the path of the link to extras.
     extras: Option<(&'static str, String)>,
 }
@@ -423,6 +425,9 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
             line.valid_tickets().map(|it| &*it.section),
         ),
         letter: plates.first().map_or("A", |plate| plate.letter),
+        has_codes: line
+            .valid_tickets()
+            .any(|it| !is_donation(line.event, &it.section)),
         extras: extras_links::link(visitor, line.event, &[]),
         plates,
     }

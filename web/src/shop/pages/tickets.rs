@@ -177,6 +177,12 @@ impl TicketsPage {
         let number = order_name(text::parse_order(order).ok_or(Failure::NotFound)?);
         let mut ways = ways(language, order, event, &tickets);
         ways.extend(super::extras_links::link(visitor, event, &[]));
+        let mut questions = event.about.questions.iter().flatten();
+        let has_questions = questions.any(|question| {
+            let is_extra = |it: &TicketView| it.kind.is_some_and(|kind| kind != AreaKind::Ticket);
+            let mut tickets = tickets.iter();
+            tickets.any(|it| question.concerns(it.area.as_deref(), is_extra(it)))
+        });
         let has_donation = tickets.iter().any(|it| it.is_donation() && is_own(it));
         tickets.retain(|ticket| !ticket.is_donation());
         tickets.sort_by_key(|ticket| ticket.kind == Some(AreaKind::Extra));
@@ -205,7 +211,7 @@ impl TicketsPage {
         let has_files = code_count > 0;
         let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
         let mut links = Vec::new();
-        if has_own && event.about.questions.is_some() && begins.is_none_or(|at| at > shop.now()) {
+        if has_own && has_questions && begins.is_none_or(|at| at > shop.now()) {
             links.push((
                 HolderTexts::of(language).change,
                 format!("/o/{order}/answers"),

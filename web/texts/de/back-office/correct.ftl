@@ -1,4 +1,5 @@
 title = Preise und Plätze bearbeiten
+title-without-seats = Preise und Limits bearbeiten
 more = Gekaufte Tickets bleiben gültig. Wer Plätze reserviert hat, bezahlt den Preis, der angezeigt wurde.
 price = Preis
 now = jetzt { $price }

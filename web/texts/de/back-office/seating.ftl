@@ -62,6 +62,7 @@ file = Oder eine Datei mit Namen und Adressen (XLSX, XLS, ODS, CSV)
 no-names = Geben Sie mindestens einen Namen ein.
 choose-price = Wählen Sie, wo sie sitzen.
 where-to = Wo
+which-area = Ticket
 these-seats = Auf diesen Plätzen, der Reihe nach
 these-more = Leer lassen für die besten freien Plätze eines Preises.
 too-few =

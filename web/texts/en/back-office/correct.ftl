@@ -1,6 +1,7 @@
 ### Back-office page for editing the prices and seats of a published event.
 
 title = Edit prices and seats
+title-without-seats = Edit prices and limits
 more = Sold tickets stay valid. Buyers with a reservation pay the price they were shown.
 price = Price
 now = now { $price }

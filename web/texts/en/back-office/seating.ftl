@@ -65,6 +65,7 @@ file = Or a file with names and email addresses (XLSX, XLS, ODS, CSV)
 no-names = Enter at least one name.
 choose-price = Choose where they sit.
 where-to = Price category
+which-area = Ticket
 these-seats = Use these seats, in order
 these-more = Leave blank for the best available seats in a price category.
 # Variables: $names, $seats

@@ -29,8 +29,9 @@ use sale::mails::outbox::{queue_mail, queue_tickets};
 use sale::mails::seat_words;
 use sale::orders::contact::{Contact, contact};
 use sale::orders::{Answered, holder_answers, save_holder_answers};
+use sale::tickets::days::Schedule;
 use sale::tickets::show::ticket_type;
-use sale::tickets::words::dated_name;
+use sale::tickets::words::{name_with_days, when};
 
 use super::offer_link::OfferLink;
 use super::offer_mail::{self, Facts};
@@ -357,19 +358,15 @@ fn place(places: &Places<'_>, language: Language, ticket: &Ticket) -> String {
 
 fn facts(places: &Places<'_>, language: Language, tickets: impl Iterator<Item = Ticket>) -> Facts {
     let record = places.record();
-    let details = &record.details;
-    let when = details.starts_at.map_or(String::new(), |at| {
-        LocalTime::new(at, &details.time_zone).date_and_clock(language)
-    });
-    let seats: Vec<_> = tickets
-        .map(|ticket| place(places, language, &ticket))
-        .collect();
-    let count = seats.len();
-    let mut lines = vec![when, record.venue.clone()];
+    let (sections, seats): (Vec<_>, Vec<_>) = tickets
+        .map(|ticket| (ticket.section.section, place(places, language, &ticket)))
+        .unzip();
+    let (days, count) = (Schedule::of(&record.details, &sections), seats.len());
+    let mut lines = vec![when(record, &days, language), record.venue.clone()];
     lines.extend(seats);
     Facts {
         event: record.name.clone(),
-        dated: dated_name(record, language),
+        dated: name_with_days(record, &days, language),
         count,
         lines,
     }

@@ -126,10 +126,7 @@ fn read_wish(request: &StandbyRequest, places: &Places<'_>) -> Result<StandbyWis
         area.is_none_or(|area| area.sections().any(|it| all.contains(&it)))
     };
     if !sections.iter().all(is_public) {
-        return Err(Problem::field(
-            "categories",
-            "only tickets that everybody can buy",
-        ));
+        return Err(Problem::field("categories", "only tickets on public sale"));
     }
     let wanted = if sections.is_empty() { &all } else { &sections }
         .iter()

@@ -13,7 +13,7 @@ use locale::format::{LocalTime, fill};
 use mail::Message;
 use people::StandbyEntry;
 use sale::orders::unknown_order;
-use sale::tickets::words::{Words, dated_name};
+use sale::tickets::words::Words;
 
 use crate::texts::WaitingListOfferTexts;
 
@@ -53,13 +53,13 @@ impl Offered<'_> {
     }
 }
 
-/// When and where the event is, the seats of the order, and what they cost.
+/// The event's name with its date; then when and where it is, the seats of the order, and what they cost.
 fn facts(
     context: &Context,
     record: &EventRecord,
     profile: &Profile,
     order: OrderId,
-) -> Result<Vec<String>, Problem> {
+) -> Result<(String, Vec<String>), Problem> {
     let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
     let order = found.ok_or_else(unknown_order)?;
     let words = Words {
@@ -75,7 +75,8 @@ fn facts(
         amount => words.amount(amount),
     };
     let facts = [words.when(), words.place(), words.seats(), price];
-    Ok(facts.into_iter().filter(|fact| !fact.is_empty()).collect())
+    let facts = facts.into_iter().filter(|fact| !fact.is_empty());
+    Ok((words.dated_name(), facts.collect()))
 }
 
 /// The mail, encrypted. Empty if the person has no address here, or has left the list.
@@ -93,9 +94,8 @@ pub(crate) fn sealed(
     let (Some(profile), Some(offer), true) = (profile, entry.offer, shop.sends_mail) else {
         return Ok(Bytes::new());
     };
-    let facts = facts(context, record, &profile, offer.order)?;
+    let (dated, facts) = facts(context, record, &profile, offer.order)?;
     let order = text::id(offer.order.0);
-    let dated = dated_name(record, profile.language);
     let mail = Offered {
         facts,
         to: profile.email,

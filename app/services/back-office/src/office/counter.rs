@@ -42,9 +42,6 @@ pub async fn reserve(
     let best = request.best_available.as_ref().map_or(0, |best| best.count);
     let standing = request.general_admission.iter().map(|want| want.count);
     let wanted = standing.chain([best]).map(usize::from).sum::<usize>() + request.seat_ids.len();
-    if request.replaces.is_some() && wanted > 0 {
-        return Err(Problem::field("replaces", "either replaces, or seats"));
-    }
     if request.names.len() > wanted {
         return Err(Problem::field("names", "more names than seats"));
     }

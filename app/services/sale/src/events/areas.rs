@@ -85,6 +85,7 @@ pub fn section_area(
             _ => SalePeriod::Open,
         },
         remaining: counts.available,
+        allows_resale: terms.allows_resale(),
     })
 }
 
@@ -106,7 +107,7 @@ pub fn tier_for(
     })
 }
 
-/// Whether a section has admissions that everybody can reserve now.
+/// Whether a section has admissions on public sale now.
 pub fn is_public_admission(record: &EventRecord, section: SectionNo, now: Timestamp) -> bool {
     let area = record.plan.area(section);
     area.is_none_or(|it| it.is_public_admission() && it.is_in_period(now))
@@ -148,7 +149,7 @@ pub fn places_left(
     record.plan.places_left(counts, percent, is_offered).into()
 }
 
-/// The admissions of an event, without extras. A place that several areas share counts once, and as blocked unless everybody can buy it
+/// The admissions of an event, without extras. A place that several areas share counts once, and as blocked unless it is on public sale
 /// now.
 pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> CountsView {
     if record.details.areas.is_empty() {
@@ -171,7 +172,7 @@ pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) ->
     }
 }
 
-/// The lowest and the highest price of an admission that everybody can buy. Of an area, its current tier counts, or else its last one.
+/// The lowest and the highest price of an admission on public sale. Of an area, its current tier counts, or else its last one.
 /// `by_section` is only read for areas.
 pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> (u64, u64) {
     let is_shown = |section: SectionNo| {

@@ -114,7 +114,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             pages.push(Page {
                 event: words.event(),
                 seller: seller.clone(),
-                when: words.when_of(&words.schedule_of(&[leg.section])),
+                when: when_on_page(words, leg.section),
                 place: words.place(),
                 label: written.label,
                 line,
@@ -150,6 +150,15 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
         page.notes.push((t.cannot_come.to_owned(), rules.clone()));
     }
     Ok(pages)
+}
+
+/// The time of a section's tickets. A page has room for three days on lines of their own.
+fn when_on_page(words: &Words<'_>, section: SectionNo) -> String {
+    let days = words.schedule_of(&[section]);
+    match days.lines(words.profile.language) {
+        lines if (1..=3).contains(&lines.len()) => lines.join("\n"),
+        _ => words.when_of(&days),
+    }
 }
 
 /// The sections of the holder's valid tickets, donations included. Empty at an event without areas.

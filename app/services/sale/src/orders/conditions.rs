@@ -143,7 +143,7 @@ pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<()
 }
 
 /// Refuses to give up paid tickets, or to get others for them, if more of the holder's tickets would have an unmet need than before.
-/// The tickets of `order` count too, whoever holds them.
+/// The tickets of `order` count too, regardless of their holders.
 pub async fn check_change(
     context: &Context,
     record: &EventRecord,
@@ -198,7 +198,7 @@ struct Holdings {
 }
 
 impl Holdings {
-    /// Reads the acknowledged state. `whole`: an order whose tickets count whoever holds them.
+    /// Reads the acknowledged state. `whole`: an order whose tickets count regardless of their holders.
     async fn read(
         context: &Context,
         record: &EventRecord,

@@ -86,16 +86,15 @@ impl Seed {
         }
     }
 
-    /// Claims the shard of the plan's first seats as the buyer's home, unless they have one. Returns whether that changes the seed.
+    /// Claims the `wanted` shard as the buyer's home, unless they have one. Returns whether that changes the seed.
     async fn claim_home(
         &mut self,
         context: &SaleContext,
         event: &EventPlan,
         buyer: Claimant,
-        plan: &plan::Plan,
+        wanted: Option<ShardId>,
     ) -> Result<bool, Problem> {
-        let first = plan.attempts.iter().flatten().next();
-        let wanted = first.map_or(self.home, |leg| leg.shard);
+        let wanted = wanted.unwrap_or(self.home);
         let home = context.claim_home(event, buyer, wanted).await?;
         Ok(std::mem::replace(&mut self.home, home) != home)
     }

@@ -19,7 +19,7 @@ use people::PeopleCommand;
 use tokio::time::Instant;
 
 use super::attempts::Attempts;
-use super::tiers::present_tier;
+use super::tiers::tier_instead_of;
 use super::{Seed, plan, replace};
 use crate::orders::find::with_event;
 use crate::orders::reservation::{is_by_clerk, require_replaceable};
@@ -34,7 +34,7 @@ pub struct OfficeWish {
     pub seat_ids: Vec<String>,
     pub general_admission: Vec<StandingWant>,
     pub best_available: Option<BestAvailable>,
-    /// Id of an unpaid order of the box office, whose seats are wanted.
+    /// Id of an unpaid order of the box office, which ends. Its seats are wanted unless others are.
     pub replaces: Option<String>,
     pub office: OfficeOrder,
 }
@@ -50,13 +50,24 @@ pub async fn reserve_at_office(
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }
+    let record = &*with_standby_seats(record);
+    let earlier = match &wish.replaces {
+        Some(id) => {
+            let found = replaced(context, record, id).await;
+            Some(found.map_err(|problem| problem.at("replaces"))?)
+        }
+        None => None,
+    };
+    let own = earlier.as_deref().map_or(Vec::new(), Order::held_seats);
     let mut general_admission = wish.general_admission;
     for want in general_admission.iter_mut().take(LEGS_PER_ORDER_MAX) {
         if let Some(named) = record.section_no(&want.section) {
-            let tier = present_tier(context, record, named, want.count.into())?;
+            let tier = tier_instead_of(context, record, named, want.count.into(), &own)?;
             record.section_name(tier).clone_into(&mut want.section);
         }
     }
+    let names_seats =
+        !wish.seat_ids.is_empty() || !general_admission.is_empty() || wish.best_available.is_some();
     let request = ReserveRequest {
         event_id: text::id(event.0),
         seat_ids: wish.seat_ids,
@@ -66,21 +77,18 @@ pub async fn reserve_at_office(
         replaces: None,
         voucher: None,
     };
-    let record = &*with_standby_seats(record);
-    let earlier = match &wish.replaces {
-        Some(id) => {
-            let found = replaced(context, record, id).await;
-            Some(found.map_err(|problem| problem.at("replaces"))?)
-        }
-        None => None,
-    };
     let plan_for = |seed: &Seed| match &earlier {
-        Some(earlier) => Ok(replace::same_seats(earlier)),
-        None => plan::plan(context, record, &request, seed, ledger::events::ALL_PERCENT),
+        Some(earlier) if !names_seats => Ok(replace::same_seats(earlier)),
+        _ => plan::for_office(context, record, &request, seed),
     };
     let mut plan = plan_for(&seed)?;
+    // In the home of the earlier order, one command can decide about both.
+    let home = earlier
+        .as_ref()
+        .map(|it| it.id.home())
+        .or(plan.first_shard());
     if seed
-        .claim_home(context, &record.plan, Claimant::Person(wish.buyer), &plan)
+        .claim_home(context, &record.plan, Claimant::Person(wish.buyer), home)
         .await?
     {
         plan = plan_for(&seed)?;
@@ -117,6 +125,11 @@ pub async fn reserve_at_office(
     if let Some(earlier) = &earlier {
         match is_one_command(&attempts, earlier) {
             true => attempts.instead_of = Some(earlier.id),
+            // A refusal of the other seats would leave the customer without any.
+            false if names_seats => {
+                let detail = "change the customer first, and then the seats";
+                return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
+            }
             false => release_first(&attempts, earlier).await?,
         }
     }

@@ -98,7 +98,9 @@ pub async fn reserve(
         return Ok(answer_at_order_prices(&places, &order));
     }
     if home.is_none() {
-        let claim = hold.seed.claim_home(context, &record.plan, person, &plan);
+        let claim = hold
+            .seed
+            .claim_home(context, &record.plan, person, plan.first_shard());
         if Box::pin(claim).await? && plan.best_available {
             plan = hold.plan(ceiling_percent)?;
         }

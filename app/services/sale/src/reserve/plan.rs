@@ -47,6 +47,11 @@ impl Plan {
     pub fn first_legs(&self) -> &[LegWant] {
         self.attempts.first().map_or(&[], Vec::as_slice)
     }
+
+    /// The shard of the first seats.
+    pub(super) fn first_shard(&self) -> Option<ShardId> {
+        self.attempts.iter().flatten().next().map(|leg| leg.shard)
+    }
 }
 
 pub(crate) fn plan(
@@ -101,6 +106,32 @@ pub(crate) fn plan(
             possible: Vec::new(),
         }),
     }
+}
+
+/// As [`plan`], but the best seats can be requested together with places in areas.
+pub(super) fn for_office(
+    context: &SaleContext,
+    record: &EventRecord,
+    request: &ReserveRequest,
+    seed: &Seed,
+) -> Result<Plan, Problem> {
+    let is_area = |want: &StandingWant| {
+        let section = record.section_no(&want.section);
+        section.is_some_and(|it| record.plan.area(it).is_some())
+    };
+    let (mut request, mut beside) = (request.clone(), Vec::new());
+    let areas = &mut request.general_admission;
+    if request.best_available.is_some()
+        && areas.len() < LEGS_PER_ORDER_MAX
+        && areas.iter().all(is_area)
+    {
+        beside = named_legs(record, &[], &std::mem::take(areas))?;
+    }
+    let mut plan = plan(context, record, &request, seed, ALL_PERCENT)?;
+    for legs in plan.attempts.iter_mut().chain(&mut plan.possible) {
+        legs.extend_from_slice(&beside);
+    }
+    Ok(plan)
 }
 
 /// A leg for each section, with its seats in the sequence of `seat_ids`. Sections are in the sequence in which they are named first.

@@ -7,7 +7,7 @@ use catalogue::{AreaDetails, EventRecord};
 use ledger::command::{LegWant, Want};
 use ledger::events::{ALL_PERCENT, Audience};
 use ledger::orders::Order;
-use ledger::{Rejection, SectionNo};
+use ledger::{Rejection, SeatNo, SectionNo};
 use serde_json::json;
 
 use super::refusal::{problem_of, within_share};
@@ -25,7 +25,20 @@ pub fn present_tier(
     section: SectionNo,
     count: usize,
 ) -> Result<SectionNo, Problem> {
-    let Some(area) = record.details.area_of(section) else {
+    tier_instead_of(context, record, section, count, &[])
+}
+
+/// [`present_tier`] for an order that replaces one with the places `own`. It keeps the named tier if those are enough.
+pub(super) fn tier_instead_of(
+    context: &SaleContext,
+    record: &EventRecord,
+    section: SectionNo,
+    count: usize,
+    own: &[(SectionNo, Option<SeatNo>)],
+) -> Result<SectionNo, Problem> {
+    let further = |tier| count.saturating_sub(own.iter().filter(|it| it.0 == tier).count()) as u64;
+    let area = record.details.area_of(section);
+    let Some(area) = area.filter(|_| further(section) > 0) else {
         return Ok(section);
     };
     if area.audience == Audience::Closed {
@@ -39,7 +52,7 @@ pub fn present_tier(
         tier.until.is_none_or(|end| now < end)
             && tier
                 .quantity
-                .is_none_or(|max| taken + count as u64 <= max.into())
+                .is_none_or(|max| taken + further(tier.section) <= max.into())
     });
     Ok(present.map_or(section, |tier| tier.section))
 }

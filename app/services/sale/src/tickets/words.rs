@@ -44,11 +44,7 @@ pub fn dated_name(record: &EventRecord, language: Language) -> String {
 }
 
 /// [`dated_name`] for the tickets that have this schedule.
-pub(crate) fn name_with_days(
-    record: &EventRecord,
-    days: &Schedule<'_>,
-    language: Language,
-) -> String {
+pub fn name_with_days(record: &EventRecord, days: &Schedule<'_>, language: Language) -> String {
     let start = record
         .details
         .starts_at
@@ -60,6 +56,14 @@ pub(crate) fn name_with_days(
         Some(date) => format!("{}, {date}", record.name),
         None => record.name.clone(),
     }
+}
+
+/// The days of tickets, or else the date and time of their event; empty if they are not known.
+pub fn when(record: &EventRecord, days: &Schedule<'_>, language: Language) -> String {
+    let details = &record.details;
+    let time = |at| LocalTime::new(at, &details.time_zone).date_and_clock(language);
+    let begins = || details.starts_at.map(time);
+    days.text(language).or_else(begins).unwrap_or_default()
 }
 
 impl<'a> Words<'a> {
@@ -139,14 +143,7 @@ impl<'a> Words<'a> {
 
     /// The same for tickets that have this schedule.
     pub fn when_of(&self, days: &Schedule<'_>) -> String {
-        let (details, language) = (&self.places.record().details, self.profile.language);
-        let time = |at| LocalTime::new(at, &details.time_zone);
-        let begins = || {
-            details
-                .starts_at
-                .map(|at| time(at).date_and_clock(language))
-        };
-        days.text(language).or_else(begins).unwrap_or_default()
+        when(self.places.record(), days, self.profile.language)
     }
 
     /// Venue, address and town.

@@ -93,7 +93,7 @@ fn area_like(setup: &Setup, section: &SectionView) -> Area {
 }
 
 fn is_asked(question: &Question, area: &Area) -> bool {
-    question.areas.contains(&area.name) || question.areas.is_empty() && !area.is_extra()
+    question.concerns(Some(&area.name), area.is_extra())
 }
 
 fn text<T: ToString>(value: Option<T>) -> String {

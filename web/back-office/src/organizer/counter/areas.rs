@@ -1,6 +1,6 @@
 //! Tickets without seats and extras at the counter: a quantity for each area and ticket type.
 
-use api_types::events::{AreaKind, SectionView};
+use api_types::events::{Area, AreaKind, SectionView};
 use api_types::orders::OrderView;
 use api_types::reserve::StandingWant;
 use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX};
@@ -39,33 +39,44 @@ impl Counter<'_> {
         types.flat_map(places).collect()
     }
 
-    /// The same by the name of each area that the form asks for.
-    pub(super) fn chosen_areas(&self) -> Vec<(String, Vec<usize>)> {
+    /// The same for each area that the form asks for.
+    pub(super) fn chosen_areas(&self) -> Vec<(&Area, Vec<usize>)> {
         let offers = self.offers();
-        let areas = offers
-            .iter()
-            .map(|it| (it.area.name.clone(), self.area_types(it)));
+        let areas = offers.iter().map(|it| (it.area, self.area_types(it)));
         areas.filter(|(_, types)| !types.is_empty()).collect()
     }
 
-    /// The places in each area's first tier that has them all.
+    /// Whether the form asks for the extras that `order` has.
+    pub(super) fn has_extras_of(&self, order: &OrderView) -> bool {
+        let offers = self.offers();
+        offers.iter().filter(|it| it.area.is_extra()).all(|offer| {
+            let places = order.seat_of_each_ticket();
+            let own = places.filter(|it| it.area() == Some(&offer.area.name));
+            own.count() == self.area_types(offer).len()
+        })
+    }
+
+    /// The places in each area's first tier that has them all. With an order whose tickets are `kept`, only those of extras.
     ///
     /// # Errors
     /// The message for the clerk.
-    pub(super) fn area_wants(&self) -> Result<Vec<StandingWant>, String> {
+    pub(super) fn area_wants(&self, kept: Option<&OrderView>) -> Result<Vec<StandingWant>, String> {
+        let places = |tier: &SectionView| {
+            let own = kept.into_iter().flat_map(OrderView::seat_of_each_ticket);
+            tier.remaining() + own.filter(|it| it.section() == tier.name).count() as u64
+        };
         let mut wants = Vec::new();
         for offer in self.offers() {
             let (name, count) = (&offer.area.name, self.area_types(&offer).len());
             if count > SEATS_PER_LEG_MAX {
                 return Err(format!("{name}: {}", self.k.too_many));
-            } else if count > 0 {
+            } else if count > 0 && (kept.is_none() || offer.area.is_extra()) {
                 let too_few = || {
-                    fill(
-                        self.k.too_few,
-                        &[name, &number(self.language, offer.remaining())],
-                    )
+                    let most = offer.tiers.iter().map(|it| places(it)).max();
+                    offer.too_few(self.language, most.unwrap_or(0))
                 };
-                let section = offer.tier_for(count).ok_or_else(too_few)?.name.clone();
+                let tier = offer.tiers.iter().find(|it| places(it) >= count as u64);
+                let section = tier.ok_or_else(too_few)?.name.clone();
                 wants.push(StandingWant {
                     section,
                     count: count as u8,

@@ -1,7 +1,7 @@
 //! The unpaid order that holds the proposed seats.
 //!
 //! The hidden fields `held` and `held_for` are digests of the selection and of the customer for which it was opened. Another selection
-//! releases the seats. Another customer or deadline keeps them, in a new order.
+//! releases the seats. Another customer, another deadline or other extras keep them, in a new order.
 
 use api_types::client::calls;
 use api_types::office::OfficeRequest;
@@ -52,6 +52,7 @@ impl Counter<'_> {
         match shown {
             Some(shown) if is_same => {
                 let kept = self.keep_seats(shown, step).await?;
+                let kept = self.change_extras(kept, step).await?;
                 if is_usable(&kept, step) {
                     return Ok(Some(kept));
                 }
@@ -92,10 +93,33 @@ impl Counter<'_> {
 
     /// Gives the seats of `shown` to the form's customer. Returns `shown`, as it is now, if that is refused.
     async fn keep_seats(&mut self, shown: OrderView, step: &Step) -> Result<OrderView, Failure> {
-        let mut request = self.customer_request(step);
+        let request = self.customer_request(step);
         if self.input.is("held_for", &customer_digest(&request)) {
             return Ok(shown);
         }
+        self.replace(shown, request).await
+    }
+
+    /// Gives `shown` the form's extras. Returns it as it is now if that is refused.
+    async fn change_extras(&mut self, shown: OrderView, step: &Step) -> Result<OrderView, Failure> {
+        if !is_held(&shown) || self.input.faults() > 0 || self.has_extras_of(&shown) {
+            return Ok(shown);
+        }
+        let mut request = self.customer_request(step);
+        match self.add_kept_tickets(&shown, &mut request) {
+            Ok(()) => self.replace(shown, request).await,
+            Err(why) => {
+                self.input.refuse("zone", why);
+                Ok(shown)
+            }
+        }
+    }
+
+    async fn replace(
+        &mut self,
+        shown: OrderView,
+        mut request: OfficeRequest,
+    ) -> Result<OrderView, Failure> {
         request.replaces = Some(shown.order_id.clone());
         match self.reserve(&request, &self.key_of(&request)).await {
             Ok(order) => Ok(order),
@@ -112,12 +136,6 @@ impl Counter<'_> {
             self.input.refuse("zone", why);
             return Ok(None);
         }
-        if request.best_available.is_some()
-            && !request.general_admission.is_empty()
-            && let Err(refusal) = self.name_best_seats(&mut request).await
-        {
-            return self.explain(&request, refusal).map(|()| None);
-        }
         let key = match step {
             Step::Propose => self.key_of(&request),
             // As in earlier releases, so that a repetition across an upgrade sells once.
@@ -132,27 +150,6 @@ impl Counter<'_> {
             Ok(order) => Ok(Some(order)),
             Err(refusal) => self.explain(&request, refusal).map(|()| None),
         }
-    }
-
-    /// The API takes areas only beside named seats. So the best seats are found with an order of their own, which is released at once.
-    async fn name_best_seats(&self, request: &mut OfficeRequest) -> Result<(), Refusal> {
-        let search = OfficeRequest {
-            event_id: request.event_id.clone(),
-            best_available: request.best_available.clone(),
-            ..OfficeRequest::default()
-        };
-        let call = calls::office_reserve(&search).key(&self.shop.new_key());
-        let found = self.caller.send(call).await?;
-        self.caller
-            .send(calls::office_release(&found.order_id))
-            .await?;
-        request.seat_ids = found
-            .seats
-            .iter()
-            .filter_map(|it| Some(it.seat_id()?.to_owned()))
-            .collect();
-        request.best_available = None;
-        Ok(())
     }
 
     fn customer_request(&self, step: &Step) -> OfficeRequest {
@@ -172,19 +169,9 @@ impl Counter<'_> {
     /// The idempotency key: the same only if the same form is sent again with the same content.
     fn key_of(&self, request: &OfficeRequest) -> String {
         let form = (self.input.get("key"), self.selection());
-        // The same selection can lead to other seats, or to another tier.
-        let tiers: Vec<&String> = request
-            .general_admission
-            .iter()
-            .map(|it| &it.section)
-            .collect();
-        let content = (
-            form,
-            customer_digest(request),
-            &request.replaces,
-            &request.seat_ids,
-            tiers,
-        );
+        // The same selection can have other extras, or lead to another tier.
+        let places = &request.general_admission;
+        let content = (form, customer_digest(request), &request.replaces, places);
         digest(&format!("{content:?}"))
     }
 
@@ -212,7 +199,9 @@ impl Counter<'_> {
             (code, field)
                 if !self.event.areas.is_empty()
                     && (code == Some(Code::TOO_MANY_SEATS)
-                        || field.is_some_and(|it| it.starts_with("general_admission"))) =>
+                        || field.is_some_and(|it| {
+                            it.starts_with("general_admission") || it == "best_available"
+                        })) =>
             {
                 ("zone", k.too_many_areas)
             }

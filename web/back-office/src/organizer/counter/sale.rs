@@ -78,10 +78,7 @@ impl Counter<'_> {
             |question, ticket| {
                 let seats = order.seat_of_each_ticket().enumerate();
                 let mut seats = seats.filter(|(at, _)| ticket.is_none_or(|it| it == *at));
-                seats.any(|(_, seat)| match &question.areas[..] {
-                    [] => !seat.is_extra(),
-                    areas => areas.iter().any(|it| seat.area() == Some(it)),
-                })
+                seats.any(|(_, seat)| question.concerns(seat.area(), seat.is_extra()))
             },
         )
     }

@@ -98,7 +98,7 @@ impl Counter<'_> {
         outside.splice(0..0, vec![0; rest]);
         let (mut outside, mut areas) = (outside.into_iter(), self.chosen_areas());
         let types = order.seat_of_each_ticket().filter_map(|seat| {
-            let number = match areas.iter_mut().find(|(name, _)| seat.area() == Some(name)) {
+            let number = match areas.iter_mut().find(|it| seat.area() == Some(&it.0.name)) {
                 Some((_, types)) => (!types.is_empty()).then(|| types.remove(0)),
                 None => outside.next(),
             };
@@ -113,17 +113,15 @@ impl Counter<'_> {
         Some(types.collect())
     }
 
-    /// A text that changes when the form asks for other seats.
+    /// A text that changes when the form asks for other tickets. Extras do not count.
     pub(super) fn selection(&self) -> String {
         let mut selection = match &self.chosen {
             Some(chosen) => chosen.ids.join("\n"),
             None => format!("{} {}", self.count(), self.input.get("zone")),
         };
-        selection.extend(
-            self.chosen_areas()
-                .iter()
-                .map(|(name, types)| format!("\n{} {name}", types.len())),
-        );
+        for (area, types) in self.chosen_areas().iter().filter(|it| !it.0.is_extra()) {
+            selection.push_str(&format!("\n{} {}", types.len(), area.name));
+        }
         selection
     }
 
@@ -141,12 +139,40 @@ impl Counter<'_> {
         }
     }
 
+    /// Adds the tickets of `order` and the selected extras to a request.
+    ///
+    /// # Errors
+    /// The message for the clerk.
+    pub(super) fn add_kept_tickets(
+        &self,
+        order: &OrderView,
+        request: &mut OfficeRequest,
+    ) -> Result<(), String> {
+        let wants = &mut request.general_admission;
+        for seat in order.seat_of_each_ticket().filter(|it| !it.is_extra()) {
+            let known = wants.iter_mut().find(|it| it.section == seat.section());
+            match (seat.seat_id(), known) {
+                (Some(id), _) => request.seat_ids.push(id.to_owned()),
+                (None, Some(want)) => want.count += 1,
+                (None, None) => wants.push(StandingWant {
+                    section: seat.section().to_owned(),
+                    count: 1,
+                }),
+            }
+        }
+        wants.extend(self.area_wants(Some(order))?);
+        match wants.is_empty() && request.seat_ids.is_empty() {
+            true => Err(self.k.choose_first.to_owned()),
+            false => Ok(()),
+        }
+    }
+
     /// Adds the selected seats to a request.
     ///
     /// # Errors
     /// The message for the clerk if the selection is incomplete.
     pub(super) fn add_seats(&self, request: &mut OfficeRequest) -> Result<(), String> {
-        request.general_admission = self.area_wants()?;
+        request.general_admission = self.area_wants(None)?;
         if let Some(chosen) = &self.chosen {
             request.seat_ids.clone_from(&chosen.ids);
             return Ok(());

@@ -11,7 +11,7 @@ use web::shop::pages::explained;
 use web::shop::{Failure, Language, Refusal, Visitor};
 
 use crate::organizer::form_state::FormState;
-use crate::organizer::offers::{categories, choices};
+use crate::organizer::offers::{areas, categories, choices};
 use crate::organizer::seating::EventSeats;
 use crate::organizer::times::{end_of_day, to_field};
 use crate::texts::{CorrectTexts, CounterTexts, GroupTexts, PageTexts};
@@ -133,7 +133,7 @@ impl Fields {
             (1..=usize::from(ledger::limits::SEATS_PER_ORDER_MAX)).contains(&total(tickets));
         let (field, why) = match (refusal.code(), refusal.text("field")) {
             (Some(Code::SEAT_TAKEN), _) => (seats, g.taken),
-            (Some(Code::NOT_ENOUGH_SEATS), _) => (seats, g.not_together),
+            (Some(Code::NOT_ENOUGH_SEATS), _) if self.has_seats => (seats, g.not_together),
             (Some(Code::TOO_MANY_SEATS), _) => (seats, g.too_scattered),
             (_, Some("seat_ids")) => (seats, PageTexts::of(self.language).companion_only),
             (_, Some("tickets")) if is_possible => (COMPLIMENTARY, g.has_promo_code),
@@ -187,7 +187,10 @@ pub async fn seats(
         }
         seats.sections = sections.iter().map(|it| it.name.clone()).collect();
         if seats.sections.is_empty() && !input.text("zone").is_empty() {
-            input.refuse("zone", g.not_together);
+            let mut offers = areas(event, visitor.shop.now()).into_iter();
+            let offer = offers.find(|it| it.key == input.text("zone"));
+            let why = offer.map(|it| it.too_few(visitor.language, it.remaining()));
+            input.refuse("zone", why.as_deref().unwrap_or(g.not_together));
         }
         return Ok(seats);
     }

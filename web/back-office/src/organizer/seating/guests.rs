@@ -50,6 +50,7 @@ struct GuestsPage {
     id: String,
     input: FormState,
     zones: Vec<Zone>,
+    has_seats: bool,
     /// The proposed seats of each guest. Empty before the first click.
     lines: Vec<Line>,
     button: String,
@@ -99,6 +100,7 @@ impl GuestsPage {
             i: ImportTexts::of(language),
             list: GuestList::default(),
             is_outdated: false,
+            has_seats: event.has_seats(),
             id: event.event_id.clone(),
             zones: categories(visitor, event).iter().map(zone).collect(),
             key: Some(input.get("key").to_owned())

@@ -181,21 +181,21 @@ impl Choice {
         seats.chain(places).collect()
     }
 
-    fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.seats.is_empty() && self.standing.is_empty()
     }
 
-    /// A reservation of exactly these seats and places; `None` if there are none. It does not name the event yet.
-    pub fn reservation(&self) -> Option<ReserveRequest> {
+    /// A reservation of exactly these seats and places. It does not name the event yet.
+    pub fn reservation(&self) -> ReserveRequest {
         let standing = self.standing.iter().map(|(section, count)| StandingWant {
             section: section.clone(),
             count: *count,
         });
-        (!self.is_empty()).then(|| ReserveRequest {
+        ReserveRequest {
             seat_ids: self.seats.clone(),
             general_admission: standing.collect(),
             ..ReserveRequest::default()
-        })
+        }
     }
 
     /// The address at which `page` shows the choice again.

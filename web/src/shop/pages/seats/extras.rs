@@ -139,7 +139,7 @@ impl SeatsRequest<'_> {
             }
             named => named,
         };
-        let wanted = choice.reservation();
+        let wanted = (!choice.is_empty()).then(|| choice.reservation());
         if let Some(order) = &earlier {
             let is_unchanged = Choice::of_order(&event, order).standing == choice.standing;
             match order.state() {

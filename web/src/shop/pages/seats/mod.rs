@@ -42,7 +42,7 @@ use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{ProblemText, fill};
 use crate::shop::{Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect};
-use crate::texts::{PageTexts, ProductTexts};
+use crate::texts::PageTexts;
 
 pub async fn show(
     visitor: &Visitor,
@@ -71,6 +71,9 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
     if form.get("action") == "extras" {
         return Box::pin(request.reserve_extras(&form, choice)).await;
     }
+    if !matches!(form.get("action"), "find" | "others") && choice.is_empty() {
+        return Box::pin(request.nothing_chosen(choice)).await;
+    }
     let caller = visitor.person_or_back_to(&choice.path(&format!("/e/{id}/seats")))?;
     let event = request.event().await?;
     if let Some(changed) = request.changed(&form, &event).await? {
@@ -82,7 +85,7 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         ("others", Some(order)) => {
             let found = request.found_before(order);
             let wanted = found.wish.reservation(&found.seen);
-            (Some(found), Some(wanted))
+            (Some(found), wanted)
         }
         // The back button leads here too: the seats that were found are still reserved.
         ("find", Some(order)) if choice.wish.is_met_by(order) => {
@@ -93,26 +96,12 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
                 wish: choice.wish,
                 seen: Vec::new(),
             };
-            (Some(found), Some(choice.wish.reservation(&[])))
+            (Some(found), choice.wish.reservation(&[]))
         }
         _ => (
             None,
-            choice
-                .reservation()
-                .map(|it| with_extras(it, &event, earlier.as_ref())),
+            with_extras(choice.reservation(), &event, earlier.as_ref()),
         ),
-    };
-    let Some(wanted) = wanted else {
-        let (t, p) = (
-            PageTexts::of(visitor.language),
-            ProductTexts::of(visitor.language),
-        );
-        let message = match event.has_seats() {
-            true => ProblemText::new(t.nothing_chosen, t.nothing_chosen_more),
-            false => ProblemText::new(p.nothing_chosen, p.nothing_chosen_more),
-        };
-        let page = request.page(choice, About::with(message)).await?;
-        return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
     };
     let reserved = request.reserve(caller, &form, &event, wanted, earlier.as_ref());
     let order = match reserved.await {
@@ -128,7 +117,11 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         .choose_types(caller, &event, &choice, &order, true)
         .await?
     {
-        // The places are held with the ordinary type, and the buyer can choose again.
+        Some(refusal) if earlier.is_none() => {
+            caller.send(calls::order_cancel(&order.order_id)).await?;
+            return request.refused(&form, refusal, None).await;
+        }
+        // The earlier order has ended, so the new places stay held, with the ordinary type.
         Some(refusal) => {
             let held = caller.send(calls::order_show(&order.order_id)).await?;
             request.refused(&form, refusal, Some(held)).await?

@@ -50,6 +50,8 @@ struct Row {
     ticket_type: String,
     condition: &'static str,
     price: String,
+    /// The price in minor units.
+    amount: u64,
     field: String,
     /// Quantities with their labels; empty if none can be chosen.
     options: Vec<(u64, String)>,
@@ -304,6 +306,7 @@ impl<'a> Listing<'a> {
                     true => fill(p.steps, &[&self.price(amount)]),
                     false => self.price(amount),
                 },
+                amount,
                 field: field_name(&section.name, number),
                 options: counts.map(|count| (count, label(count))).collect(),
                 chosen,

@@ -17,6 +17,18 @@ use crate::shop::{Form, PageResult, Refusal, redirect};
 use crate::texts::{CodeTexts, PageTexts, ProductTexts, TourTexts};
 
 impl SeatsRequest<'_> {
+    /// Shows the page again after a form without seats or quantities.
+    pub(super) async fn nothing_chosen(&self, choice: Choice) -> PageResult {
+        let language = self.visitor.language;
+        let (t, p) = (PageTexts::of(language), ProductTexts::of(language));
+        let message = match self.event().await?.has_seats() {
+            true => ProblemText::new(t.nothing_chosen, t.nothing_chosen_more),
+            false => ProblemText::new(p.nothing_chosen, p.nothing_chosen_more),
+        };
+        let page = self.page(choice, About::with(message)).await?;
+        Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response())
+    }
+
     /// Shows the page again and says why. Refusals that other pages explain lead there. `held` is an order that the request has opened.
     pub(super) async fn refused(
         &self,
@@ -53,6 +65,10 @@ impl SeatsRequest<'_> {
                 let over_all = TourTexts::of(language).limit_counts;
                 message.explanation = format!("{} {over_all}", message.explanation).into();
             }
+        }
+        if let Some(message) = about.message.as_mut().filter(|_| held.is_some()) {
+            let price = ProductTexts::of(language).at_ordinary_price;
+            message.explanation = format!("{} {price}", message.explanation).into();
         }
         (about.instead, about.held) = (instead, held);
         Ok((status, self.page(Choice::of(form), about).await?).into_response())
