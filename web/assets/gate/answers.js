@@ -36,8 +36,14 @@ export function answerTo(record, event, tickets) {
       const reason = doors ? text("wrongDoor", { doors }) : text("wrongDoorUnknown");
       return { tone: "amber", word: text("otherDoor"), reason, action: "letIn" };
     }
-    case "wrong_day":
-      return { ...stop(text("validOn", { days: record.days.join(", ") })), word: text("wrongDay") };
+    case "wrong_day": {
+      // The hours after a day's end still count for it, although the next day's date has begun.
+      const next = event?.days?.find((day) => Date.parse(day.ends_at) > record.at);
+      const reason = record.days.includes(next?.name)
+        ? doorReason("opensAt", next.starts_at, record, event)
+        : text("validOn", { days: record.days.join(", ") });
+      return { ...stop(reason), word: text("wrongDay") };
+    }
     case "no_admission": {
       const where = record.doors?.length ? ` ${text("extraDoors", { doors: listed(record.doors) })}` : "";
       return stop(text("noAdmission", { extra: record.extra }) + where);

@@ -217,6 +217,21 @@ async fn a_promo_code_opens_its_area_beside_the_waiting_room_and_seats_have_extr
         .await;
     checkout.has("Total (incl. fees) €50");
 
+    // A day that is sold has no pass, whatever is reserved on another day.
+    let event = festival(&server, |it| it["days"][1]["capacity"] = json!(1)).await;
+    let path = format!("/e/{event}/seats");
+    let list = ann.open(&path).await;
+    let pass = [("standing-Weekend", "1")];
+    let extras = ann.press(&list, "Continue", &pass).await;
+    let checkout = ann.press(&extras, "Continue", &[]).await;
+    ann.press(&checkout, "Pay €99", &[]).await;
+    let list = ann.open(&path).await;
+    let friday = [("standing-Friday", "1")];
+    ann.press(&list, "Continue", &friday).await;
+    let list = ann.open(&path).await;
+    list.has("Weekend Sold out");
+    list.has("Adult €99");
+
     let only_by_code = |it: &mut Value| it["areas"] = json!([it["areas"][4], it["areas"][5]]);
     festival(&server, only_by_code).await;
     ann.open("/").await.has_not("free");

@@ -100,6 +100,7 @@ pub async fn read(
         is_extra: seat.is_extra(),
         facts: PageTexts::of(visitor.language)
             .type_label(ticket.ticket_type.as_deref(), ticket.complimentary)
+            .filter(|_| !seat.is_extra())
             .into_iter()
             .chain(ticket.answers.into_values())
             .chain(&mut of_order)

@@ -187,6 +187,7 @@ impl TicketsPage {
         tickets.retain(|ticket| !ticket.is_donation());
         tickets.sort_by_key(|ticket| ticket.kind == Some(AreaKind::Extra));
         let has_own = tickets.iter().any(is_own);
+        let facts = EventFacts::of_tickets(language, event, tickets.iter().map(|it| &*it.section));
         let later = tickets.iter().find_map(|it| it.delivered_at.as_deref());
         let later = later.map(|at| fill(no_code.later_more, &[&deadline(language, at, zone)]));
         let past = TicketPast::of_chosen(visitor, event, &tickets, showing.past).await?;
@@ -233,7 +234,7 @@ impl TicketsPage {
         Ok(Self {
             frame: if showing.is_kept { frame.kept() } else { frame },
             s,
-            event: EventFacts::of(language, event),
+            event: facts,
             has_donation,
             order_number: fill(s.order, &[&number]),
             begins: nearest

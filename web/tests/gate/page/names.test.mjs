@@ -19,6 +19,17 @@ test("words tell rows from seats where both are numbers", () => {
   assert.equal(placeName({}), "General admission");
 });
 
+test("a ticket for the next day is told when that begins", () => {
+  const days = [
+    { name: "Friday", starts_at: "2027-07-02T12:00:00Z", ends_at: "2027-07-03T02:00:00Z" },
+    { name: "Saturday", starts_at: "2027-07-03T12:00:00Z", ends_at: "2027-07-04T02:00:00Z" },
+  ];
+  const scan = (at) => ({ result: "wrong_day", days: ["Saturday"], at: Date.parse(at) });
+  const reason = (at) => answerTo(scan(at), { days, time_zone: "Europe/Berlin" }).reason;
+  assert.equal(reason("2027-07-03T01:00:00Z"), "Valid on: Saturday.");
+  assert.equal(reason("2027-07-03T03:00:00Z"), "Valid on: Saturday. This door opens at 14:00.");
+});
+
 test("02:30 is unambiguous in the night in which clocks go back", () => {
   const shown = (time, zone) => clockTime(Date.parse(time), zone);
   const berlin = ["2027-10-30T23:59:00Z", "2027-10-31T00:30:00Z", "2027-10-31T01:30:00Z", "2027-10-31T02:00:00Z"];

@@ -107,6 +107,22 @@ pub fn tier_for(
     })
 }
 
+/// The first tier of an area that has not ended, and whose quantity allows the `wanted` places. Shared capacities do not count.
+pub fn tier_by_quantity(
+    area: &AreaDetails,
+    by_section: &[CountsView],
+    wanted: impl Fn(SectionNo) -> u64,
+    now: Timestamp,
+) -> Option<SectionNo> {
+    let fits = |tier: &&Tier| {
+        let counts = by_section.get(usize::from(tier.section.0));
+        let places = counts.map_or(0, |it| it.held + it.sold) + wanted(tier.section);
+        tier.until.is_none_or(|end| now < end)
+            && tier.quantity.is_none_or(|max| places <= max.into())
+    };
+    area.tiers.iter().find(fits).map(|tier| tier.section)
+}
+
 /// Whether a section has admissions on public sale now.
 pub fn is_public_admission(record: &EventRecord, section: SectionNo, now: Timestamp) -> bool {
     let area = record.plan.area(section);
@@ -172,16 +188,13 @@ pub fn total(record: &EventRecord, by_section: &[CountsView], now: Timestamp) ->
     }
 }
 
-/// The lowest and the highest price of an admission on public sale. Of an area, its current tier counts, or else its last one.
+/// The lowest and the highest price of an admission on public sale. Of an area, its current tier counts.
 /// `by_section` is only read for areas.
 pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> (u64, u64) {
     let is_shown = |section: SectionNo| {
         record.plan.area(section).is_none_or(|terms| {
-            let shown = record.details.area_of(section).and_then(|area| {
-                let at = now.max(terms.opens_at);
-                let last = area.tiers.last().map(|tier| tier.section);
-                tier_for(record, area, by_section, 1, at).or(last)
-            });
+            let area = record.details.area_of(section);
+            let shown = area.and_then(|area| tier_by_quantity(area, by_section, |_| 1, now));
             terms.is_public_admission() && shown == Some(section)
         })
     };

@@ -11,7 +11,7 @@ use ledger::{Rejection, SeatNo, SectionNo};
 use serde_json::json;
 
 use super::refusal::{problem_of, within_share};
-use crate::events::areas::places_left;
+use crate::events::areas::{places_left, tier_by_quantity};
 use crate::events::browse::{counts_by_section, ledger_counts};
 
 /// The section in which the box office sells `count` places that it has named by `section`. For an area that is the first tier whose
@@ -45,16 +45,7 @@ pub(super) fn tier_instead_of(
         return Err(problem_of(Rejection::AreaNotOnSale { section }, record));
     }
     let (counts, now) = (ledger_counts(context, record)?, context.backend.now());
-    let present = area.tiers.iter().find(|tier| {
-        let taken = counts
-            .get(usize::from(tier.section.0))
-            .map_or(0, |it| it.held + it.sold);
-        tier.until.is_none_or(|end| now < end)
-            && tier
-                .quantity
-                .is_none_or(|max| taken + further(tier.section) <= max.into())
-    });
-    Ok(present.map_or(section, |tier| tier.section))
+    Ok(tier_by_quantity(area, &counts, further, now).unwrap_or(section))
 }
 
 /// The places that the box office can sell in all tiers of an area. The last tier has no quantity.

@@ -3,7 +3,7 @@
 //! A quantity's field names the tier whose price the page shows, so a buyer never gets another price without seeing it.
 
 use api_types::events::{
-    Area, AreaKind, EventView, SalePeriod, SaleState, SectionView, TicketTypeView,
+    Area, AreaKind, CountsView, Day, EventView, SalePeriod, SaleState, SectionView, TicketTypeView,
 };
 use api_types::orders::OrderView;
 use api_types::problem::Code;
@@ -193,19 +193,21 @@ impl<'a> Listing<'a> {
         }
     }
 
-    /// Whether unpaid reservations hold places of a product, or of one of its days.
+    /// Whether unpaid reservations hold places of a product, or of one of its days, and none of those is sold out.
     fn may_return(self, area: Option<&Area>, name: &str) -> bool {
-        let shares_day = |other: &Area| {
-            let mut days = area
-                .into_iter()
-                .filter(|it| !it.is_extra())
-                .flat_map(|it| &it.days);
-            !other.is_extra() && days.any(|day| other.days.contains(day))
-        };
-        let others = self.event.areas.iter().filter(|it| shares_day(it));
-        let names = others.map(|it| &*it.name).chain([name]);
-        let mut sections = names.flat_map(|name| self.sections(name));
-        self.event.sale() == SaleState::Open && sections.any(|it| it.counts.held > 0)
+        let is_valid = |area: &Area, day: &Day| !area.is_extra() && area.days.contains(&day.name);
+        let mut is_held = self.sections(name).any(|it| it.counts.held > 0);
+        let days = self.event.days.iter();
+        for day in days.filter(|day| area.is_some_and(|it| is_valid(it, day))) {
+            let areas = self.event.areas.iter().filter(|it| is_valid(it, day));
+            let sections = areas.flat_map(|it| self.sections(&it.name));
+            let counts = CountsView::total(&Vec::from_iter(sections.map(|it| it.counts)));
+            if day.capacity.is_some_and(|it| counts.sold >= it.into()) {
+                return false;
+            }
+            is_held |= counts.held > 0;
+        }
+        is_held && self.event.sale() == SaleState::Open
     }
 
     fn local(self, at: &str) -> LocalTime {

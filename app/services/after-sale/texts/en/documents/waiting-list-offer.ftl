@@ -9,9 +9,9 @@ several =
 # Variables: $tickets, $event, $time
 subject = { $tickets } for { $event } (reserved until { $time })
 # Variables: $event, $tickets, $time
-opening = Seats for { $event } are now available, and you are next on the waiting list. We have reserved { $tickets } for you until { $time }.
+opening = Tickets for { $event } are now available, and you are next on the waiting list. We have reserved { $tickets } for you until { $time }.
 free = Free of charge
-pay = View your seats and pay:
+pay = View your tickets and pay:
 # Used instead of a link when the shop's URL is not configured.
 pay-there = To pay, go to "My tickets" in the shop.
 ending = No longer need them? Cancel the reservation there so that the next person can have them. Otherwise, they go to the next person when it expires.

@@ -4,8 +4,8 @@ several =
        *[other] { $count } billets
     }
 subject = { $tickets } pour { $event } (fin de la réservation : { $time })
-opening = Des places se sont libérées pour { $event } et c’est votre tour sur la liste d’attente. Nous vous avons réservé { $tickets } jusqu’à { $time }.
+opening = Des billets sont de nouveau disponibles pour { $event } et c’est votre tour sur la liste d’attente. Nous vous avons réservé { $tickets } jusqu’à { $time }.
 free = Gratuit
-pay = Voir vos places et payer :
+pay = Voir vos billets et payer :
 pay-there = Pour payer, ouvrez « Mes billets » sur la billetterie.
 ending = Vous n’en avez plus besoin ? Annulez la réservation sur cette même page pour en faire profiter la personne suivante. Sinon, les places lui seront proposées à la fin du délai.

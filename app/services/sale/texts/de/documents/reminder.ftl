@@ -1,5 +1,5 @@
 subject = Zahlungserinnerung: { $event }
-opening = Ihre Plätze sind bis { $time } reserviert. Danach gehen sie zurück in den Verkauf.
+opening = Ihre Tickets sind bis { $time } reserviert. Danach gehen sie zurück in den Verkauf.
 seats = { $seats }. Preis: { $amount }
 pay = Bezahlen Sie an der Kasse. Ihre Bestellnummer ist { $order }.
 pay-online = Bezahlen Sie mit der Bestellnummer { $order } an der Kasse oder online.

@@ -1,7 +1,7 @@
 ### Payment reminder email for a reservation.
 
 subject = Payment reminder: { $event }
-opening = Your seats are reserved until { $time }. After that, they go back on sale.
+opening = Your tickets are reserved until { $time }. After that, they go back on sale.
 # Variables: $seats, $amount
 seats = { $seats }. Price: { $amount }
 pay = Pay at the box office. Your order number is { $order }.

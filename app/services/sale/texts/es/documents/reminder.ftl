@@ -1,5 +1,5 @@
 subject = Recordatorio de pago: { $event }
-opening = Tus asientos están reservados hasta el { $time }. Después volverán a ponerse a la venta.
+opening = Tus entradas están reservadas hasta el { $time }. Después volverán a ponerse a la venta.
 seats = { $seats }. Precio: { $amount }
 pay = Paga en taquilla. Tu número de pedido es { $order }.
 pay-online = Paga en taquilla con el número de pedido { $order } o paga online.

@@ -1,5 +1,5 @@
 subject = Rappel de paiement : { $event }
-opening = Vos places sont réservées jusqu’au { $time }. Elles seront ensuite remises en vente.
+opening = Vos billets sont réservés jusqu’au { $time }. Ils seront ensuite remis en vente.
 seats = { $seats }. Prix : { $amount }
 pay = Payez au guichet. Votre numéro de commande est { $order }.
 pay-online = Payez au guichet avec le numéro de commande { $order }, ou payez en ligne.
