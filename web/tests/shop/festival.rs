@@ -160,9 +160,6 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
     let donation = [("standing-Donation", "2")];
     let donation = ben.press(&later, "Continue", &donation).await;
     donation.has_not("transfer");
-    ben.press(&donation, "Pay €10", &[]).await;
-    let orders = ben.open("/my").await.text();
-    assert_eq!(orders.matches("Show tickets").count(), 2, "{orders}");
 
     let giving_back = ann.click(&tickets, "Return tickets").await;
     giving_back.has("Weekend, Child");

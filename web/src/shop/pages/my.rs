@@ -81,8 +81,8 @@ struct Evening {
     /// Letter of the first ticket's price zone.
     letter: &'static str,
     plates: Vec<Plate>,
-    /// Donations have none.
-    has_codes: bool,
+    /// A donation has no ticket to show.
+    is_donation: bool,
     /// The text and the path of the link to extras.
     extras: Option<(&'static str, String)>,
 }
@@ -425,9 +425,8 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
             line.valid_tickets().map(|it| &*it.section),
         ),
         letter: plates.first().map_or("A", |plate| plate.letter),
-        has_codes: line
-            .valid_tickets()
-            .any(|it| !is_donation(line.event, &it.section)),
+        is_donation: !line.tickets.is_empty()
+            && (line.valid_tickets()).all(|it| is_donation(line.event, &it.section)),
         extras: extras_links::link(visitor, line.event, &[]),
         plates,
     }
