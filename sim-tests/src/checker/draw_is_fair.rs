@@ -214,6 +214,7 @@ mod tests {
             .collect();
         RoomView {
             verified: Vec::new(),
+            moved: Default::default(),
             event: EventId(1),
             phase: 0,
             nights: vec![EventId(1)],

@@ -201,6 +201,7 @@ pub fn office_refund(scope: RefundScope, pay_out: bool) -> Command {
 pub fn swapped(shard: u16, roster: [BuyerId; 2]) -> RoomView {
     RoomView {
         verified: Vec::new(),
+        moved: Default::default(),
         event: EventId(1),
         phase: 0,
         nights: vec![EventId(1)],

@@ -100,7 +100,8 @@ fn misused(
     pass: Pass,
 ) -> Option<String> {
     let (_, index) = Pass::phase_and_index(pass.index);
-    if room.roster.get(index as usize) != Some(&buyer) {
+    let owner = room.moved.get(&index).or(room.roster.get(index as usize));
+    if owner != Some(&buyer) {
         return Some("it belongs to another buyer".to_owned());
     }
     let Some(position) = room.position(index) else {
@@ -164,6 +165,25 @@ mod tests {
         assert_eq!(run(vec![open(1, 900, 1, 1)]), 1, "too early");
         assert_eq!(run(vec![open(1, 2_000, 1, 0)]), 1, "another buyer's");
         assert_eq!(run(vec![open(1, 1_000_000, 1, 1)]), 1, "over");
+    }
+
+    #[test]
+    fn a_pass_under_an_alias_is_valid_for_the_person_who_was_verified_there() {
+        let admitted = Change::QueueAdmitted {
+            event: EventId(1),
+            cursor: 1,
+        };
+        let broken = |person| {
+            let mut record = with(vec![
+                entry(2, 1, 1_000, vec![admitted.clone()]),
+                open(1, 2_000, 1, 1),
+            ]);
+            let mut room = swapped(2, [BuyerId(person), BuyerId(99)]);
+            room.moved.insert(1, BuyerId(person));
+            record.rooms.push(room);
+            check(&record).len()
+        };
+        assert_eq!([7, 6].map(broken), [0, 1]);
     }
 
     #[test]

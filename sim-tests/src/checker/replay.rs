@@ -394,6 +394,12 @@ impl Replayer<'_> {
                     .filter(|(_, it)| matches!(it.standing, Standing::Verified | Standing::Late(_)))
                     .map(|(index, _)| index)
                     .collect(),
+                moved: (room.claims().iter().zip(room.roster()))
+                    .filter_map(|(claim, person)| match claim.standing {
+                        Standing::Moved(to) => Some((to.into(), *person)),
+                        _ => None,
+                    })
+                    .collect(),
                 pseudonym_key: match queue.draw {
                     DrawRules::Public { pseudonym_key, .. } => pseudonym_key,
                     DrawRules::Secret { secret, .. } => secret,

@@ -283,6 +283,8 @@ pub struct RoomView {
     pub roster: Vec<BuyerId>,
     /// Indexes of the verified entries, up to the last entry that was ever unverified.
     pub verified: Vec<u64>,
+    /// By the index of an entry under an alias: the person who was verified there, because their first entry had lapsed.
+    pub moved: BTreeMap<u64, BuyerId>,
     pub pseudonym_key: [u8; 32],
     /// `None` before the sale opens.
     pub closed: Option<ClosedRoster>,
