@@ -1,8 +1,11 @@
 //! A festival in the shop: quantities instead of seats, tiers that end while buyers look, hidden areas, and extras.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
 
 use crate::browser::{Browser, Page};
+use crate::latest_order::LatestOrder;
 use crate::support::TestServer;
 use crate::{shop, signed_in};
 
@@ -253,4 +256,24 @@ async fn a_promo_code_opens_its_area_beside_the_waiting_room_and_seats_have_extr
     let types = ["Adult", "Child", "Adult", "Adult"].map(|name| ("type", name));
     let tickets = ann.press(&checkout, "Pay €70", &types).await;
     tickets.has("Your tickets are confirmed");
+}
+
+#[tokio::test]
+async fn refused_types_leave_the_places_held_that_replaced_those_of_another_browser() {
+    let server = TestServer::start().await;
+    let history = Arc::new(LatestOrder::default());
+    assert!(server.state.history.set(history.clone()).is_ok());
+    let path = format!("/e/{}/seats", festival(&server, |_| ()).await);
+    let mut laptop = signed_in(&server, "ann").await;
+    let list = laptop.open(&path).await;
+    let adults = [("standing-Friday", "4")];
+    let held = laptop.press(&list, "Continue", &adults).await;
+    history.set(&server, &held.values("order")[0]);
+
+    let mut phone = signed_in(&server, "ann").await;
+    let list = phone.open(&path).await;
+    let children = [("type1-Weekend", "3")];
+    let refused = phone.press(&list, "Continue", &children).await;
+    refused.has("all tickets are reserved at the full price");
+    phone.open(&path).await.has("3 × Weekend Reserved until");
 }

@@ -104,8 +104,8 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         ),
     };
     let reserved = request.reserve(caller, &form, &event, wanted, earlier.as_ref());
-    let order = match reserved.await {
-        Ok(order) => order,
+    let (order, has_replaced) = match reserved.await {
+        Ok(reserved) => reserved,
         Err(refusal) => {
             return match request.still_held(&form, &refusal, earlier) {
                 Some(page) => Ok(page),
@@ -117,7 +117,7 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
         .choose_types(caller, &event, &choice, &order, true)
         .await?
     {
-        Some(refusal) if earlier.is_none() => {
+        Some(refusal) if !has_replaced => {
             caller.send(calls::order_cancel(&order.order_id)).await?;
             return request.refused(&form, refusal, None).await;
         }
@@ -252,7 +252,7 @@ impl<'a> SeatsRequest<'a> {
         }
     }
 
-    /// Reserves seats instead of those of `earlier`.
+    /// Reserves seats instead of those of `earlier`, or of an order of another browser. Also returns whether there was one.
     async fn reserve(
         &self,
         caller: &Caller,
@@ -260,18 +260,17 @@ impl<'a> SeatsRequest<'a> {
         event: &EventView,
         mut wanted: ReserveRequest,
         earlier: Option<&OrderView>,
-    ) -> Result<ReserveAnswer, Refusal> {
+    ) -> Result<(ReserveAnswer, bool), Refusal> {
         // A code that has ended is left out, so that the buyer does not lose the seats because of it.
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         wanted.voucher = offer.map(|offer| offer.code);
         match self.send(caller, form, event, &wanted, earlier).await {
             Err(refusal) if refusal.is(Code::ALLOWANCE_EXCEEDED) && earlier.is_none() => {
-                match self.held_elsewhere(caller).await? {
-                    Some(order) => self.send(caller, form, event, &wanted, Some(&order)).await,
-                    None => Err(refusal),
-                }
+                let order = self.held_elsewhere(caller).await?.ok_or(refusal)?;
+                let answer = self.send(caller, form, event, &wanted, Some(&order));
+                Ok((answer.await?, true))
             }
-            answer => answer,
+            answer => Ok((answer?, earlier.is_some())),
         }
     }
 
