@@ -84,18 +84,6 @@ impl Returned {
         })
     }
 
-    /// Whether the ledger has the report's chargebacks under ids that only webhooks state. They would be recorded twice.
-    pub(super) fn has_disputes_of_webhooks(&self, context: &Context) -> Result<bool, Problem> {
-        let gateway = context.accounts.gateway_of(&self.payment.reference);
-        let listed = &self.payment.disputes;
-        context.read(self.order.home(), |ledger, _| {
-            let mut known = ledger.disputes_of(self.order).iter();
-            gateway.is_ok_and(|it| it.terms().list_delay.is_some())
-                && known.len() >= listed.len()
-                && known.any(|known| listed.iter().all(|it| it.id != known.id.as_str()))
-        })
-    }
-
     /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment.
     async fn return_if_lost(&self, context: &Context, account: &Account) -> Result<(), Problem> {
         let (payment, name) = (&self.payment, self.attempt);

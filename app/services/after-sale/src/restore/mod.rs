@@ -336,7 +336,7 @@ impl Returned {
         disputes: &[&Dispute],
     ) -> Result<(), Problem> {
         let version = context.read(self.order.home(), |ledger, _| ledger.version())?;
-        if version < version::JOURNAL || self.has_disputes_of_webhooks(context)? {
+        if version < version::JOURNAL {
             return Ok(());
         }
         for &listed in disputes {
