@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use axum::body::Body;
 use catalogue::backend::Shards;
+use catalogue::text;
 use futures::future::{BoxFuture, ready};
 use ledger::version;
 use payments::{AdyenRequest, AdyenServer, AdyenSettings, ProviderSettings, connect_adyen};
@@ -59,6 +60,7 @@ impl Sale {
             cluster: cluster.to_owned(),
             adyen: AdyenSettings {
                 merchant_account: Some(MERCHANT.to_owned()),
+                report_delay_hours: Some(0),
                 ..AdyenSettings::default()
             },
             ..ProviderSettings::default()
@@ -203,6 +205,21 @@ async fn a_page_is_paid_once_and_second_and_late_payments_are_returned() {
 }
 
 #[tokio::test]
+async fn a_replica_that_lacks_the_payment_accepts_no_proof() {
+    let sale = Sale::start().await;
+    let ann = Order::reserve(&sale.server, &sale.event, 1).await;
+    let (backend, order) = (&sale.server.backend, text::parse_order(&ann.id).unwrap());
+    let lag = backend.lag_later(order.home(), 0);
+    ann.post("pay", json!({"account": "eu"})).await.expect(202);
+    ann.becomes("action_required").await;
+    lag();
+    let resumed = ann.post("pay/resume", json!({"proof": "forged"})).await;
+    assert_eq!(resumed.status, 503, "{}", resumed.json());
+    backend.has_caught_up(order.home());
+    assert_eq!(ann.show().await["status"], "action_required");
+}
+
+#[tokio::test]
 async fn failed_captures_and_chargebacks_are_posted_in_any_order() {
     let sale = Sale::start().await;
     // The failure overtakes the success of its capture.
@@ -258,6 +275,27 @@ async fn failed_captures_and_chargebacks_are_posted_in_any_order() {
         order.refund(Value::Null).await;
         assert_eq!(sale.await_event("REFUND", &payment).await.value, 6_000);
     }
+}
+
+#[tokio::test]
+async fn a_report_adds_the_chargeback_whose_webhook_is_lost_once() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    sale.account().charge_back(&payment, 4_000).unwrap();
+    let lost = sale.await_event("CHARGEBACK", &payment).await;
+    // Another chargeback, which is in no report yet.
+    let other = Event {
+        value: 1_000,
+        ..lost.clone()
+    };
+    sale.send(&[other]).await;
+    assert_eq!(ann.money("charged_back").await, 1_000);
+    sale.account().pay_out();
+    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut None).await;
+    reconciled.expect("the report can be read");
+    assert_eq!(ann.money("charged_back").await, 5_000);
+    sale.send(&[lost]).await;
+    assert_eq!(ann.money("charged_back").await, 5_000);
 }
 
 #[tokio::test]

@@ -16,7 +16,7 @@ use ledger::limits::PAYMENT_METHOD_BYTES_MAX;
 use ledger::office::is_office_method;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{AttemptState, names_account, with_account};
+use ledger::payments::{AttemptState, names_account, split_account, with_account};
 use ledger::quotas::Claimant;
 use ledger::{Instrument, Ledger, OrderId, Rejection, version};
 use payments::{Checkout, PaymentGateway};
@@ -214,9 +214,13 @@ pub async fn resume(
     };
     check(&request.proof, PROOF_BYTES_MAX)?;
     let order = find::find_own(context, id, buyer).await?.id();
+    // Only the account of the latest attempt can judge the proof.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(order.home(), deadline).await?;
     let reference = context.read(order.home(), |ledger, _| {
         let attempt = ledger.attempt(order, ledger.order(order)?.attempts)?;
-        Some(attempt.reference.clone())
+        let (_, id) = split_account(&attempt.reference);
+        Some(with_account(attempt.provider_account(), id))
     })?;
     let reference = reference.unwrap_or_default();
     let gateway = context.accounts.gateway_of(&reference);
