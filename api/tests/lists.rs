@@ -274,16 +274,22 @@ async fn only_the_events_organizer_gets_lists_and_each_file_is_in_the_audit_log(
 /// Separated by tabs, in UTF-8, with all cells as they are shown.
 const SHOWN: &str = "csv:Text - txt - csv (StarCalc):9,34,76,1,,0,false,true,true,false";
 
-/// Lets LibreOffice write another form of a file. Returns the text, or the bytes of a PDF. `opened` is what its dialog for CSV has
+/// Lets LibreOffice convert files, with one start for all. Returns each one's text, or the bytes of its PDF. `opened` is what its dialog for CSV has
 /// recognised: separator, quotation mark, UTF-8, first line, and the number of the language.
-fn converted(office: &Path, folder: &Path, file: &str, opened: &str, to: &str) -> Vec<u8> {
+fn converted(
+    office: &Path,
+    folder: &Path,
+    files: &[String],
+    opened: &str,
+    to: &str,
+) -> Vec<Vec<u8>> {
     let home = format!("-env:UserInstallation=file://{}/home", folder.display());
     let opened = Some(format!("--infilter=CSV:{opened},false,true")).filter(|_| !opened.is_empty());
     let ran = Command::new(office)
         .args(opened)
         .args([home.as_str(), "--headless", "--convert-to", to, "--outdir"])
         .arg(folder.join("out"))
-        .arg(folder.join(file))
+        .args(files.iter().map(|file| folder.join(file)))
         .output()
         .expect("LibreOffice starts");
     assert!(
@@ -292,8 +298,11 @@ fn converted(office: &Path, folder: &Path, file: &str, opened: &str, to: &str) -
         String::from_utf8_lossy(&ran.stderr)
     );
     let kind = to.split(':').next().expect("a kind");
-    let out = folder.join("out").join(file).with_extension(kind);
-    std::fs::read(&out).unwrap_or_else(|error| panic!("{}: {error}", out.display()))
+    let read = |file| {
+        let out = folder.join("out").join(file).with_extension(kind);
+        std::fs::read(&out).unwrap_or_else(|error| panic!("{}: {error}", out.display()))
+    };
+    files.iter().map(read).collect()
 }
 
 /// Goal: what people see in a spreadsheet is what the list says. Method: LibreOffice opens the files and writes what it has read.
@@ -307,11 +316,9 @@ async fn spreadsheets_show_names_dates_and_amounts_as_they_are() {
     let olga = server.token("olga", "organizer").await;
     let folder = std::env::temp_dir().join(format!("usher-lists-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("a temporary folder");
-    for (list, format, name, wanted) in [
+    let lists = [
         (
             "orders",
-            "xlsx",
-            "orders.xlsx",
             vec![
                 "=Ann Östberg 🎭",
                 "2027-01-15 09:00",
@@ -320,29 +327,29 @@ async fn spreadsheets_show_names_dates_and_amounts_as_they_are() {
                 "185.00",
             ],
         ),
-        (
-            "attendees",
-            "xlsx",
-            "attendees.xlsx",
-            vec!["Guest 0", "Fish & Chips", "Which meal?"],
-        ),
+        ("attendees", vec!["Guest 0", "Fish & Chips", "Which meal?"]),
         (
             "sales",
-            "xlsx",
-            "sales.xlsx",
             vec!["2027-01-15\tRefund\tA\tFull\t-1\t-90.00\tEUR"],
         ),
-    ] {
-        let path = format!("/api/v1/organizer/lists/{list}?events={event}&format={format}");
+    ];
+    let mut files = Vec::new();
+    for (list, _) in &lists {
+        let path = format!("/api/v1/organizer/lists/{list}?events={event}&format=xlsx");
         let file = server.get(&path, &olga).await;
         assert_eq!(file.status, 200);
-        std::fs::write(folder.join(name), &file.bytes).expect("a file");
-        let text = converted(&office, &folder, name, "", SHOWN);
+        let name = format!("{list}.xlsx");
+        std::fs::write(folder.join(&name), &file.bytes).expect("a file");
+        files.push(name);
+    }
+    let texts = converted(&office, &folder, &files, "", SHOWN);
+    for ((list, wanted), text) in lists.into_iter().zip(texts) {
         let text = String::from_utf8(text).expect("UTF-8");
         for wanted in wanted {
             assert!(text.contains(wanted), "{wanted:?} is not in {list}: {text}");
         }
-        let printed = converted(&office, &folder, name, "", "pdf");
+    }
+    for printed in converted(&office, &folder, &files, "", "pdf") {
         assert!(printed.starts_with(b"%PDF"));
     }
     std::fs::remove_dir_all(&folder).expect("the folder is there");
@@ -382,15 +389,19 @@ async fn every_cell_of_a_list_arrives_in_every_format() {
         ("en", "en", "44,34,76,1,,1033"),
         ("de", "de", "59,34,76,1,,1031"),
     ] {
+        let (mut files, mut lists) = (Vec::new(), Vec::new());
         for name in ["attendees", "orders", "sales", "answers"] {
             let query = format!("events={event}&language={language}");
-            let wanted = list(&server, &olga, name, &query).await;
+            lists.push(list(&server, &olga, name, &query).await);
             let path = format!("/api/v1/organizer/lists/{name}?{query}&format={format}");
             let file = server.get(&path, &olga).await;
             let extension = if format == "xlsx" { "xlsx" } else { "csv" };
             let file_name = format!("{name}-{format}.{extension}");
             std::fs::write(folder.join(&file_name), &file.bytes).expect("a file");
-            let text = converted(&office, &folder, &file_name, opened, SHOWN);
+            files.push(file_name);
+        }
+        let texts = converted(&office, &folder, &files, opened, SHOWN);
+        for ((file_name, wanted), text) in files.iter().zip(lists).zip(texts) {
             let text = String::from_utf8(text).expect("UTF-8");
             let mut lines = text.trim_start_matches('\u{feff}').lines();
             let columns = wanted["columns"].as_array().expect("columns").iter();

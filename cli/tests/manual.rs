@@ -207,13 +207,13 @@ fn variant(name: &str) -> String {
 #[test]
 fn names_of_the_manual_are_in_the_sources() {
     let sources = sources();
+    // Most names are whole words there, which saves a search through all sources.
+    let whole: BTreeSet<&str> = names(&sources).collect();
     let variables: BTreeSet<String> = KEYS.iter().map(Key::variable).collect();
     let (mut searched, mut unknown) = (BTreeSet::new(), BTreeSet::new());
     for (chapter, text) in manual() {
         for quoted in code(&text) {
-            let words = quoted.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
-            for word in words.filter(|word| word.trim_matches('_').contains('_') && word.is_ascii())
-            {
+            for word in names(quoted) {
                 if variables.contains(word) || !searched.insert(word.to_owned()) {
                     continue;
                 }
@@ -225,7 +225,9 @@ fn names_of_the_manual_are_in_the_sources() {
                     .strip_prefix("api_")
                     .unwrap_or(plain)
                     .trim_end_matches("_total");
-                let is_known = sources.contains(plain) || sources.contains(&variant(plain));
+                let is_known = whole.contains(plain)
+                    || sources.contains(plain)
+                    || sources.contains(&variant(plain));
                 if !is_placeholder && !FOREIGN.contains(&word) && !is_known {
                     unknown.insert(format!("{chapter}: {word}"));
                 }
@@ -233,6 +235,11 @@ fn names_of_the_manual_are_in_the_sources() {
         }
     }
     assert!(unknown.is_empty(), "{unknown:#?}");
+}
+
+fn names(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+    words.filter(|word| word.len() > 2 && word.trim_matches('_').contains('_') && word.is_ascii())
 }
 
 fn sources() -> String {

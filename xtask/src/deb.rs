@@ -82,8 +82,11 @@ pub fn build(args: &Args) -> Result<Package, String> {
     control(&tree, version, &machine)?;
     let package = dir.join(format!("{name}.deb"));
     let mut pack = Command::new("dpkg-deb");
-    let level = if args.binary.is_some() { "-z1" } else { "-z6" };
-    pack.args(["--root-owner-group", "-Zxz", level, "--build"]);
+    pack.args(match args.binary {
+        Some(_) => ["-Zgzip", "-z1"],
+        None => ["-Zxz", "-z6"],
+    });
+    pack.args(["--root-owner-group", "--build"]);
     check_quietly(pack.arg(&tree).arg(&package))?;
     inspect(&package, &dir.join("unpacked"))?;
     Ok(Package {
