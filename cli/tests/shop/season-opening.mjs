@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { ask, heading, press, visitor } from "./browser.mjs";
-import { HOUSE, PLAY, dayIn, eventId, fill, follow, openEvent, openMenu, reloadUntil, shows, signInAsStaff, unfold } from "./season-steps.mjs";
+import { HOUSE, PLAY, dayIn, eventId, fill, follow, openEvent, openMenu, reloadUntil, shows, signInAsStaff } from "./season-steps.mjs";
 import { DESKTOP, countedWindow, task } from "./season-tasks.mjs";
 
 const MANAGER = "mara@example.org";
@@ -128,8 +128,8 @@ export async function setRules({ manager: page, guest, premiere }) {
 
   await task("law about reselling, and returns for credit", async () => {
     await openEvent(page, premiere, "Setup");
-    await unfold(page, "Address, end time and ticket policies");
-    await page.getByLabel("Allow returns").fill("0");
+    assert.equal(await page.getByLabel("Return fee").isVisible(), false, "the terms appear with their switch");
+    await page.getByLabel("Allow returns").check();
     await page.getByLabel("Refund as credit for your other events").check();
     await page.getByLabel("Ticket resale law").selectOption("United Kingdom");
     await press(page, "Save");

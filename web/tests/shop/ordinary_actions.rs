@@ -162,6 +162,33 @@ async fn times_that_the_form_leaves_unchanged_move_to_the_new_day() {
     shop.has("Returns are accepted until Friday 18 July 2031, 12:00 UTC.");
 }
 
+#[tokio::test]
+async fn switches_decide_about_returns_and_resale_whatever_the_fees_say() {
+    let server = TestServer::start().await;
+    let about = json!({"time_zone": "UTC", "starts_at": "2031-05-20T19:30:00Z"});
+    let (mut olga, path) = theatre(&server, about).await;
+    let event = path.replace("/organizer/", "/api/v1/");
+    let token = server.token("olga", "organizer").await;
+    let fees = async || {
+        let view = server.get(&event, &token).await.expect(200);
+        ["returns", "resale"].map(|it| view["about"]["after_sale"][it]["kept"].as_u64())
+    };
+    let page = olga.open(&path).await;
+    let changes = [("allow_returns", "1"), ("resale", "many")];
+    let page = olga.press(&page, "Save", &changes).await;
+    assert_eq!(fees().await, [Some(0), None]);
+
+    let changes = [("allow_resale", "1"), ("resale", "101")];
+    let page = olga.press(&page, "Save", &changes).await;
+    page.has("Enter a number from 0 to 100.");
+    let page = olga.press(&page, "Save", &[("resale", "7.5")]).await;
+    assert_eq!(fees().await, [Some(0), Some(750)]);
+
+    let changes = [("allow_returns", ""), ("kept", "10"), ("as_credit", "1")];
+    olga.press(&page, "Save", &changes).await.has("Saved.");
+    assert_eq!(fees().await, [None, Some(750)]);
+}
+
 in_both_placements!(enter_at_the_checkout_keeps_the_promo_code);
 async fn enter_at_the_checkout_keeps_the_promo_code(placement: Placement) {
     let server = placement.server().await;

@@ -51,7 +51,8 @@ async fn dates_are_combined_changed_together_and_listed_once() {
     );
 
     let gala_details = olga.open(&format!("/organizer/events/{gala}")).await;
-    olga.press(&gala_details, "Save", &[("kept", "10")]).await;
+    let returns = [("allow_returns", "1"), ("kept", "10")];
+    olga.press(&gala_details, "Save", &returns).await;
     let details = olga.open(&own).await;
     olga.press(&details, "Save", &[("town", "Corinth"), ALL])
         .await

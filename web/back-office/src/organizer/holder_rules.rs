@@ -23,6 +23,9 @@ pub const TIMES: [(&str, &str); 2] = [
     ("returns_end", "returns_end_at"),
 ];
 
+/// Names of the switch and of the fee in the form, for returns and for resale.
+const SWITCHES: [(&str, &str); 2] = [("allow_returns", "kept"), ("allow_resale", "resale")];
+
 /// Fills the fields from `about` of the API.
 pub fn show(input: &mut FormState, about: &Map<String, Value>, zone: &str) {
     let is_changing = about.get("changing_codes") == Some(&Value::Bool(true));
@@ -38,8 +41,9 @@ pub fn show(input: &mut FormState, about: &Map<String, Value>, zone: &str) {
     for field in ["law", "law_before"] {
         input.set(field, json!(rules.law).as_str().unwrap_or_default());
     }
-    for (field, terms) in [("kept", rules.returns), ("resale", rules.resale)] {
+    for ((switch, field), terms) in SWITCHES.into_iter().zip([rules.returns, rules.resale]) {
         if let Some(terms) = terms {
+            input.set(switch, "1");
             input.set(field, amounts::write(terms.kept.into(), PERCENT));
         }
     }
@@ -51,12 +55,14 @@ pub fn show(input: &mut FormState, about: &Map<String, Value>, zone: &str) {
 /// Reads the fields. Errors are noted there.
 pub fn read(o: &OrganizerTexts, input: &mut FormState, zone: &TimeZone) -> Value {
     let law = law(o, input);
-    let [returns, resale] = ["kept", "resale"].map(|field| {
-        let kept = input.text(field).trim_end_matches('%').trim().to_owned();
-        if kept.is_empty() {
+    let [returns, resale] = SWITCHES.map(|(switch, field)| {
+        if !input.is(switch, "1") {
             return None;
         }
-        let kept = amounts::read(&kept, PERCENT).filter(|kept| *kept <= WHOLE);
+        let kept = match input.text(field).trim_end_matches('%').trim() {
+            "" => Some(0),
+            kept => amounts::read(kept, PERCENT).filter(|kept| *kept <= WHOLE),
+        };
         if kept.is_none() {
             input.refuse(field, o.no_percent);
         }
@@ -64,9 +70,6 @@ pub fn read(o: &OrganizerTexts, input: &mut FormState, zone: &TimeZone) -> Value
         let as_credit = field == "kept" && input.get("as_credit") == "1";
         Some(ReturnRules { kept, as_credit })
     });
-    if input.get("as_credit") == "1" && input.text("kept").is_empty() {
-        input.refuse("kept", o.credit_needs_returns);
-    }
     if law == Some(Jurisdiction::Quebec) && resale.is_some_and(|terms| terms.kept > 0) {
         input.refuse("resale", o.law_no_fee);
     }
@@ -93,7 +96,8 @@ fn law(o: &OrganizerTexts, input: &mut FormState) -> Option<Jurisdiction> {
     let is_new = input.get("law") != input.get("law_before");
     match law {
         Jurisdiction::UnitedKingdom | Jurisdiction::Quebec => {
-            if is_new && input.text("resale").is_empty() {
+            if is_new && !input.is("allow_resale", "1") {
+                input.set("allow_resale", "1");
                 input.set("resale", "0");
             }
         }
