@@ -22,7 +22,7 @@ pub struct Face {
     /// For example `#1b5e7a`. Text on it is black or white, whichever has more contrast.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub colour: Option<String>,
-    /// The legal notice: a text or a URL. Paragraphs are separated by empty lines.
+    /// The legal notice: a text in Markdown, or a URL.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub imprint: Option<String>,
@@ -38,6 +38,10 @@ pub struct Face {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200000)]
     pub contact: Option<String>,
+    /// Translations of the texts for buyers, in the format of an event's `about.translations`. A URL can be translated into another URL.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
+    pub translations: Option<crate::translations::Translations>,
     /// The sender's name in emails about orders.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
@@ -87,6 +91,7 @@ impl Face {
             privacy: known(&house.privacy),
             terms: known(&house.terms),
             contact: known(&house.contact),
+            translations: crate::translations::Translations::of(&house.translations),
             sender: known(&house.sender),
             reply_to: known(&house.reply_to),
             bank_details: known(&house.bank_details),
@@ -226,4 +231,8 @@ pub struct HouseTexts {
     pub privacy: Option<String>,
     pub terms: Option<String>,
     pub contact: Option<String>,
+    /// As in the organizer profile. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
+    pub translations: Option<crate::translations::Translations>,
 }

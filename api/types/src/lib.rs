@@ -41,6 +41,7 @@ pub mod statement;
 pub mod subscriptions;
 pub mod tickets;
 pub mod tours;
+pub mod translations;
 pub mod vouchers;
 pub mod wallet;
 pub mod webhook;

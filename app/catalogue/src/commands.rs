@@ -295,6 +295,14 @@ impl CatalogueCommand {
             Self::CreateEvent(it) if it.details.has_area_fields() || it.plan.has_areas() => {
                 version::AREAS
             }
+            Self::CreateEvent(it) if !it.details.translations.is_empty() => version::TRANSLATIONS,
+            Self::ChangeDetails(it) if !it.details.translations.is_empty() => version::TRANSLATIONS,
+            Self::CorrectEvent(it) if !it.change.details.translations.is_empty() => {
+                version::TRANSLATIONS
+            }
+            Self::SaveHouse { content, .. } if !content.translations.is_empty() => {
+                version::TRANSLATIONS
+            }
             Self::ChangeDetails(it) if it.details.has_area_fields() => version::AREAS,
             Self::CorrectEvent(it)
                 if it.change.details.has_area_fields()

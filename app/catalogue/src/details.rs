@@ -38,7 +38,10 @@ pub struct EventDetails {
     pub town: String,
     /// Street and number.
     pub address: String,
+    /// Markdown.
     pub description: String,
+    /// Since cluster version 6.
+    pub translations: Vec<super::TranslatedText>,
     /// Who sells the tickets.
     pub seller: String,
     /// Youngest age at which people get in; 0 for everybody.

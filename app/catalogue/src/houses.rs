@@ -33,6 +33,8 @@ pub struct House {
     pub privacy: String,
     pub terms: String,
     pub contact: String,
+    /// Since cluster version 6.
+    pub translations: Vec<super::TranslatedText>,
     /// The sender's name in mails.
     pub sender: String,
     /// The e-mail address to which people answer.
@@ -96,11 +98,12 @@ impl House {
             &self.reply_to,
             &self.bank_details,
         ];
+        let translations: usize = self.translations.iter().map(|it| it.bytes()).sum();
         let tax = self.tax.as_ref().map_or(0, Tax::bytes);
         let logos = self.earlier_logos.len() * EARLIER_LOGO_BYTES;
         let account = self.bank_account.as_ref();
         let account = account.map_or(0, |it| it.holder.len() + it.iban.len() + it.bic.len());
-        tax + logos + account + texts.iter().map(|text| text.len()).sum::<usize>()
+        translations + tax + logos + account + texts.iter().map(|text| text.len()).sum::<usize>()
     }
 }
 

@@ -50,6 +50,7 @@ pub mod subscriptions;
 mod tax;
 pub mod text;
 mod tours;
+mod translations;
 pub mod version;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -95,6 +96,7 @@ pub use self::scanners::{
 use self::subscriptions::Subscriptions;
 pub use self::tax::{Fee, InvoiceFacts, InvoicedArea, Seller, Tax, TaxRate};
 pub use self::tours::{AccessFile, ListKind, PhaseAccess};
+pub use self::translations::{TranslatedText, Translation};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Catalogue {

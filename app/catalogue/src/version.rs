@@ -130,6 +130,8 @@ pub const TRANSACTIONS: u16 = ledger::version::TRANSACTIONS;
 pub const REPAIRS: u16 = ledger::version::REPAIRS;
 /// The version from which on running replicas are compared. Earlier releases do not know checkpoints.
 pub const REPLICA_CHECKS: u16 = 6;
+/// The version that keeps translations of organizers' texts.
+pub const TRANSLATIONS: u16 = 6;
 /// The version that introduced tours and sale phases.
 pub const TOURS: u16 = ledger::version::TOURS;
 /// The version that introduced areas, days, conditions of ticket types and questions for a date.

@@ -166,7 +166,7 @@ impl Language {
     }
 
     /// The language of the texts, and then the more general ones: `de-AT`, `de`. One can be repeated.
-    pub(crate) fn lineage(self) -> impl Iterator<Item = Self> {
+    pub fn lineage(self) -> impl Iterator<Item = Self> {
         let own = self.without_region();
         let parents = among(&ANCESTORS[self.position()], &ANCESTORS).map(Self::at);
         let parents = parents.chain(Self::find(primary(own.code())));

@@ -40,7 +40,7 @@ pub struct About {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub address: Option<String>,
-    /// Paragraphs are separated by empty lines.
+    /// Markdown. Line breaks are kept, and HTML is shown as text.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 10000)]
     pub description: Option<String>,
@@ -59,6 +59,12 @@ pub struct About {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 10000)]
     pub refund_rules: Option<String>,
+    /// For each original text, its translations by language: `{"Reduced": {"fr": "Tarif réduit"}}`. They apply to the name, descriptions,
+    /// refund policy, ticket types, areas, tiers, days, questions and options with exactly this wording. A request adds to the stored
+    /// translations, and an empty one removes. Needs cluster version 6.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
+    pub translations: Option<crate::translations::Translations>,
     /// Whether re-entry with the same ticket is allowed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub re_entry: Option<bool>,

@@ -20,6 +20,10 @@ pub struct EventSummary {
     #[schema(required = true)]
     pub organizer: String,
     pub name: String,
+    /// Those of the name, as in `about`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
+    pub translations: Option<crate::translations::Translations>,
     pub venue: String,
     /// When the event begins; null if it is not known.
     pub starts_at: Option<String>,

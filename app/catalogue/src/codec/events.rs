@@ -8,6 +8,7 @@ use crate::{
     ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight,
     Seller, Tax, TaxRate, TicketType, Tier,
 };
+use crate::{TranslatedText, Translation};
 
 newtypes!(DocumentId(u128), DraftId(u128), ProductionId(u128));
 
@@ -36,7 +37,7 @@ messages! {
         chart, picture, starts_at: starts_at_ms, previous_starts_at: previous_starts_at_ms,
         ends_at: ends_at_ms, sale_ends_at: sale_ends_at_ms,
         doors_at: doors_at_ms, time_zone, town, address, description, seller, age_min, refund_rules,
-        ticket_types, changed, re_entry, doors, no_single_seats,
+        translations, ticket_types, changed, re_entry, doors, no_single_seats,
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,
@@ -46,6 +47,8 @@ messages! {
         name, description, kind, audience, opens_at: opens_at_ms, ends_at: ends_at_ms, capacity, days, tiers, retired_tiers,
         needs_ticket, order_max, tax_rate,
     }
+    TranslatedText = TranslatedText { original, translations }
+    Translation = Translation { language, text }
     Tier = Tier { section, name, quantity, until: until_ms }
     Day = Day { name, starts_at: starts_at_ms, ends_at: ends_at_ms, capacity }
     InvoicedArea = InvoicedArea { days, tax_rate, starts_at: starts_at_ms }
@@ -66,7 +69,7 @@ messages! {
     Piece = Piece { document, size, offset, bytes: content, owner }
     // The message also has the id of the house.
     House = House {
-        revision, name, logo, colour, imprint, privacy, terms, contact, sender, reply_to, bank_details, review,
+        revision, name, logo, colour, imprint, privacy, terms, contact, translations, sender, reply_to, bank_details, review,
         refuses_old_codes, tax, earlier_logos, bank_account,
     }
     BankAccount = BankAccount { holder, iban, bic }

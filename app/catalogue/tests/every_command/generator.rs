@@ -350,6 +350,9 @@ impl Generator {
             details: EventDetails {
                 chart: self.document(catalogue),
                 picture: self.document(catalogue),
+                translations: Vec::from_iter(
+                    self.rarely().then(catalogue::TranslatedText::default),
+                ),
                 questions: Vec::from_iter(self.rarely().then(|| Question {
                     id: 1,
                     kind: QuestionKind::Text,
@@ -501,6 +504,7 @@ impl Generator {
             revision: self.near(revision),
             logo: self.document(catalogue),
             terms: " ".repeat(self.mostly(bytes, &[HOUSE_BYTES_MAX + 1])),
+            translations: Vec::from_iter(self.rarely().then(catalogue::TranslatedText::default)),
             refuses_old_codes: self.rarely(),
             bank_details: " ".repeat(usize::from(self.rarely())),
             tax: self.rarely().then(catalogue::Tax::default),

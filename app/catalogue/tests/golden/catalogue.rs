@@ -70,6 +70,7 @@ fn details() -> EventDetails {
         town: "Bern".to_owned(),
         address: "Square 1".to_owned(),
         description: "A concert".to_owned(),
+        translations: Vec::new(),
         seller: "Music Ltd".to_owned(),
         age_min: 16,
         refund_rules: "Until a week before".to_owned(),
@@ -483,6 +484,7 @@ fn save_house() -> CatalogueCommand {
             privacy: "We keep nothing.".to_owned(),
             terms: "Our terms".to_owned(),
             contact: "ask@theatre.example".to_owned(),
+            translations: Vec::new(),
             sender: "The box office".to_owned(),
             reply_to: "office@theatre.example".to_owned(),
             bank_details: String::new(),
@@ -730,6 +732,7 @@ pub fn command_lines() -> Lines {
     commands.extend(super::tours::commands().map(|command| (None, command)));
     commands.extend(super::areas::commands().map(|command| (None, command)));
     commands.push((None, save_bank_account()));
+    commands.extend(super::translations::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

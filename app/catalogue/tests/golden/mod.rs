@@ -13,6 +13,7 @@ mod repairs;
 mod roles;
 mod subscriptions;
 mod tours;
+mod translations;
 
 use std::fmt::Debug;
 use std::path::PathBuf;

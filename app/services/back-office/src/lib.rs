@@ -24,4 +24,5 @@ mod rules;
 pub mod statement;
 pub mod tax;
 pub mod texts;
+pub mod translations;
 pub mod vouchers;

@@ -27,6 +27,7 @@ pub mod input;
 pub mod keys;
 pub mod legal;
 pub mod load_class;
+pub mod markdown;
 pub mod metrics;
 pub mod people;
 pub mod pools;

@@ -131,6 +131,7 @@ pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
         privacy: text("privacy"),
         terms: text("terms"),
         contact: text("contact"),
+        translations: None,
         sender: text("sender"),
         reply_to: text("reply_to"),
         bank_details: text("bank_details"),

@@ -11,6 +11,7 @@ use ledger::{ShardId, Timestamp, version};
 use super::holder_rules::apply_rules;
 use super::questions;
 use crate::tax::read_tax;
+use crate::translations;
 
 const LINE_CHARS_MAX: usize = 200;
 
@@ -58,6 +59,14 @@ pub(crate) fn apply_about(
             *known = given.trim().to_owned();
         }
     }
+    let (given, known) = (&about.translations, &mut details.translations);
+    translations::merge(
+        context,
+        "about.translations",
+        given,
+        known,
+        translations::EVENT_BYTES_MAX,
+    )?;
     if let Some(zone) = &about.time_zone {
         if !zone.is_empty() && jiff::tz::TimeZone::get(zone).is_err() {
             let detail = "no such time zone; write it as in Europe/Berlin";

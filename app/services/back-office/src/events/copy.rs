@@ -7,6 +7,7 @@ use api_types::events::{
 };
 use api_types::orders::currency;
 use api_types::problem::{Code, Problem};
+use api_types::translations::Translations;
 use base::Context;
 use base::halls::Places;
 use catalogue::{EventRecord, TicketType, seat_ids, text};
@@ -50,6 +51,7 @@ pub(crate) fn request_like(
     let is_usual = release_window_s == default_release_window_s(draw);
     let moved = shift.details(details);
     let mut about = about_view(&moved);
+    about.translations = Translations::of(&details.translations);
     // Nodes of earlier releases could not publish a draft with this member.
     if context.backend.version() >= catalogue::version::EXCLUSIVE_DOORS {
         for (copy, door) in about.doors.iter_mut().flatten().zip(&details.doors) {

@@ -33,6 +33,7 @@ pub(crate) fn apply_change(
     set("privacy", &change.privacy, &mut house.privacy, statement)?;
     set("terms", &change.terms, &mut house.terms, statement)?;
     set("contact", &change.contact, &mut house.contact, statement)?;
+    translate(change, context, house)?;
     set("reply_to", &change.reply_to, &mut house.reply_to, |given| {
         let address = Address::typed(given).map_err(|why| why.to_string())?;
         Ok(address.to_string())
@@ -55,6 +56,33 @@ pub(crate) fn apply_change(
             let known = known.ok_or_else(|| Problem::field("logo", detail))?;
             house.logo = Some(DocumentId(known));
         }
+    }
+    Ok(())
+}
+
+/// The translation of a legal text has to be valid in its place.
+fn translate(change: &Face, context: &Context, house: &mut House) -> Result<(), Problem> {
+    let (given, known) = (&change.translations, &mut house.translations);
+    crate::translations::merge(
+        context,
+        "translations",
+        given,
+        known,
+        catalogue::HOUSE_BYTES_MAX,
+    )?;
+    let legal = [&house.imprint, &house.privacy, &house.terms, &house.contact];
+    let translated = house
+        .translations
+        .iter()
+        .filter(|it| legal.contains(&&it.original));
+    for it in translated.flat_map(|it| &it.translations) {
+        let refuse = |why| {
+            Problem::field(
+                "translations",
+                format!("a legal text in {} {why}", it.language),
+            )
+        };
+        Statement::parse(&it.text).map_err(refuse)?;
     }
     Ok(())
 }

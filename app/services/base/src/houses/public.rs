@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use api_types::houses::{HouseTexts, PublicHouse};
 use api_types::problem::{Code, Problem};
+use api_types::translations::Translations;
 use bytes::Bytes;
 use catalogue::{DocumentId, EventRecord, House, text};
 use ledger::{EventId, Timestamp};
@@ -72,13 +73,19 @@ pub fn legal_texts(context: &Context, event_id: &str) -> Result<HouseTexts, Prob
         privacy: known(&house.privacy),
         terms: known(&house.terms),
         contact: known(&house.contact),
+        translations: Translations::of(&house.translations),
     }))
 }
 
 pub fn public_house(house: &House, event: EventId) -> PublicHouse {
     let address = |text: &String, page: LegalPage| match Statement::parse(text).ok()? {
-        Statement::At(address) => Some(address),
-        Statement::Text(_) => Some(format!("/e/{}/{}", text::id(event.0), page.name())),
+        // The shop's page leads to the translation in the reader's language.
+        Statement::At(address)
+            if catalogue::TranslatedText::find(&house.translations, text).is_none() =>
+        {
+            Some(address)
+        }
+        _ => Some(format!("/e/{}/{}", text::id(event.0), page.name())),
     };
     PublicHouse {
         name: known(&house.name),

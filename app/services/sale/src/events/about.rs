@@ -11,6 +11,7 @@ use locale::format::known;
 
 use super::questions::question_view;
 
+/// Without the translations, which lists of events do not need.
 pub fn about_view(details: &EventDetails) -> About {
     About {
         starts_at: details.starts_at.map(text::time),
@@ -25,6 +26,7 @@ pub fn about_view(details: &EventDetails) -> About {
         seller: known(&details.seller),
         age_min: Some(details.age_min).filter(|age| *age > 0),
         refund_rules: known(&details.refund_rules),
+        translations: None,
         re_entry: Some(true).filter(|_| details.re_entry),
         no_single_seats: Some(true).filter(|_| details.no_single_seats),
         changing_codes: Some(true).filter(|_| details.changing_codes),

@@ -9,6 +9,7 @@ use api_types::events::{
 };
 use api_types::orders::currency;
 use api_types::problem::Problem;
+use api_types::translations::Translations;
 use base::SaleContext;
 use base::halls::{InHall, Places};
 use base::houses::public::public_house;
@@ -80,6 +81,7 @@ pub fn summaries(
             event_id: text::id(record.plan.event.0),
             organizer: organizer_name(record),
             name: record.name.clone(),
+            translations: Translations::of_text(&record.details.translations, &record.name),
             venue: record.venue.clone(),
             opens_at: text::time(record.plan.rules.opens_at),
             currency: currency(record),
@@ -225,6 +227,7 @@ fn event_view(
             .collect(),
         about: About {
             tax: None,
+            translations: Translations::of(&record.details.translations),
             ..about_view(&record.details)
         },
         exclusive_doors: record.details.exclusive_doors().collect(),
