@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::backup_settings::BackupSettings;
+use super::domains::HouseDomain;
 use super::human_check::SiteVerifySettings;
 use super::identity_providers::IdentityProvider;
 use super::legal::LegalSettings;
@@ -52,6 +53,8 @@ pub struct Config {
     pub long_ticket_codes: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub public_url: Option<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub domains: Vec<HouseDomain>,
     #[serde(default = "default_shop_name")]
     pub shop_name: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -666,6 +669,7 @@ impl Config {
         self.webhooks.destinations()?;
         self.legal.checked()?;
         self.identity_providers()?;
+        self.house_domains()?;
         self.root_secret().map(|_| ())
     }
 

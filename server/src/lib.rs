@@ -22,6 +22,7 @@ pub mod backup_violations;
 mod beacon_client;
 pub mod blobs;
 pub mod config;
+pub mod domains;
 #[cfg(not(madsim))]
 mod exposure;
 mod feed;

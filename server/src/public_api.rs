@@ -70,6 +70,7 @@ pub(crate) fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig,
         name: config.shop_name.clone(),
         // For links in mails. Developers open the shop at the node itself.
         public_url: (config.public_url.is_some() || config.dev).then(|| config.shop_url()),
+        domains: config.house_domains()?.into(),
         sends_mail,
         has_long_codes: config.long_ticket_codes,
         legal: config.legal.checked()?.into(),

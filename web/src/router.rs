@@ -30,6 +30,7 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
     let front = state.is_front().then(|| state.clone());
     let shop = Shop {
         config: Arc::new(config),
+        domain: None,
         api: ApiClient::new(api.clone()),
         state: SaleContext::clone(&state),
         http: state.clone(),

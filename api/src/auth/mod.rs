@@ -135,6 +135,7 @@ fn holder(id: KeyId, record: &KeyRecord, now: Timestamp) -> Result<Caller, Inval
         session: None,
         key: Some(id),
         event: record.event,
+        house: None,
         is_program: true,
     })
 }

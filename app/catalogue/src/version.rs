@@ -115,6 +115,8 @@ pub const WEBHOOK_ADMINS: u16 = 6;
 pub const LANGUAGE_REGIONS: u16 = 6;
 /// The version from which on sign-in codes have their own queues, and the system group's leader sends all emails (ADR 0134).
 pub const MAIL_QUEUES: u16 = people::CODE_QUEUE_VERSION;
+/// The version from which on buyers sign in at the domain of a house. Earlier releases would accept its tokens for all houses.
+pub const HOUSE_DOMAINS: u16 = 6;
 /// The version that introduced the archive.
 pub const ARCHIVE: u16 = ledger::version::ARCHIVE;
 /// The version that introduced shard nodes and added shards, and from which on an event is installed only in its own shards.

@@ -10,7 +10,7 @@ use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundK
 use sha2::{Digest, Sha256};
 
 use crate::address::Address;
-use crate::{SessionId, SignInId};
+use crate::{HouseId, SessionId, SignInId};
 
 /// First byte of encrypted data. Another format or key gets another number.
 const FORMAT: u8 = 1;
@@ -113,8 +113,18 @@ impl PeopleSecrets {
 
     /// The code that is sent for a sign-in.
     pub fn code(&self, sign_in: SignInId, digits: u8) -> String {
-        let hash = self.code.clone().chain_update(sign_in.0.to_be_bytes());
-        let number = first_half(hash.finalize().into_bytes().into());
+        self.code_at(None, sign_in, digits)
+    }
+
+    /// [`Self::code`] at the domain of a house. It tells nothing about the sign-in's code at any other domain (ADR 0141).
+    pub fn code_at(&self, house: Option<HouseId>, sign_in: SignInId, digits: u8) -> String {
+        let mut mac = self.code.clone();
+        if let Some(house) = house {
+            mac.update(b"house");
+            mac.update(&house.0.to_be_bytes());
+        }
+        mac.update(&sign_in.0.to_be_bytes());
+        let number = first_half(mac.finalize().into_bytes().into());
         format!(
             "{:0width$}",
             number % 10u128.pow(digits.into()),
@@ -199,6 +209,16 @@ impl PeopleSecrets {
 /// The id of the session that this secret renews.
 pub fn session_id(secret: &[u8; 32]) -> SessionId {
     let hash = Sha256::new().chain_update(b"usher session");
+    SessionId(first_half(hash.chain_update(secret).finalize().into()))
+}
+
+/// [`session_id`] at the domain of a house. At any other domain, the secret names no session (ADR 0141).
+pub fn session_id_at(house: Option<HouseId>, secret: &[u8; 32]) -> SessionId {
+    let Some(house) = house else {
+        return session_id(secret);
+    };
+    let hash = Sha256::new().chain_update(b"usher house session");
+    let hash = hash.chain_update(house.0.to_be_bytes());
     SessionId(first_half(hash.chain_update(secret).finalize().into()))
 }
 

@@ -125,6 +125,7 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         https: None,
         mail: None,
         oidc: Vec::new(),
+        domains: Vec::new(),
         apple_wallet: None,
         google_wallet: None,
         shards: SHARDS,

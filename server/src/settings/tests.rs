@@ -223,6 +223,7 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
                 | "host_name"
                 | "trusted_proxies"
                 | "public_url"
+                | "domains"
                 | "texts_dir"
                 | "oidc"
                 | "after_days"
@@ -269,7 +270,7 @@ fn the_defaults_file_describes_exactly_the_fields_of_a_configuration() {
         report_delay_hours = 1\nfallback = \"a\"\naccounts = [{ gateway = \"a\" }]\nremoved_accounts = [\"b\"]\n[raft]";
     let file = FILE.replace("[raft]", more);
     let text = format!(
-        "lineage = \"0190b1a0-0000-7000-8000-000000000009\"\ntrusted_proxies = []\nhost_name = \"a\"\ntexts_dir = \"a\"\npublic_url = \"https://a.example\"\n{file}\n\
+        "lineage = \"0190b1a0-0000-7000-8000-000000000009\"\ntrusted_proxies = []\nhost_name = \"a\"\ntexts_dir = \"a\"\npublic_url = \"https://a.example\"\ndomains = [{{ house = \"a\", url = \"b\" }}]\n{file}\n\
          [tls]\nca = \"a\"\ncert = \"b\"\nkey = \"c\"\n\
          [backup]\nto = \"a\"\nkey_file = \"b\"\nwork_dir = \"c\"\n\
          [archive]\nafter_days = 1\n\

@@ -445,6 +445,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         https: None,
         mail: None,
         oidc: Vec::new(),
+        domains: Vec::new(),
         apple_wallet: None,
         google_wallet: None,
         feed: Default::default(),

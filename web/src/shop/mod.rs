@@ -64,6 +64,7 @@ use std::sync::Arc;
 
 use api_types::events::EventView;
 use api_types::problem::Code;
+use base::config::domains::Domain;
 use base::{Context, SaleContext};
 use catalogue::{DocumentId, text};
 use ledger::Timestamp;
@@ -101,6 +102,8 @@ pub struct ShopConfig {
 #[derive(Clone)]
 pub struct Shop {
     pub config: Arc<ShopConfig>,
+    /// The house's domain at which the page is requested; `None` at the operator's.
+    pub domain: Option<Arc<Domain>>,
     pub(crate) api: ApiClient,
     /// For the reads that the module's documentation lists.
     pub state: SaleContext,

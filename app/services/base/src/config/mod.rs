@@ -3,6 +3,7 @@
 //! The types with keys have no `Debug`, so that keys do not get into logs.
 
 pub mod destinations;
+pub mod domains;
 pub mod google_api;
 pub mod human_check;
 pub mod wallet_keys;
@@ -12,6 +13,7 @@ use std::time::Duration;
 
 use hmac::{Hmac, KeyInit, Mac};
 use http::HeaderValue;
+use people::HouseId;
 use people::secrets::PeopleSecrets;
 use serde::{Deserialize, Serialize};
 use sha2::Sha256;
@@ -19,6 +21,7 @@ use sha2::Sha256;
 use crate::address_block::AddressBlock;
 use crate::legal::Legal;
 use destinations::{ATTEMPT_DEADLINE, Destinations};
+use domains::Domains;
 use human_check::HumanCheck;
 use wallet_keys::WalletKeys;
 
@@ -84,11 +87,22 @@ pub struct Shop {
     pub name: String,
     /// Address of the shop's pages without a slash at the end, as in `https://tickets.example`.
     pub public_url: Option<String>,
+    pub domains: Arc<Domains>,
     /// Whether mails leave the cluster, or are shown to developers.
     pub sends_mail: bool,
     /// QR codes of tickets contain the longer form of earlier releases, for scanners that read no other.
     pub has_long_codes: bool,
     pub legal: Arc<Legal>,
+}
+
+impl Shop {
+    /// The beginning of links for the buyers of a house: its domain, or else `public_url`. The house can read such a link, so it
+    /// must not grant anything at another house.
+    pub fn url_of(&self, house: u128) -> Option<&str> {
+        let own = self.domains.of_house(HouseId(house));
+        own.map(|domain| domain.url.as_str())
+            .or(self.public_url.as_deref())
+    }
 }
 
 /// An identity provider with its key.
@@ -246,6 +260,7 @@ impl ApiConfig {
             shop: Shop {
                 name: "Usher".to_owned(),
                 public_url: None,
+                domains: Arc::default(),
                 sends_mail: dev,
                 has_long_codes: false,
                 legal: Arc::default(),

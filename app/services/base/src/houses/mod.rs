@@ -1,4 +1,5 @@
 //! Houses as buyers see them: name, logo, colour and legal pages.
 
 pub mod colour;
+mod domain;
 pub mod public;

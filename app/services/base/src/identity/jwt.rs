@@ -8,7 +8,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ed25519_dalek::{Signature, VerifyingKey};
 use hmac::{Hmac, KeyInit, Mac};
 use ledger::{BuyerId, Timestamp};
-use people::SessionId;
+use people::{HouseId, SessionId};
 use serde::Deserialize;
 use sha2::Sha256;
 
@@ -107,6 +107,8 @@ struct Claims<'a> {
     iat: Option<u64>,
     /// The session, in tokens of the cluster's own sessions.
     sid: Option<String>,
+    /// The house, in tokens of the sessions at its domain.
+    usher_house: Option<String>,
 }
 
 /// The caller that `token` identifies.
@@ -164,7 +166,13 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
         }
         false => (person_id(&claims.iss, &claims.sub), None),
     };
+    let house = claims.usher_house.as_deref().map(|house| {
+        let id = u128::from_str_radix(house, 16);
+        id.map(HouseId)
+            .map_err(|_| "the token's house is not an id")
+    });
     Ok(Caller {
+        house: house.transpose()?,
         person,
         role,
         until,

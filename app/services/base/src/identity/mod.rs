@@ -14,7 +14,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::{KeyId, text};
 use ledger::{BuyerId, EventId, Timestamp};
 use people::secrets::PeopleSecrets;
-use people::{SessionId, StaffRole};
+use people::{HouseId, SessionId, StaffRole};
 use sha2::{Digest, Sha256};
 
 use crate::config::ApiConfig;
@@ -82,6 +82,8 @@ pub struct Caller {
     pub key: Option<KeyId>,
     /// The only event that the caller's key is valid for; `None` for all.
     pub event: Option<EventId>,
+    /// The house at whose domain the session was started. The token is valid only there (ADR 0141).
+    pub house: Option<HouseId>,
     /// Whether a program of the operator has signed the token ([`ApiConfig::issuers`]).
     pub is_program: bool,
 }

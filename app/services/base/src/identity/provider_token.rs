@@ -39,6 +39,7 @@ pub(super) fn verify(
         session: None,
         key: None,
         event: None,
+        house: None,
         is_program: false,
     })
 }

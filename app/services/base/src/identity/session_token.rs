@@ -8,7 +8,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::version::SESSION_MACS;
 use ed25519_dalek::{Signer, SigningKey};
 use ledger::{BuyerId, Timestamp};
-use people::SessionId;
+use people::{HouseId, SessionId};
 use serde_json::json;
 
 use super::{Role, jwt};
@@ -30,6 +30,8 @@ pub struct SessionClaims {
     pub person: BuyerId,
     pub role: Role,
     pub session: SessionId,
+    /// See [`super::Caller::house`].
+    pub house: Option<HouseId>,
     pub issued_at: Timestamp,
     pub until: Timestamp,
 }
@@ -58,7 +60,8 @@ impl SessionTokens {
 
     /// A token that all nodes accept at this cluster version.
     pub fn sign(&self, claims: &SessionClaims, version: u16) -> String {
-        let claims = json!({
+        let house = claims.house;
+        let mut claims = json!({
             "iss": SESSION_ISSUER,
             "sub": format!("{:032x}", claims.person.0),
             "role": claims.role.name(),
@@ -66,6 +69,9 @@ impl SessionTokens {
             "iat": claims.issued_at.0 / 1_000,
             "exp": claims.until.0 / 1_000,
         });
+        if let Some(house) = house {
+            claims["usher_house"] = format!("{:032x}", house.0).into();
+        }
         if version >= SESSION_MACS {
             return jwt::sign_with_header(&self.mac_key, MAC_HEADER, &claims);
         }
@@ -87,6 +93,7 @@ mod tests {
         person: BuyerId(5),
         role: Role::Buyer,
         session: SessionId(6),
+        house: Some(HouseId(7)),
         issued_at: NOW,
         until: Timestamp(NOW.0 + 60_000),
     };
@@ -111,6 +118,7 @@ mod tests {
             let caller = own.verify(&token, NOW).expect("valid");
             assert_eq!(caller.person, CLAIMS.person);
             assert_eq!(caller.session, Some(CLAIMS.session));
+            assert_eq!(caller.house, CLAIMS.house);
             assert!(!caller.is_program);
             assert!(own.verify(&token, CLAIMS.until).is_err());
             assert!(other.verify(&token, NOW).is_err());

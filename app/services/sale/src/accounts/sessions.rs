@@ -198,6 +198,7 @@ fn issue_session(
         person: session.person,
         role,
         session: session.id,
+        house: None,
         issued_at: now,
         until: expires_at,
     };
