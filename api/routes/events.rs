@@ -1,7 +1,7 @@
 //! Routes of events, their seats and their sale.
 
 routes! {
-    /// The events: up to 10,000 without parameters, and otherwise one page. The answer may be a second old, or a minute on a busy node.
+    /// The listed events: up to 10,000 without parameters, and otherwise one page. The answer may be a second old, or a minute on a busy node.
     events_list(): GET "/api/v1/events" query events::ListQuery -> 200 events::EventList {
         access: Public, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         sale: sale::events::events_list,
@@ -109,6 +109,13 @@ routes! {
     feed_read(): GET "/api/v1/feed" query feed::FactsQuery -> 200 feed::FactPage {
         access: EVENT_READERS "`orders`", load: Browse, scope: Live, key: Unbound, body: SMALL,
         response: handlers::feed::feed_read(caller, house, query, parts),
+    }
+    /// The caller's events by production, with sold tickets, revenue and totals. Archived events are included as the parameters say.
+    ///
+    /// Revenue needs the right `orders`, or the role `numbers`.
+    season_show(): GET "/api/v1/organizer/season" query season::SeasonQuery -> 200 season::SeasonView {
+        access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
+        answer: services::back_office::season::show(caller, house, client, query),
     }
     /// The caller's events: those of the house in `Usher-House`, or of all their houses. A key for one event gets that event, and operators
     /// get all. The parameters are those of `GET /api/v1/events`.

@@ -102,6 +102,7 @@ impl ArchivedFileView {
         let (at, has_details) = (listed.archived_at, listed.has_imported_details);
         let found = Contents::of(&file.slices, listed.file, at, has_details);
         let summary = ArchivedEvent::new(&file.record, file.seal, listed.clone());
+        let overview = catalogue::archive::Overview::of(&file.record, &file.slices);
         let period = |it: &Contents| (it.first_posting_at, it.last_posting_at);
         let comparisons = [
             ("shards", found.shards == listed.shards),
@@ -110,6 +111,7 @@ impl ArchivedFileView {
             ("sums of accounts", found.accounts == listed.accounts),
             ("times of postings", period(&found) == period(listed)),
             ("till sums", found.tills == listed.tills),
+            ("overview", listed.overview.is_none_or(|it| it == overview)),
         ];
         let different = comparisons.into_iter().filter(|(_, is_equal)| !is_equal);
         let problems =

@@ -23,7 +23,11 @@ pub async fn events_list(
 ) -> Result<Response, Problem> {
     let filter = Filter::parse(query)?;
     let (reader, wanted) = (state.clone(), filter.clone());
-    let page = move || json_bytes(&page(&reader, &wanted, reader.core()?.backend.events())?);
+    let page = move || {
+        let mut events = reader.core()?.backend.events();
+        events.retain(|record| record.details.is_listed());
+        json_bytes(&page(&reader, &wanted, events)?)
+    };
     let (now, calculations) = (state.backend.now(), &state.calculations);
     let page = state
         .sale

@@ -36,6 +36,7 @@ pub mod reservations;
 pub mod reserve;
 pub mod review;
 mod schema;
+pub mod season;
 pub mod standby;
 pub mod statement;
 pub mod subscriptions;

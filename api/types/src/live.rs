@@ -42,6 +42,13 @@ pub struct AttentionView {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct LiveSale {
     pub event_id: String,
+    /// The event's page is `/e/{slug}` as well as `/e/{event_id}`. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slug: Option<String>,
+    /// Whether only the event's link finds it. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub unlisted: bool,
     pub name: String,
     /// When the figures were read.
     pub at: String,

@@ -21,6 +21,9 @@ pub struct TourView {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct NightView {
     pub event_id: String,
+    /// The event's page is `/e/{slug}` as well as `/e/{event_id}`. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slug: Option<String>,
     pub name: String,
     pub venue: String,
     pub town: Option<String>,

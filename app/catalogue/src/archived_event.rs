@@ -10,7 +10,7 @@ use ledger::{BuyerId, EventId, Ledger, ShardId, Timestamp};
 
 use crate::blobs::BlobId;
 use crate::events::numbered_seats;
-use crate::{DocumentId, EventRecord, QuestionKind};
+use crate::{DocumentId, EventRecord, ProductionId, QuestionKind};
 
 /// The fields have the meanings of [`EventRecord`]'s.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +37,7 @@ pub struct ArchivedEvent {
     pub seats: u64,
     pub sections: u32,
     pub contents: Contents,
+    pub slugs: Vec<String>,
 }
 
 /// The file of an event, and figures of its orders in all shards.
@@ -57,10 +58,30 @@ pub struct Contents {
     pub has_imported_details: bool,
     /// The shards that had the event, in order.
     pub shards: Vec<ShardId>,
+    /// `None` if the event was archived below cluster version 6.
+    pub overview: Option<Overview>,
+}
+
+/// What the organizer's list of events shows of an archived event, besides its money.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Overview {
+    pub production: ProductionId,
+    /// Sold admissions.
+    pub tickets: u64,
+}
+
+impl Overview {
+    pub fn of(record: &EventRecord, slices: &[Ledger]) -> Self {
+        let sold = |slice: &Ledger| u64::from(slice.admission_counts(record.plan.event).sold);
+        Self {
+            production: record.production(),
+            tickets: slices.iter().map(sold).sum(),
+        }
+    }
 }
 
 impl Contents {
-    /// Calculates the figures of an event from its slices, which are stored in `file`.
+    /// Calculates the figures of an event from its slices, which are stored in `file`. The caller adds the overview.
     pub fn of(
         slices: &[Ledger],
         file: BlobId,
@@ -88,7 +109,17 @@ impl Contents {
             accounts: AccountSum::all_of(&totals),
             has_imported_details,
             shards: used.map(Ledger::shard).collect(),
+            overview: None,
         }
+    }
+
+    /// As [`Totals::income`]: every posting that changes it moves money into or out of these accounts, and no other one does.
+    pub fn income(&self) -> i128 {
+        use Account::{Chargebacks, Credit, Fees, Sales};
+        let sums = self.accounts.iter();
+        let own = sums.filter(|it| matches!(it.account, Sales | Fees | Credit | Chargebacks));
+        own.map(|it| i128::from(it.credit) - i128::from(it.debit))
+            .sum()
     }
 }
 
@@ -204,6 +235,7 @@ impl ArchivedEvent {
             seats: numbered_seats(record),
             sections: u32::try_from(plan.sections.len()).unwrap_or(u32::MAX),
             contents,
+            slugs: details.slugs.clone(),
         }
     }
 

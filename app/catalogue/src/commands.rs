@@ -274,6 +274,14 @@ impl CatalogueCommand {
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
+            Self::CreateEvent(it) if it.details.has_link_fields() => version::SLUGS,
+            Self::ChangeDetails(it) if it.details.has_link_fields() => version::SLUGS,
+            Self::CorrectEvent(it) if it.change.details.has_link_fields() => version::SLUGS,
+            Self::Archive(crate::archive_command::ArchiveCommand::Record { contents, .. })
+                if contents.overview.is_some() =>
+            {
+                version::ARCHIVE_OVERVIEW
+            }
             Self::CreateEvent(record) if record.plan.rules.bank_transfer.is_some() => {
                 ledger::version::BANK_TRANSFERS
             }
@@ -545,6 +553,8 @@ pub enum CatalogueRejection {
     EventInvalid,
     #[error("the production has this date already")]
     DateExists,
+    #[error("another event has or had this slug")]
+    SlugTaken,
     #[error("no such event")]
     EventUnknown,
     /// The rules were changed concurrently. The caller should read them and try again.

@@ -79,6 +79,10 @@ pub struct EventDetails {
     pub changed: Vec<String>,
     /// See [`crate::EventRecord::production`]. Since cluster version 5.
     pub production: Option<ProductionId>,
+    /// See [`Self::is_listed`]. Since cluster version 6, as the next one.
+    pub is_unlisted: bool,
+    /// Its former slugs, which still lead to it, and then the present one.
+    pub slugs: Vec<String>,
     /// Of a phase that not everybody may join. Since cluster version 6.
     pub access: Option<PhaseAccess>,
     /// Since cluster version 6, as the next one.
@@ -147,6 +151,20 @@ impl EventDetails {
     pub(crate) fn has_production_fields(&self) -> bool {
         let mut types = self.ticket_types.iter();
         self.production.is_some() || types.any(|it| it.is_retired || it.is_named_later)
+    }
+
+    /// Whether a field of [`crate::version::SLUGS`] is set.
+    pub(crate) fn has_link_fields(&self) -> bool {
+        self.is_unlisted || !self.slugs.is_empty()
+    }
+
+    /// Whether public lists and the pages of other events may name the event. Otherwise only its link finds it.
+    pub fn is_listed(&self) -> bool {
+        !self.is_unlisted
+    }
+
+    pub fn slug(&self) -> Option<&str> {
+        self.slugs.last().map(String::as_str)
     }
 
     /// Whether the organizer can still change the event: until both it and its sale are over.

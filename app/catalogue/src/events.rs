@@ -44,6 +44,7 @@ impl Catalogue {
             return Err(CatalogueRejection::DocumentUnknown);
         }
         self.check_date(record.plan.event, &record.venue, &record.details)?;
+        self.check_slugs(record.plan.event, &record.details.slugs)?;
         if self.version() >= version::EVENTS_DELETED {
             if self.is_deleted(record.plan.event) {
                 return Err(CatalogueRejection::EventWasDeleted);
@@ -249,6 +250,7 @@ impl Catalogue {
         if after.starts_at != before.starts_at {
             self.check_date(change.event, &change.venue, after)?;
         }
+        self.check_slugs(change.event, &after.slugs)?;
         let version = next(version)?;
         let record = self.event_mut(change.event)?;
         record.name.clone_from(&change.name);

@@ -28,6 +28,7 @@ impl Catalogue {
         let record = self.event(event)?;
         let mut excerpt = Self::default();
         excerpt.events.insert(event, record.clone());
+        excerpt.slugs.add(event, &record.details.slugs);
         let house = HouseId(record.organizer);
         if let Some(content) = self.house(house) {
             excerpt.houses.insert(house, content.clone());
@@ -55,7 +56,11 @@ impl Catalogue {
 
     /// Adds or replaces what [`Self::event_excerpt`] contains.
     pub fn adopt_event(&mut self, excerpt: Self) {
-        self.events.extend(excerpt.events);
+        for (event, record) in excerpt.events {
+            let before = self.events.insert(event, record);
+            let slugs = before.as_ref().map(|it| it.details.slugs.as_slice());
+            self.follow_slugs(event, slugs.unwrap_or_default());
+        }
         self.houses.extend(excerpt.houses);
         self.documents.complete.extend(excerpt.documents.complete);
         self.documents.files.extend(excerpt.documents.files);
@@ -64,6 +69,7 @@ impl Catalogue {
     /// Removes the adopted events that are not `kept`, and whatever no remaining event refers to.
     pub fn retain_adopted(&mut self, kept: impl Fn(EventId) -> bool) {
         self.events.retain(|event, _| kept(*event));
+        self.slugs = self.slug_index();
         let houses: BTreeSet<_> = self.events().map(|it| HouseId(it.organizer)).collect();
         let used = |record: &Arc<EventRecord>| self.pictures_of(record).chain(record.details.chart);
         let used: BTreeSet<DocumentId> = self.events().flat_map(used).collect();

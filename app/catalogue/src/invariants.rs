@@ -17,6 +17,7 @@ impl Catalogue {
         let conditions = self.event_invariants().into_iter();
         let conditions = conditions
             .chain(self.archive_invariants())
+            .chain(self.slug_invariants())
             .chain(self.store_invariants())
             .chain(self.subscription_invariants())
             .chain(self.node_invariants());

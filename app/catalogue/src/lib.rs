@@ -46,6 +46,7 @@ mod review;
 mod revision;
 mod scanners;
 pub mod seat_ids;
+pub mod slugs;
 pub mod subscriptions;
 mod tax;
 pub mod text;
@@ -117,6 +118,7 @@ pub struct Catalogue {
     /// How many of them each house has deleted since [`version::HOUSE_SHARES`].
     pub(crate) deleted_by_house: BTreeMap<u128, u64>,
     pub(crate) archive: archive::Archive,
+    pub(crate) slugs: slugs::SlugIndex,
     pub(crate) documents: Documents,
     pub(crate) drafts: Drafts,
     pub(crate) houses: Houses,
@@ -190,6 +192,8 @@ impl Catalogue {
         let before = self.event(event).cloned();
         let acceptance = self.decide(command)?;
         self.follow_tour(event, before.as_ref().map(|it| &it.plan));
+        let slugs = before.as_ref().map(|it| it.details.slugs.as_slice());
+        self.follow_slugs(event, slugs.unwrap_or_default());
         Ok(acceptance)
     }
 

@@ -29,6 +29,14 @@ impl EventRecord {
         self.details.production.unwrap_or(own)
     }
 
+    /// The path of the event's page, for links that people see or share.
+    pub fn public_path(&self) -> String {
+        match self.details.slug() {
+            Some(slug) => format!("/e/{slug}"),
+            None => format!("/e/{}", crate::text::id(self.plan.event.0)),
+        }
+    }
+
     /// Sort key of a section with this tier and price; the smallest is best. In a hall plan the dearest seats are the best, also after
     /// prices were corrected, which leaves tiers as they are.
     pub fn seat_rank(&self, tier: u16, price: u64) -> (u64, u64) {

@@ -134,6 +134,12 @@ pub const REPAIRS: u16 = ledger::version::REPAIRS;
 pub const REPLICA_CHECKS: u16 = 6;
 /// The version that keeps translations of organizers' texts.
 pub const TRANSLATIONS: u16 = 6;
+/// The version that introduced slugs and unlisted events.
+pub const SLUGS: u16 = 6;
+
+/// The version from which on the summary of an archived event has its production and its number of tickets.
+pub const ARCHIVE_OVERVIEW: u16 = 6;
+
 /// The version that introduced tours and sale phases.
 pub const TOURS: u16 = ledger::version::TOURS;
 /// The version that introduced areas, days, conditions of ticket types and questions for a date.

@@ -65,6 +65,9 @@ pub struct About {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
     pub translations: Option<crate::translations::Translations>,
+    /// `true`: only the event's link finds it. Public lists and the pages of other events leave it out. Needs cluster version 6.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unlisted: Option<bool>,
     /// Whether re-entry with the same ticket is allowed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub re_entry: Option<bool>,

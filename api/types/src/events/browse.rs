@@ -11,6 +11,13 @@ use crate::schema::{IntoParams, ToSchema};
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct EventSummary {
     pub event_id: String,
+    /// The event's page is `/e/{slug}` as well as `/e/{event_id}`. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slug: Option<String>,
+    /// Whether only the event's link finds it. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub unlisted: bool,
     /// Shared by the dates of a production: the parameter `production` of `GET /api/v1/events`.
     #[serde(default)]
     #[schema(required = true)]
@@ -139,6 +146,9 @@ pub struct SectionView {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct EventView {
     pub event_id: String,
+    /// The event's page is `/e/{slug}` as well as `/e/{event_id}`. Absent if it has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slug: Option<String>,
     /// Shared by the dates of a production: the parameter `production` of `GET /api/v1/events`.
     #[serde(default)]
     #[schema(required = true)]
@@ -220,7 +230,17 @@ pub struct EventView {
     pub days: Vec<Day>,
 }
 
+/// The path of an event's page: with its slug if it has one, and otherwise with its id.
+pub fn public_path(event_id: &str, slug: Option<&str>) -> String {
+    format!("/e/{}", slug.unwrap_or(event_id))
+}
+
 impl EventSummary {
+    /// The path of the event's page, for links that people see or share.
+    pub fn public_path(&self) -> String {
+        public_path(&self.event_id, self.slug.as_deref())
+    }
+
     pub fn sale(&self) -> SaleState {
         SaleState::of(&self.sale)
     }
@@ -236,6 +256,15 @@ pub struct TourMembership {
 }
 
 impl EventView {
+    /// The path of the event's page, for links that people see or share.
+    pub fn public_path(&self) -> String {
+        public_path(&self.event_id, self.slug.as_deref())
+    }
+
+    pub fn is_listed(&self) -> bool {
+        self.about.unlisted != Some(true)
+    }
+
     pub fn sale(&self) -> SaleState {
         SaleState::of(&self.sale)
     }

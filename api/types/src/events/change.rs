@@ -22,6 +22,11 @@ pub struct ChangeRequest {
     pub venue: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
+    /// The readable name in the path of the event's page, `/e/{slug}`; former ones keep working. An empty string makes one from the
+    /// name, or removes all slugs of an unlisted event. Other dates keep theirs. Needs cluster version 6.
+    #[schema(max_length = 80)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub slug: Option<String>,
     /// When the sale opens, RFC 3339. Possible until it has opened.
     #[schema(format = "date-time")]
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -67,6 +67,11 @@ pub struct CreateRequest {
     pub ticket_types: Vec<TicketTypeRequest>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<About>,
+    /// The readable name in the path of the event's page, `/e/{slug}`. By default it is made from `name`, unless the event is
+    /// unlisted. Needs cluster version 6.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 80)]
+    pub slug: Option<String>,
     /// Id of an event of the same house. The new event joins its production and inherits its shared promo codes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub date_of: Option<String>,

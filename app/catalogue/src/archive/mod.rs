@@ -23,7 +23,7 @@ use ledger::{EventId, Timestamp};
 pub use self::holdings::{HeldOrder, HeldTicket, Holdings, listed_at};
 pub use self::key::{ArchiveKey, Found};
 pub use crate::archive_command::ArchiveCommand;
-pub use crate::archived_event::{AccountSum, ArchivedEvent, Contents, TillSum};
+pub use crate::archived_event::{AccountSum, ArchivedEvent, Contents, Overview, TillSum};
 use crate::blobs::BlobId;
 use crate::{Catalogue, DocumentId};
 

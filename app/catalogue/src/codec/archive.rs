@@ -2,7 +2,9 @@ use proto::v1::catalogue_part::Kind;
 use proto::wire::Wire;
 use proto::{DecodeError, messages, newtypes, oneof, v1};
 
-use crate::archive::{AccountSum, Archive, ArchiveCommand, ArchivedEvent, Contents, TillSum};
+use crate::archive::{
+    AccountSum, Archive, ArchiveCommand, ArchivedEvent, Contents, Overview, TillSum,
+};
 use crate::blobs::BlobId;
 
 newtypes! { BlobId(u128) }
@@ -12,11 +14,12 @@ messages! {
     TillSum = TillSum { clerk, way as office_way, taken, returned, payments }
     Contents = ArchiveContents {
         file, archived_at: archived_at_ms, orders, first_posting_at: first_posting_at_ms, last_posting_at: last_posting_at_ms,
-        tills, accounts, has_imported_details, shards,
+        tills, accounts, has_imported_details, shards, overview,
     }
+    Overview = ArchiveOverview { production, tickets }
     ArchivedEvent = ArchivedEvent {
         event, seal, organizer, name, venue, created_at: created_at_ms, starts_at: starts_at_ms, ends_at: ends_at_ms, time_zone,
-        currency, sale, documents, name_questions, seats, sections, contents, version,
+        currency, sale, documents, name_questions, seats, sections, contents, version, slugs,
     }
 }
 

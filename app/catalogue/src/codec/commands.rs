@@ -178,6 +178,7 @@ numbered! { CatalogueRejection = CatalogueRejection {
     ClosingsMax = 45,
     ClosingTooLarge = 46,
     DateExists = 247,
+    SlugTaken = 252,
     EventWasDeleted = 50,
     EventOnSale = 51,
     EventArchived = 220,

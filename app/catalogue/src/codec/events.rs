@@ -37,7 +37,7 @@ messages! {
         chart, picture, starts_at: starts_at_ms, previous_starts_at: previous_starts_at_ms,
         ends_at: ends_at_ms, sale_ends_at: sale_ends_at_ms,
         doors_at: doors_at_ms, time_zone, town, address, description, seller, age_min, refund_rules,
-        translations, ticket_types, changed, re_entry, doors, no_single_seats,
+        translations, ticket_types, changed, re_entry, doors, no_single_seats, is_unlisted, slugs,
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, shop_name, after_sale as unless_default, changing_codes,
         returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines, production, access,

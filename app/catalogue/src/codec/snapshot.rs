@@ -58,6 +58,8 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         events: _,
         installed: _,
         keys: _,
+        // Derived from the events.
+        slugs: _,
         // Configuration.
         capacity: _,
         revision: _,
@@ -200,6 +202,7 @@ pub(super) fn restore_from(
     for (index, part) in parts.enumerate() {
         restore_part(&mut catalogue, &part).map_err(|error| (index, error))?;
     }
+    catalogue.slugs = catalogue.slug_index();
     Ok(catalogue)
 }
 

@@ -89,5 +89,6 @@ fn contents(generator: &mut Generator) -> Contents {
             credit: 521,
         }],
         has_imported_details: generator.pick(&[false, true]),
+        overview: None,
     }
 }

@@ -52,6 +52,7 @@ fn steps(event: u128, seal: u64) -> [CatalogueCommand; 4] {
         }],
         has_imported_details: true,
         shards: Vec::new(),
+        overview: None,
     });
     let (record, event, at) = (Box::new(record(event)), EventId(event), Timestamp(516));
     let ignores_caps = true;

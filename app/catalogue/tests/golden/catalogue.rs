@@ -91,6 +91,8 @@ fn details() -> EventDetails {
         returns_end_with_doors: false,
         earlier_deadlines: Vec::new(),
         production: None,
+        is_unlisted: false,
+        slugs: Vec::new(),
         changed: vec!["town".to_owned()],
         areas: Vec::new(),
         days: Vec::new(),

@@ -21,6 +21,7 @@ pub mod reseating;
 pub mod retention;
 pub mod review;
 mod rules;
+pub mod season;
 pub mod statement;
 pub mod tax;
 pub mod texts;

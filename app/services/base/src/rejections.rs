@@ -146,6 +146,7 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::DateExists => {
             return Problem::invalid("about.starts_at", FieldCause::DateExists);
         }
+        CatalogueRejection::SlugTaken => return Problem::invalid("slug", FieldCause::SlugTaken),
         CatalogueRejection::EventUnknown => Code::EVENT_UNKNOWN,
         CatalogueRejection::VersionConflict { .. } => Code::VERSION_CONFLICT,
         CatalogueRejection::IdempotencyKeyReused => Code::IDEMPOTENCY_KEY_REUSED,

@@ -32,6 +32,7 @@ pub fn event(
         prices: Default::default(),
         held_back: Vec::new(),
         ticket_types: Vec::new(),
+        slug: None,
         date_of: None,
         night_of: None,
         about: None,

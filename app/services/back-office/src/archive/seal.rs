@@ -13,7 +13,7 @@ use base::metrics::Kind;
 use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::archive::file::EventFile;
-use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
+use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents, Overview};
 use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
 use catalogue::{CatalogueAcceptance, CatalogueCommand, EventRecord, text, version};
@@ -150,7 +150,11 @@ fn contents(context: &Context, file: &EventFile, id: BlobId) -> Contents {
     let imported = slices.flat_map(|slice| slice.imported().of_event(event));
     let mut details = imported.filter_map(|known| open_details(context, &known.ticket.details));
     let has_details = details.any(|it| it.name.is_some() || it.seat.is_some());
-    Contents::of(&file.slices, id, context.backend.now(), has_details)
+    let has_overview = context.backend.version() >= version::ARCHIVE_OVERVIEW;
+    Contents {
+        overview: has_overview.then(|| Overview::of(&file.record, &file.slices)),
+        ..Contents::of(&file.slices, id, context.backend.now(), has_details)
+    }
 }
 
 /// Drops an event from the shards if the catalogue has archived it with this seal, and unseals it if that attempt has ended otherwise.

@@ -119,6 +119,10 @@ pub(crate) fn apply_about(
         }
         details.age_min = age;
     }
+    details.is_unlisted = about.unlisted.unwrap_or(details.is_unlisted);
+    if details.is_unlisted {
+        context.require_version(ShardId(1), catalogue::version::SLUGS)?;
+    }
     details.re_entry = about.re_entry.unwrap_or(details.re_entry);
     details.no_single_seats = about.no_single_seats.unwrap_or(details.no_single_seats);
     details.changing_codes = about.changing_codes.unwrap_or(details.changing_codes);

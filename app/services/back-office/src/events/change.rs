@@ -242,6 +242,11 @@ fn changed_texts(
         check_rates(&details)?;
         check_rules(context, &record.plan, &details)?;
     }
+    let is_newly_listed = details.is_listed() && !record.details.is_listed();
+    let default = (is_newly_listed && details.slugs.is_empty()).then_some("");
+    if let Some(requested) = request.slug.as_deref().or(default) {
+        super::slug::change(context, (record.plan.event, &name), requested, &mut details)?;
+    }
     let change = AreaChange {
         days: request.days.as_deref(),
         areas: &request.areas,

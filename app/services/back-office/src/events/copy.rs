@@ -85,6 +85,7 @@ pub(crate) fn request_like(
         held_back: hall.map_or(Vec::new(), |hall| held_back(hall, &record.plan.sections)),
         ticket_types: details.ticket_types.iter().map(ticket_type).collect(),
         about: Some(about),
+        slug: None,
         date_of: None,
         night_of: None,
         areas: details

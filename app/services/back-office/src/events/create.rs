@@ -160,6 +160,8 @@ pub async fn create(
     if let Some(original) = &request.date_of {
         super::production::inherit(context, caller, original, &mut record).await?;
     }
+    super::slug::assign(context, request.slug.as_deref(), &mut record)?;
+    let is_slug_chosen = request.slug.is_some_and(|slug| !slug.is_empty());
     check_rules(context, &record.plan, &record.details)?;
     if record.details.has_area_fields() {
         context.require_feature(&record.plan, AREAS)?;
@@ -169,24 +171,31 @@ pub async fn create(
     }
     Ok(match is_dry_run {
         true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view())),
-        false => Creation::Created(store(context, audit, record).await?),
+        false => Creation::Created(store(context, audit, record, is_slug_chosen).await?),
     })
 }
 
 async fn store(
     context: &Context,
     audit: &AuditContext,
-    record: EventRecord,
+    mut record: EventRecord,
+    is_slug_chosen: bool,
 ) -> Result<CreatedAnswer, Problem> {
     let event = record.plan.event;
     let about = format!("{} {:?}", text::id(event.0), record.name);
     let audit_entry = audit.entry(context, "event.create", about);
-    let command = CatalogueCommand::CreateEvent(Box::new(record));
-    let committed = context
-        .backend
-        .propose_catalogue(audit_entry, command, context.config.limits.deadline)
-        .await?;
-    committed.outcome.map_err(rejections::catalogue)?;
+    let propose = |record: EventRecord| {
+        let command = CatalogueCommand::CreateEvent(Box::new(record));
+        let deadline = context.config.limits.deadline;
+        (context.backend).propose_catalogue(audit_entry.clone(), command, deadline)
+    };
+    let mut outcome = propose(record.clone()).await?.outcome;
+    if outcome == Err(catalogue::CatalogueRejection::SlugTaken) && !is_slug_chosen {
+        // A concurrent request has taken the default.
+        record.details.slugs = super::slug::unique_default(&record);
+        outcome = propose(record).await?.outcome;
+    }
+    outcome.map_err(rejections::catalogue)?;
     wait_until_installed(context, event, 1).await;
     let record = context.event(event).map_err(|_| {
         Problem::new(

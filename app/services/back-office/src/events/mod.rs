@@ -24,4 +24,5 @@ pub mod resale_laws;
 mod reschedule;
 pub mod sale;
 pub(crate) mod shift;
+mod slug;
 pub(crate) mod ticket_types;

@@ -95,6 +95,8 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
     };
     Ok(LiveSale {
         event_id: text::id(record.plan.event.0),
+        slug: details.slug().map(str::to_owned),
+        unlisted: !details.is_listed(),
         name: record.name.clone(),
         at: text::time(now),
         age_ms: orders.age_ms,

@@ -90,9 +90,10 @@ fn check_amounts(
     Ok(())
 }
 
-/// The request for another date, which keeps its times, days, doors and blocked seats.
+/// The request for another date, which keeps its slug, times, days, doors and blocked seats.
 fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord) -> ChangeRequest {
     let mut shared = ChangeRequest {
+        slug: None,
         opens_at: None,
         held_back: None,
         days: None,

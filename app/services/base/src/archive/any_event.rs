@@ -47,6 +47,21 @@ impl AnyEvent {
         }
     }
 
+    pub fn venue(&self) -> &str {
+        match self {
+            Self::Live(record) => &record.venue,
+            Self::Archived(archived) => &archived.venue,
+        }
+    }
+
+    /// `None` if the event is archived.
+    pub fn live(&self) -> Option<&EventRecord> {
+        match self {
+            Self::Live(record) => Some(record),
+            Self::Archived(_) => None,
+        }
+    }
+
     /// ISO 4217.
     pub fn currency(&self) -> [u8; 3] {
         match self {

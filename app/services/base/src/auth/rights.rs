@@ -147,6 +147,12 @@ impl Rights {
         self.may_at(task, event.plan.event, HouseId(event.organizer))
     }
 
+    /// Whether the season's list shows the caller the revenue of an event whose figures they may read.
+    pub fn may_see_revenue(&self, event: EventId, house: HouseId) -> bool {
+        self.may_at(Task::Orders, event, house)
+            || self.houses.contains(&(house, HouseRole::Numbers))
+    }
+
     /// Whether the caller may do this for an event of a house, and has not chosen another house.
     pub fn event_filter(&self, task: Task, chosen: ChosenHouse) -> impl Fn(EventId, u128) -> bool {
         move |event, house| {

@@ -27,6 +27,7 @@ pub fn about_view(details: &EventDetails) -> About {
         age_min: Some(details.age_min).filter(|age| *age > 0),
         refund_rules: known(&details.refund_rules),
         translations: None,
+        unlisted: Some(true).filter(|_| details.is_unlisted),
         re_entry: Some(true).filter(|_| details.re_entry),
         no_single_seats: Some(true).filter(|_| details.no_single_seats),
         changing_codes: Some(true).filter(|_| details.changing_codes),

@@ -79,6 +79,8 @@ pub fn summaries(
             price_max,
             production_id: text::id(record.production().0),
             event_id: text::id(record.plan.event.0),
+            slug: record.details.slug().map(str::to_owned),
+            unlisted: !record.details.is_listed(),
             organizer: organizer_name(record),
             name: record.name.clone(),
             translations: Translations::of_text(&record.details.translations, &record.name),
@@ -200,6 +202,7 @@ fn event_view(
     };
     EventView {
         event_id: text::id(record.plan.event.0),
+        slug: record.details.slug().map(str::to_owned),
         production_id: text::id(record.production().0),
         organizer: organizer_name(record),
         name: record.name.clone(),
@@ -210,7 +213,7 @@ fn event_view(
         max_per_order: rules.order_seats_max,
         max_per_buyer: rules.buyer_seats_max,
         tour: rules.tour.as_ref().map(|tour| TourMembership {
-            tour_id: text::id(tour.id.0),
+            tour_id: public_tour_id(tour.id),
             sells_in_phases: revision.sells_in_phases,
         }),
         sale: revision.sale.into(),
@@ -253,6 +256,11 @@ fn event_view(
             .collect(),
         days: record.details.days.iter().map(areas::day_view).collect(),
     }
+}
+
+/// A tour has the id of its first night, which can be unlisted. So public answers have a hash of it.
+pub(super) fn public_tour_id(tour: EventId) -> String {
+    text::id(base::input::id_of_key("usher tour 1", tour.0, ""))
 }
 
 fn section_view(

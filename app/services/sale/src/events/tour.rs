@@ -16,7 +16,7 @@ use ledger::{EventId, Timestamp};
 use locale::format::known;
 
 use super::areas;
-use super::browse::{counts_by_section, sale_state};
+use super::browse::{counts_by_section, public_tour_id, sale_state};
 use super::sale_state::is_over;
 
 /// The members of a tour that are not archived, in the local catalogue replica.
@@ -85,10 +85,19 @@ impl Members {
     }
 }
 
-/// The tour of a night or a phase.
+/// The public view of the tour of a night or a phase. It has an unlisted night only if that is the requested one, or for the phase of
+/// a tour without listed nights.
 pub fn show(context: &Context, event: EventId) -> Result<TourView, Problem> {
     let record = context.event_or_phase(event)?;
-    Members::of(context, &record).view(context, &record)
+    let mut members = Members::of(context, &record);
+    let is_shown = |it: &Arc<EventRecord>| it.details.is_listed() || it.plan.event == event;
+    if members.nights.iter().any(is_shown) {
+        members.nights.retain(is_shown);
+    }
+    Ok(TourView {
+        tour_id: public_tour_id(members.tour),
+        ..members.view(context, &record)?
+    })
 }
 
 /// The available seats of a section that a phase with this ceiling can sell. For areas, see [`areas::places_left`].
@@ -109,6 +118,7 @@ fn night_view(night: &EventRecord, counts: &CountsView, now: Timestamp) -> Night
     let (rules, details) = (&night.plan.rules, &night.details);
     NightView {
         event_id: text::id(night.plan.event.0),
+        slug: details.slug().map(str::to_owned),
         name: night.name.clone(),
         venue: night.venue.clone(),
         town: known(&details.town),
