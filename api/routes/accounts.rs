@@ -9,7 +9,7 @@ routes! {
     /// Starts a session with a sign-in code.
     session_start(): POST "/api/v1/signin/sessions", json accounts::SignInRequest -> 201 accounts::StartedSession {
         access: Public, load: Join, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::sale::accounts::sessions::start(sent_key, json),
+        answer: services::sale::accounts::sessions::start(domain, sent_key, json),
     }
     /// Begins signing in with a passkey.
     passkey_sign_in_options(): POST "/api/v1/signin/passkeys/options" -> 200 accounts::SignInOptions {
@@ -39,7 +39,7 @@ routes! {
     /// Issues a new token for a session.
     session_renew(): POST "/api/v1/sessions/renewals", json accounts::RenewalRequest -> 200 accounts::StartedSession {
         access: Public, load: Poll, scope: NoEvent, key: Unbound, body: SMALL,
-        answer: services::sale::accounts::sessions::renew(json),
+        answer: services::sale::accounts::sessions::renew(domain, json),
     }
     /// The caller's profile.
     me_show(): GET "/api/v1/me" -> 200 accounts::MeView {

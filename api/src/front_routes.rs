@@ -64,7 +64,7 @@ impl AppState {
         if token.starts_with(PREFIX) {
             return SenderAtFront::KnownToCores;
         }
-        match self.identities.verify(token, self.backend.now()) {
+        match self.caller(request.headers()) {
             Ok(caller) if caller.role == Role::Buyer => SenderAtFront::Buyer(caller),
             Ok(_) => SenderAtFront::KnownToCores,
             Err(_) => SenderAtFront::Unverified,

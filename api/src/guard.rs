@@ -17,12 +17,14 @@ use axum::response::Response;
 use base::auth::{ChosenHouse, RequestId};
 use base::clients::request_rates::sender_of;
 use base::clients::{Budget, Sender};
+use base::config::domains::Domain;
 use base::identity::{Caller, Role};
 use base::load_class::LoadClass;
 use base::metrics::{Answer, Kind, RouteSeries};
 use base::pools::Permit;
 use futures::FutureExt;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
+use people::HouseId;
 use tokio::time::Instant;
 use trace::{Span, SpanOutcome, TraceContext};
 
@@ -30,6 +32,7 @@ use crate::auth::access::Access;
 use crate::auth::{bearer, chosen_house};
 use crate::bodies::{self, BodyRule};
 use crate::clients::limit::Slot;
+use crate::domains::Subject;
 use crate::endpoint::Endpoint;
 use crate::route::Route;
 use crate::sale::QUEUE_DOCUMENT;
@@ -48,6 +51,8 @@ pub struct Guard {
     pub access: Access,
     pub is_cached: bool,
     scope: Option<Scope>,
+    /// `None` if the domains of houses do not have the route.
+    subject: Option<Subject>,
     /// `None` for [`BodyRule::SMALL`].
     body: Option<BodyRule>,
     series: RouteSeries,
@@ -61,6 +66,8 @@ struct Running<'a> {
     budget: Option<Budget>,
     /// Counts the request for its client.
     client: Option<Slot>,
+    /// The house whose domain the request names.
+    house: Option<HouseId>,
     staff: Option<Box<StaffRequest>>,
     _counted: RunningRequest<'a>,
 }
@@ -87,6 +94,7 @@ impl Guard {
             access: route.access,
             is_cached: route.is_cached,
             scope: Scope::of(route.scope, route.path),
+            subject: Subject::of(route.name, route.path),
             body: route.body.right.map(|_| route.body),
             ..Self::public(state, route.name, route.class)
         })
@@ -102,6 +110,7 @@ impl Guard {
             access: Access::Public,
             is_cached: false,
             scope: None,
+            subject: (class == LoadClass::Probe).then_some(Subject::Other),
             body: None,
             series: RouteSeries::default(),
         }
@@ -124,6 +133,14 @@ impl Guard {
             // Pinned here, so that the wrappers hold a pointer and not copies of it.
             let handled = pin!(async {
                 let state = running.staff.as_ref().map_or(&self.state, |it| &it.state);
+                if let Some((house, subject)) = running.house.zip(self.subject)
+                    && self.has_method(request.method())
+                {
+                    let id = subject.id_in(&request)?;
+                    if !Box::pin(self.check_subject(subject, house, &id)).await? {
+                        return Box::pin(state.try_forward(request)).await;
+                    }
+                }
                 let _memory = match request.method().is_safe() || bodies::is_uncounted(&request) {
                     true => None,
                     false => Box::pin(self.admit_body(&mut request)).await?,
@@ -155,6 +172,7 @@ impl Guard {
             span: self.begin_span(headers).map(Box::new),
             budget: None,
             client: None,
+            house: None,
             staff: None,
         };
         (running, others)
@@ -188,6 +206,7 @@ impl Guard {
         if self.class.is_new_demand() && !self.state.backend.has_disk_space() {
             return Err(disk_full());
         }
+        running.house = self.check_domain(request)?;
         self.check_access(request, buyer, &running.id)?;
         let budget = self.count_request(request, running.started)?;
         if request.method() == Method::POST {
@@ -199,6 +218,37 @@ impl Guard {
         }
         (running.client, running.budget) = (client, budget);
         Ok(())
+    }
+
+    /// Returns the house whose domain a request names, and adds the [`Domain`] to the request's extensions.
+    fn check_domain(&self, request: &mut Request) -> Result<Option<HouseId>, Problem> {
+        let Some(domain) = self.state.domain(request.headers()) else {
+            return Ok(None);
+        };
+        if self.subject.is_none() {
+            let detail =
+                "the domain of a house has only the routes for buying and holding its tickets";
+            return Err(Problem::new(Code::NOT_FOUND, detail));
+        }
+        request
+            .extensions_mut()
+            .insert::<Arc<Domain>>(domain.clone());
+        Ok(Some(domain.house))
+    }
+
+    /// `false` if a front has to leave the request to a core node. Its cache has only what a core node has checked.
+    async fn check_subject(
+        &self,
+        subject: Subject,
+        house: HouseId,
+        id: &str,
+    ) -> Result<bool, Problem> {
+        match subject.check(&self.state, house, id).await {
+            Err(problem) if problem.code() == Code::NO_REPLICA && self.state.is_front() => {
+                Ok(self.is_cached)
+            }
+            checked => checked.map(|()| true),
+        }
     }
 
     /// Gives the handler of a request of staff a state with their tenant.

@@ -14,6 +14,7 @@
 //! | `front`, `front_routes` | which requests a front node answers, and which it forwards |
 //! | `public_cache` | responses that are the same for all clients |
 //! | `scope` | the state of a request that names an archived event |
+//! | `domains` | the routes of a house's domain |
 //! | `auth` | access rules, and the caller of a request |
 //! | `bodies` | size, right and memory of a request body, before it is read |
 //! | `idempotency` | binds an `Idempotency-Key` to its first request |
@@ -27,6 +28,7 @@ pub mod auth;
 pub mod bodies;
 pub mod clients;
 mod cors;
+mod domains;
 mod download;
 mod endpoint;
 mod event_stream;
@@ -62,6 +64,7 @@ use state::CoreState;
 #[doc(hidden)]
 pub mod parts {
     pub use crate::clients::forwarded::client_behind;
+    pub use crate::domains::HOUSE_DOMAIN_ROUTES;
     pub use crate::front::recent_writes::RecentWrites;
     pub use crate::sale::broadcasts::{ChangeBroadcasts, GROUP_STREAMS_MAX, Update};
     pub use crate::sale::rendered_events::RenderedEvents;

@@ -12,8 +12,10 @@ use api_types::problem::{Code, Problem};
 use axum::body::{HttpBody, to_bytes};
 use axum::extract::Request;
 use axum::response::Response;
+use base::config::domains::Domain;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use people::HouseId;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, timeout};
 
@@ -44,6 +46,8 @@ pub struct PublicCache {
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Key {
+    /// The house of the [`Domain`] in the request's extensions.
+    house: Option<HouseId>,
     /// Path and query.
     target: String,
     /// `None` without `Accept-Encoding`, which leaves the choice to the route.
@@ -198,6 +202,10 @@ impl Key {
         let (target, headers) = (request.uri().path_and_query(), request.headers());
         let has_preference = headers.contains_key(header::ACCEPT_ENCODING);
         Self {
+            house: request
+                .extensions()
+                .get::<Arc<Domain>>()
+                .map(|domain| domain.house),
             target: target.map_or("", |target| target.as_str()).to_owned(),
             accepts_gzip: has_preference.then(|| gzip::is_accepted(headers)),
         }
@@ -216,8 +224,15 @@ impl Slot {
 
 /// A GET with only the key of a request, and the headers that limits and logs need.
 fn anonymous(mut request: Request) -> Request {
-    let accepts_gzip = Key::of(&request).accepts_gzip;
+    let Key {
+        house,
+        accepts_gzip,
+        ..
+    } = Key::of(&request);
     let mut headers = identifying_headers(request.headers());
+    if let Some(host) = house.and(request.headers().get(header::HOST)) {
+        headers.insert(header::HOST, host.clone());
+    }
     if let Some(accepts_gzip) = accepts_gzip {
         let coding = if accepts_gzip { "gzip" } else { "identity" };
         headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static(coding));

@@ -33,6 +33,8 @@ macro_rules! argument {
     (audit, $request:ident, $body:ident) => { $request.audit()? };
     // The `ChosenHouse` of the header `Usher-House`.
     (house, $request:ident, $body:ident) => { crate::auth::chosen_house(&$request.parts.headers)? };
+    // The house whose domain the request names, as an `Option<HouseId>`.
+    (domain, $request:ident, $body:ident) => { $request.state.domain(&$request.parts.headers).map(|domain| domain.house) };
     // The `Client`: the apparent address of the sender.
     (client, $request:ident, $body:ident) => { $request.client() };
     // The `Idempotency-Key`: as a `RequestKey`, as the text of that, and as it was sent.

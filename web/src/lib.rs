@@ -8,6 +8,7 @@
 //! [`shop`] lists what pages read from the services' context instead of the API. All files are embedded in the program. Pages
 //! contact other origins only for the payment provider's form, a CAPTCHA, and the check of a public draw.
 
+mod domains;
 #[doc(hidden)]
 pub mod for_tests;
 mod front;

@@ -10,6 +10,7 @@ use axum::routing::get;
 use axum::{Extension, Router};
 use base::SaleContext;
 
+use crate::domains;
 use crate::front::{self, FrontPages};
 use crate::shop::api_client::ApiClient;
 use crate::shop::visitor::{self, Failure};
@@ -41,6 +42,8 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
     let unknown_page = Router::new()
         .fallback(async || Failure::NotFound)
         .layer(visitor.clone());
+    let at_domains = (shop.clone(), ApiClient::new(unknown_page.clone()));
+    let has_domains = !state.config.shop.domains.is_empty();
     let front = front.map(|state| {
         let page = Router::new().fallback(async |Extension(failure): Extension<Failure>| failure);
         FrontPages {
@@ -87,6 +90,10 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         .route("/service-worker.js", get(assets::service_worker))
         .fallback(unknown)
         .with_state(shop);
+    let pages = match has_domains {
+        true => pages.layer(from_fn_with_state(at_domains, domains::run)),
+        false => pages,
+    };
     // Requests to the API take the same way as without pages.
     api.reset_fallback().merge(files).merge(or_forwarded(pages))
 }

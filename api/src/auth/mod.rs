@@ -51,13 +51,18 @@ impl FromRequestParts<AppState> for Caller {
 }
 
 impl AppState {
-    /// Authenticates the sender of a request by its token or API key.
+    /// Authenticates the sender of a request by its token or API key. It must belong to the request's domain (ADR 0141).
     pub fn caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let credential = bearer(headers)?;
-        if credential.starts_with(PREFIX) {
-            return self.verify_key(credential);
+        let caller = match credential.starts_with(PREFIX) {
+            true => self.verify_key(credential)?,
+            false => self.identities.verify(credential, self.backend.now())?,
+        };
+        if caller.house != self.domain(headers).map(|domain| domain.house) {
+            let detail = "this token or key is valid only at another domain";
+            return Err(Problem::new(Code::UNAUTHENTICATED, detail));
         }
-        self.identities.verify(credential, self.backend.now())
+        Ok(caller)
     }
 
     /// Like [`Self::caller`], but what members of a house and other staff may do ends with their session, and not only with its tokens.

@@ -18,6 +18,7 @@ pub async fn code_request(
 ) -> Result<CodeAnswer, Problem> {
     let requester = Requester {
         client,
+        domain: state.domain(&parts.headers).map(|domain| &**domain),
         response: challenge_response(&parts.headers),
     };
     let count = |share| {

@@ -14,6 +14,7 @@ pub async fn ticket_offer_preview(
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
     let caller = state.app.caller(headers).ok().map(|caller| caller.person);
-    let preview = offer_link::preview(state, caller, &query.transfer).await?;
+    let house = state.domain(headers).map(|domain| domain.house);
+    let preview = offer_link::preview(state, house, caller, &query.transfer).await?;
     Ok((download::PRIVATE, axum::Json(preview)).into_response())
 }

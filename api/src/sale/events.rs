@@ -7,6 +7,7 @@ use api_types::problem::Problem;
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use base::clients::Client;
+use base::config::domains::Domain;
 use base::events;
 use http::header;
 use sale::events::browse::{EventSnapshot, page};
@@ -19,9 +20,11 @@ use crate::{AppState, State};
 pub async fn events_list(
     State(state): State<AppState>,
     Client(client): Client,
+    domain: Option<Extension<Arc<Domain>>>,
     Query(query): Query<ListQuery>,
 ) -> Result<Response, Problem> {
-    let filter = Filter::parse(query)?;
+    let mut filter = Filter::parse(query)?;
+    filter.house = domain.map(|domain| domain.house);
     let (reader, wanted) = (state.clone(), filter.clone());
     let page = move || {
         let mut events = reader.core()?.backend.events();

@@ -31,6 +31,7 @@ pub async fn reserve(
     IdempotencyKey(key): IdempotencyKey,
     ReserveBody(request): ReserveBody,
 ) -> Result<Response, Problem> {
+    state.require_shown(caller.house, &request.event_id)?;
     let answer = sale::reserve::reserve(&state, &caller, key.as_deref(), &request).await?;
     json_response(StatusCode::CREATED, &answer)
 }

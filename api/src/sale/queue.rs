@@ -35,6 +35,7 @@ pub async fn queue_join(
     headers: HeaderMap,
     Query(query): Query<JoinQuery>,
 ) -> Result<Response, Problem> {
+    state.require_shown(caller.house, &query.event_id)?;
     let (joins, challenges) = (&state.sale.joins, &state.challenges);
     let response = challenge_response(&headers);
     let joined = join::join(&state, joins, challenges, caller, &query, response).await?;
@@ -47,6 +48,8 @@ pub async fn queue_join_unverified(
     headers: HeaderMap,
     Json(request): Json<UnverifiedJoin>,
 ) -> Result<Response, Problem> {
+    let house = state.domain(&headers).map(|domain| domain.house);
+    state.require_shown(house, &request.event_id)?;
     let (joins, challenges) = (&state.sale.unverified_joins, &state.challenges);
     let count_join = || {
         let now_us = state.started.elapsed().as_micros() as u64;

@@ -14,7 +14,7 @@ use ledger::Timestamp;
 use serde::Serialize;
 
 use super::Shop;
-use super::api_client::{Caller, Refusal};
+use super::api_client::Refusal;
 use super::format::event_time;
 use super::poster::refused;
 use super::productions::{Production, by_production, read_page};
@@ -93,9 +93,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 /// One event.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
     let language = language::read(shop.cookies(), request.headers(), Area::Shop);
-    let answer = Caller::new(&shop.api, &request)
-        .send(calls::event_show(&id))
-        .await;
+    let answer = shop.caller(&request).send(calls::event_show(&id)).await;
     let events = answer.map(|event| {
         vec![line(
             language,
@@ -133,7 +131,7 @@ pub async fn events(
         organizer: organizer.map(|(_, value)| value.into_owned()),
         ..ListQuery::default()
     };
-    let answer = read_page(&Caller::new(&shop.api, &request), filter, PRODUCTIONS_MAX).await;
+    let answer = read_page(&shop.caller(&request), filter, PRODUCTIONS_MAX).await;
     let events = answer.map(|list| {
         let productions = by_production(list.events, |event| event).into_iter();
         productions

@@ -13,7 +13,7 @@
 //! - the payment provider's form and methods, and whether wallets are configured;
 //! - a member's house, event and rights, for the navigation of the back office (ADR 0115);
 //! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);
-//! - the sealed email address in a sign-in link;
+//! - the sealed email address in a sign-in link, and the house to whose domain a payment returns;
 //! - the start of a session after a sign-in at an identity provider, which is the only change that bypasses the API.
 //!
 //! This module re-exports the items that most pages need.
@@ -64,9 +64,11 @@ use std::sync::Arc;
 
 use api_types::events::EventView;
 use api_types::problem::Code;
+use axum::extract::Request;
 use base::config::domains::Domain;
 use base::{Context, SaleContext};
 use catalogue::{DocumentId, text};
+use http::HeaderMap;
 use ledger::Timestamp;
 
 use base::caches::halls::LoadedHall;
@@ -115,6 +117,32 @@ pub struct Shop {
 }
 
 impl Shop {
+    /// The shop as the domain of a request shows it.
+    pub(crate) fn at_domain(self, headers: &HeaderMap) -> Self {
+        let Some(domain) = self.state.domain(headers).cloned() else {
+            return self;
+        };
+        let config = ShopConfig {
+            public_url: Some(domain.url.clone()),
+            name: domain.host.as_str().into(),
+            ..ShopConfig::clone(&self.config)
+        };
+        Self {
+            config: Arc::new(config),
+            domain: Some(domain),
+            ..self
+        }
+    }
+
+    /// The client of the API for the sender of a request, at the request's domain.
+    pub(crate) fn caller(&self, request: &Request) -> Caller {
+        let caller = Caller::new(&self.api, request);
+        match self.state.domain(request.headers()) {
+            Some(domain) => caller.with_header("host", &domain.host),
+            None => caller,
+        }
+    }
+
     /// For a page that a front does not show itself.
     pub fn core(&self) -> Result<Context, Failure> {
         let refused = |_| Failure::Refused(Code::NO_REPLICA.into());
@@ -134,6 +162,13 @@ impl Shop {
             .as_deref()
             .or(own)
             .unwrap_or_default()
+    }
+
+    /// [`Self::address`] for links that the house of an event gives to its buyers.
+    pub fn address_of(&self, event_id: &str) -> &str {
+        let house = text::parse_event(event_id).and_then(|event| self.state.organizer_of(event));
+        let domain = house.and_then(|house| self.state.config.shop.domains.of_house(house));
+        domain.map_or(self.address(), |domain| &domain.url)
     }
 
     /// The hall of an event with a hall plan.

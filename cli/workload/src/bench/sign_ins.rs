@@ -219,7 +219,7 @@ async fn sign_in(
             None => None,
         };
         if let Some(request) = std::mem::replace(&mut previous, next) {
-            sessions::start(context, None, request)
+            sessions::start(context, None, None, request)
                 .await
                 .map_err(refused)?;
         }
@@ -237,6 +237,7 @@ async fn get_code(
     mailbox.waiting().insert(email.clone(), tx);
     let requester = Requester {
         client: Some(AddressBlock::of_client(Ipv4Addr::from(number).into())),
+        domain: None,
         response: ChallengeResponse {
             solution: None,
             captcha: None,

@@ -164,7 +164,7 @@ pub async fn show(
             .events
             .first()
             .filter(|_| may(&house, "sale"))
-            .map(|event| Snippet::of_events(shop, language, &event.organizer)),
+            .map(|event| Snippet::of_events(shop, language, &event.organizer, &event.event_id)),
         drafts: drafts
             .iter()
             .map(|draft| of_draft(language, draft))

@@ -35,17 +35,27 @@ pub struct Snippet {
 impl Snippet {
     fn of_event(shop: &Shop, language: Language, event: &str) -> Self {
         let s = SnippetTexts::of(language);
-        Self::new(shop, s, s.event_more, &format!("/e/{event}"))
+        Self::new(
+            shop.address_of(event),
+            s,
+            s.event_more,
+            &format!("/e/{event}"),
+        )
     }
 
-    /// `organizer` is the name that the API gives to the owner of the events.
-    pub fn of_events(shop: &Shop, language: Language, organizer: &str) -> Self {
+    /// `organizer` is the name that the API gives to the owner of the events, and `event` the id of one of them.
+    pub fn of_events(shop: &Shop, language: Language, organizer: &str, event: &str) -> Self {
         let s = SnippetTexts::of(language);
-        Self::new(shop, s, s.events_more, &format!("/?organizer={organizer}"))
+        Self::new(
+            shop.address_of(event),
+            s,
+            s.events_more,
+            &format!("/?organizer={organizer}"),
+        )
     }
 
-    fn new(shop: &Shop, s: &'static SnippetTexts, more: &'static str, path: &str) -> Self {
-        let (address, script, text) = (shop.address(), embed::SCRIPT, s.tickets);
+    fn new(address: &str, s: &'static SnippetTexts, more: &'static str, path: &str) -> Self {
+        let (script, text) = (embed::SCRIPT, s.tickets);
         let html = format!(
             r#"<a href="{address}{path}" data-usher>{text}</a><script async src="{address}{script}"></script>"#
         );

@@ -277,7 +277,7 @@ impl Line {
         let link = voucher.code.as_ref().map(|code| {
             format!(
                 "{}/e/{}/code?code={}",
-                shop.address(),
+                shop.address_of(&event.event_id),
                 event.event_id,
                 encode(code)
             )

@@ -22,6 +22,8 @@ struct AccountPage {
     person: MeView,
     /// For a new passkey, as JSON; `None` if the shop's address has no host name.
     options: Option<String>,
+    /// At a house's domain: the address of this page at the operator's, where the account can be changed.
+    elsewhere: Option<String>,
     /// The entered name.
     name: String,
     /// Why it was refused.
@@ -37,7 +39,20 @@ async fn page(visitor: &Visitor) -> Result<AccountPage, Failure> {
     let person = caller.send(calls::me_show()).await?;
     let options = caller.send(calls::passkey_add_options()).await;
     let title = PageTexts::of(visitor.language).account;
+    let operator = visitor
+        .shop
+        .state
+        .config
+        .shop
+        .public_url
+        .as_deref()
+        .unwrap_or_default();
     Ok(AccountPage {
+        elsewhere: visitor
+            .shop
+            .domain
+            .as_ref()
+            .map(|_| format!("{operator}/account")),
         frame: visitor.frame(title).with_script("passkeys.js"),
         a: AccountTexts::of(visitor.language),
         name: person.name.clone().unwrap_or_default(),

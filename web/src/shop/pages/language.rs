@@ -1,4 +1,5 @@
-//! `POST /language`: remembers the visitor's language, in a cookie for pages and in the account for emails.
+//! `POST /language`: remembers the visitor's language, in a cookie for pages and in the account for emails. At a house's domain
+//! the account stays as it is.
 
 use api_types::accounts::ProfileChange;
 use api_types::client::calls;
@@ -13,7 +14,8 @@ const YEAR_S: u64 = 365 * 86_400;
 
 pub async fn choose(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResult {
     let language = Language::parse(form.get("language")).ok_or(Failure::BadForm)?;
-    if visitor.is_signed_in() && own_profile(visitor.caller()).await?.is_some() {
+    let may_change = visitor.is_signed_in() && visitor.shop.domain.is_none();
+    if may_change && own_profile(visitor.caller()).await?.is_some() {
         let change = ProfileChange {
             name: None,
             language: Some(in_region(&visitor.shop, language, &headers)),

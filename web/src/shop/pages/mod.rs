@@ -34,6 +34,7 @@ mod order;
 mod order_over;
 mod other_dates;
 mod pass_on;
+mod payment_return;
 pub mod phases;
 mod provider;
 mod queue;

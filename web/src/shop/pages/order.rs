@@ -23,7 +23,7 @@ use super::checkout::{ProviderForm, checkout};
 use super::code::is_about_code;
 use super::current_order::{self, CurrentOrder};
 use super::tickets::{self, Showing};
-use super::{bank_transfer, changed_reservation, holders, order_over};
+use super::{bank_transfer, changed_reservation, holders, order_over, payment_return};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
@@ -158,6 +158,11 @@ pub async fn show(
     headers: HeaderMap,
 ) -> PageResult {
     let shop = &visitor.shop;
+    if chosen.back.is_some()
+        && let Some(onward) = payment_return::onward(visitor, &id, &headers)?
+    {
+        return Ok(onward);
+    }
     let caller = visitor.person()?;
     let showing = Showing {
         is_mailed: chosen.mailed,
@@ -316,7 +321,7 @@ fn confirm(visitor: &Visitor, order: &OrderView, event: &EventView) -> Response 
         frame: frame.refreshed_without_scripts(CONFIRM_REFRESH_S),
         path: format!("/o/{}", order.order_id),
         event: EventFacts::of(visitor.language, event),
-        url: url.to_owned(),
+        url: payment_return::confirmation_url(&visitor.shop, url).to_owned(),
         title,
         more,
         go,
@@ -486,7 +491,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 }
                 paid => {
                     paid.map(|_| ()).or_else(shown_by_the_order)?;
-                    Ok(redirect(&own))
+                    Ok(payment_return::begun(&visitor.shop, &id, redirect(&own)))
                 }
             }
         }

@@ -492,7 +492,10 @@ pub(super) async fn address_page_with(
         email: known.as_ref().map_or(email, |person| &person.email),
         key: visitor.shop.new_key(),
         message,
-        providers: &visitor.shop.state.config.providers,
+        providers: match visitor.shop.domain {
+            Some(_) => &[],
+            None => &visitor.shop.state.config.providers,
+        },
         return_query: encode(return_to),
     })
 }

@@ -211,7 +211,8 @@ fn failure(problem: Problem) -> Failure {
 
 /// The middleware. Handlers find a [`Visitor`], and after a POST a [`Form`], in the request's extensions.
 pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> Response {
-    let mut caller = Caller::new(&shop.api, &request);
+    let shop = shop.at_domain(request.headers());
+    let mut caller = shop.caller(&request);
     let cookies = shop.cookies();
     // It can be too long to return to after signing in, for example with the ticket ids of a class.
     let path = request.uri().path_and_query().map(|path| path.as_str());

@@ -51,4 +51,6 @@ your-data-more = Alles, was über Sie gespeichert ist, als Datei.
 download-data = Meine Daten herunterladen
 erase = Meine Daten löschen
 erase-more = Name und Adresse werden endgültig gelöscht. Gekaufte Tickets bleiben gültig, aber Sie sehen sie hier nicht mehr: Speichern Sie sie vorher.
+elsewhere = Konto verwalten
+elsewhere-more = Ihr Konto führt unser Ticketanbieter. Melden Sie sich dort an, um Ihren Namen zu ändern, Ihre Daten herunterzuladen oder das Konto zu löschen.
 erase-sure = Ja, meine Daten löschen

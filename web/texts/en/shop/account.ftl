@@ -60,4 +60,6 @@ your-data-more = Get a file with all the data we store about you.
 download-data = Download my data
 erase = Delete my account
 erase-more = Your name and email address will be permanently deleted. Your tickets stay valid, but you will no longer see them here, so download them first.
+elsewhere = Manage your account
+elsewhere-more = Our ticketing provider keeps your account. Sign in there to change your name, download your data or delete the account.
 erase-sure = Yes, delete my data

@@ -51,4 +51,6 @@ your-data-more = Obtén un archivo con todos los datos que guardamos sobre ti.
 download-data = Descargar mis datos
 erase = Eliminar mis datos
 erase-more = Tu nombre y tu correo se eliminarán definitivamente. Tus entradas seguirán siendo válidas, pero ya no las verás aquí, así que descárgalas antes.
+elsewhere = Gestionar tu cuenta
+elsewhere-more = Nuestro proveedor de entradas gestiona tu cuenta. Inicia sesión en su sitio para cambiar tu nombre, descargar tus datos o eliminar la cuenta.
 erase-sure = Sí, eliminar mis datos

@@ -51,4 +51,6 @@ your-data-more = Obtenez un fichier avec toutes les données que nous conservons
 download-data = Télécharger mes données
 erase = Supprimer mes données
 erase-more = Votre nom et votre adresse e-mail seront définitivement supprimés. Vos billets restent valables, mais vous ne les verrez plus ici : téléchargez-les d’abord.
+elsewhere = Gérer votre compte
+elsewhere-more = Votre compte est géré par notre prestataire de billetterie. Connectez-vous sur son site pour modifier votre nom, télécharger vos données ou supprimer le compte.
 erase-sure = Oui, supprimer mes données

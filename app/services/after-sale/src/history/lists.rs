@@ -41,6 +41,13 @@ fn page_request<Id>(
     })
 }
 
+/// The lines to read for a page. At a house's domain that is the rest of the buyer's list, because its cursor must not be an id of
+/// another house.
+fn lines_to_read<Id>(caller: &Caller, page: PageRequest<Id>) -> PageRequest<Id> {
+    let limit = caller.house.map_or(page.limit, |_| usize::MAX);
+    PageRequest { limit, ..page }
+}
+
 /// The lines of a page, and the cursor of the next one. The request is for one line more than the page has.
 fn cut_page<Id: Copy + Ord, T>(
     lines: BTreeMap<Id, T>,
@@ -66,7 +73,12 @@ pub async fn orders(
 ) -> Result<OrderList, Problem> {
     let buyer = caller.require_buyer()?;
     let page = page_request(&params, text::parse_order)?;
-    let listing = query(context, move |history| history.orders_of(buyer, page)).await?;
+    let read = lines_to_read(&caller, page);
+    let mut listing = query(context, move |history| history.orders_of(buyer, read)).await?;
+    listing
+        .lines
+        .retain(|line| context.shows(caller.house, line.event));
+    listing.lines.truncate(page.limit);
     let open = listing.lines.iter().filter(|line| line.closed.is_none());
     let events = open.map(|line| line.event).collect();
     let archived = Box::pin(Archived::of(context, buyer, events)).await?;
@@ -82,6 +94,7 @@ pub async fn orders(
         phases.insert(held.id, held.phase);
     }
     lines.extend(listing.lines.into_iter().map(|line| (line.order, line)));
+    lines.retain(|_, line| context.shows(caller.house, line.event));
     let (lines, next) = cut_page(lines, page, |order| order.0);
     let mut orders = Vec::new();
     for line in &lines {
@@ -113,7 +126,11 @@ pub async fn tickets(
 ) -> Result<TicketList, Problem> {
     let buyer = caller.require_buyer()?;
     let page = page_request(&params, text::parse_ticket)?;
-    let listing = query(context, move |history| history.tickets_of(buyer, page)).await?;
+    let read = lines_to_read(&caller, page);
+    let is_shown = |ticket: &Ticket| context.shows(caller.house, ticket.section.event);
+    let mut listing = query(context, move |history| history.tickets_of(buyer, read)).await?;
+    listing.lines.retain(is_shown);
+    listing.lines.truncate(page.limit);
     let events = listing.lines.iter().map(|it| it.section.event).collect();
     let archived = Box::pin(Archived::of(context, buyer, events)).await?;
     let received = handed_to(context, buyer)?
@@ -132,6 +149,7 @@ pub async fn tickets(
             .iter()
             .map(|held| (held.ticket.id, *held)),
     );
+    lines.retain(|_, held| is_shown(&held.ticket));
     let (lines, next) = cut_page(lines, page, |ticket| ticket.0);
     let mut by_event = BTreeMap::<EventId, Vec<HeldTicket>>::new();
     for held in lines {

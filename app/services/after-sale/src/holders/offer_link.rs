@@ -10,6 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::text;
 use ledger::{BuyerId, EventId};
+use people::HouseId;
 use people::secrets::Purpose;
 use sale::orders::contact::{Contact, contact};
 use sale::tickets::show::ticket_type;
@@ -47,14 +48,16 @@ impl OfferLink {
 }
 
 /// # Errors
-/// `OFFER_ENDED` for an invalid token, and for a transfer that has ended.
+/// `OFFER_ENDED` for an invalid token, for a transfer that has ended, and for one that the domain of `house` does not show.
 pub async fn preview(
     context: &Context,
+    house: Option<HouseId>,
     caller: Option<BuyerId>,
     token: &str,
 ) -> Result<OfferPreview, Problem> {
     let ended = || Problem::new(Code::OFFER_ENDED, "the link has no pending transfer");
-    let link = OfferLink::open(context, token).ok_or_else(ended)?;
+    let link = OfferLink::open(context, token).filter(|it| context.shows(house, it.event));
+    let link = link.ok_or_else(ended)?;
     let record = context.backend.event(link.event).ok_or_else(ended)?;
     let (mut ticket_ids, mut ticket_types) = (Vec::new(), Vec::new());
     for (ticket, own) in handed_to(context, link.recipient)? {

@@ -48,6 +48,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
     let buyer = caller.require_buyer()?;
     let language = context.language_of(buyer);
     let offers = handed_to(context, buyer)?.into_iter();
+    let offers = offers.filter(|(ticket, _)| context.shows(caller.house, ticket.section.event));
     let open = offers.filter_map(|(ticket, own)| Some((ticket, own.offer_to(buyer)?)));
     let mut views = Vec::new();
     for (ticket, offer) in open.collect::<Vec<_>>() {
@@ -163,7 +164,7 @@ pub async fn create(
         .map(|ticket| ticket_by_id(context, ticket.id()));
     let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);
-    let page = context.config.shop.public_url.as_ref();
+    let page = context.config.shop.url_of(record.organizer);
     let link = OfferLink {
         sender: buyer,
         recipient,
@@ -206,7 +207,9 @@ pub async fn withdraw(
             Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field)
         };
         let id = text::parse_ticket(id).ok_or_else(unknown)?;
-        let (ticket, own) = known_ticket(context, id).await?.ok_or_else(unknown)?;
+        let known = known_ticket(context, id).await?;
+        let known = known.filter(|(ticket, _)| context.shows(caller.house, ticket.section.event));
+        let (ticket, own) = known.ok_or_else(unknown)?;
         if ticket.buyer != buyer && own.offer_to(buyer).is_none() {
             return Err(unknown());
         }
@@ -282,7 +285,9 @@ pub async fn accept(
             Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field)
         };
         let id = text::parse_ticket(&accepted.ticket_id).ok_or_else(unknown)?;
-        let (ticket, own) = known_ticket(context, id).await?.ok_or_else(unknown)?;
+        let known = known_ticket(context, id).await?;
+        let known = known.filter(|(ticket, _)| context.shows(caller.house, ticket.section.event));
+        let (ticket, own) = known.ok_or_else(unknown)?;
         let is_offered = own.offer_to(buyer).is_some();
         if !is_offered && ticket.buyer != buyer {
             return Err(rejections::problem(Rejection::OfferEnded));

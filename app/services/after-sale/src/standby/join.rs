@@ -106,7 +106,8 @@ pub async fn own(context: &Context, caller: Caller) -> Result<StandbyEntries, Pr
         let deadline = context.config.limits.deadline;
         context.backend.catch_up(SYSTEM, deadline).await?;
     }
-    let entries = standby_of(context, person)?;
+    let mut entries = standby_of(context, person)?;
+    entries.retain(|entry| context.require_shown(caller.house, &entry.event_id).is_ok());
     Ok(StandbyEntries { entries })
 }
 

@@ -105,8 +105,7 @@ pub(crate) fn sealed(
         dated: &dated,
         until: clock(context, record, offer.until, profile.language),
         link: shop
-            .public_url
-            .as_ref()
+            .url_of(record.organizer)
             .map(|url| format!("{url}/o/{order}")),
     };
     let (sender, reply_to) = context.mail_sender(record);

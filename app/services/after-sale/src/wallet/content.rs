@@ -38,7 +38,7 @@ pub async fn content(
     let answers = answers_of(context, ticket.buyer, ticket.order)?;
     let holder = answers.name(record, ticket.leg.into(), ticket.ordinal);
     let t = WalletTexts::of(profile.language);
-    let shop = context.config.shop.public_url.as_ref();
+    let shop = context.config.shop.url_of(record.organizer);
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
     let place = match view.place {
         None if view.area.is_some() => Place::default(),
@@ -120,7 +120,7 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
         .as_ref()
         .map(|house| public_house(house, record.plan.event));
     let shop = &context.config.shop;
-    let site = shop.public_url.as_deref().unwrap_or_default();
+    let site = shop.url_of(record.organizer).unwrap_or_default();
     let links = legal_links(&shop.legal, public.as_ref(), language, site);
     // Without the shop's address there are no links to its own pages.
     let link = |page: LegalPage| {

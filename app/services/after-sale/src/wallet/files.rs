@@ -107,7 +107,7 @@ pub async fn google_link(
     let context = context.clone();
     let links = blocking::run(move || {
         let account = google_wallet(&context)?;
-        let shop = context.config.shop.public_url.as_deref();
+        let shop = context.config.shop.url_of(ticket.record.organizer);
         let shop = shop.filter(|url| url.starts_with("https://"));
         let logo = context
             .house_of(&ticket.record)

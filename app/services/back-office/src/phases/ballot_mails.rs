@@ -149,7 +149,7 @@ impl BallotMails {
             let end = rules.phase().map(|it| it.ends_at).filter(|it| *it < NEVER);
             paragraphs.extend(end.map(|end| fill(t.ends, &[&time(end)])));
         }
-        if let Some(url) = &self.context.config.shop.public_url {
+        if let Some(url) = self.context.url_of_event(result.phase) {
             let page = format!("{url}/e/{}/queue", text::id(result.phase.0));
             paragraphs.push(fill(t.page, &[&page]));
         }

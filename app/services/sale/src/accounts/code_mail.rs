@@ -1,30 +1,49 @@
 //! The email with a sign-in code. Plain text without pictures: mail servers deliver it fastest.
 
 use base::Context;
+use base::config::domains::{Domain, host_of};
 use base::people::profile::Profile;
+use bytes::Bytes;
 use catalogue::backend::read_people;
 use catalogue::text;
-use locale::format::fill;
+use locale::format::{fill, known};
 use mail::{Message, NoMessage};
 use people::secrets::Purpose;
-use people::{Mail, SignIn, SignInId};
+use people::{HouseId, Mail, SignIn, SignInId};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::code_link::seal_link;
 use crate::texts::CodeMailTexts;
 
 /// The email to the address of `profile`. Its link opens a page that signs in, and then leads to `return_to`.
+///
+/// It names the domain at which the code is valid, because a house's website could ask for a code of the operator's domain.
 pub(super) fn message(
     context: &Context,
+    domain: Option<&Domain>,
     (sign_in, digits): (SignInId, u8),
     profile: &Profile,
     return_to: Option<&str>,
 ) -> Message {
     let (shop, t) = (&context.config.shop, CodeMailTexts::of(profile.language));
     let (code, site) = (
-        context.config.people.code(sign_in, digits),
-        shop.public_url.as_deref(),
+        context
+            .config
+            .people
+            .code_at(domain.map(|it| it.house), sign_in, digits),
+        domain
+            .map(|it| it.url.as_str())
+            .or(shop.public_url.as_deref()),
     );
+    let valid_at = site.and_then(host_of).map_or(String::new(), |host| {
+        format!("{}\n\n", fill(t.valid_at, &[&host]))
+    });
+    let name = domain.map(|domain| {
+        let house = context.backend.house(domain.house);
+        house
+            .and_then(|it| known(&it.name))
+            .unwrap_or_else(|| domain.host.clone())
+    });
     let link = site.map_or(String::new(), |url| {
         let (id, who) = (
             text::id(sign_in.0),
@@ -44,17 +63,49 @@ pub(super) fn message(
         .collect();
     Message {
         to: profile.email.clone(),
-        subject: fill(t.subject, &[&code, &shop.name]),
+        subject: fill(t.subject, &[&code, name.as_ref().unwrap_or(&shop.name)]),
         text: format!(
-            "{}\n\n{link}{}\n{legal}",
+            "{}\n\n{valid_at}{link}{}\n{legal}",
             fill(t.opening, &[&code]),
             t.ending
         ),
+        sender: name,
         ..Message::default()
     }
 }
 
-/// The email for a mail of the outbox that has a [`Mail::code`], with its sign-in. The mail's content is `return_to`, or empty.
+/// The encrypted content of a mail with a [`Mail::code`]: `return_to`, or `HOUSE URL return_to` for a house's domain. It includes the
+/// URL, because the node that writes the email may have other settings.
+pub(super) fn content(
+    context: &Context,
+    domain: Option<&Domain>,
+    return_to: Option<&str>,
+) -> Bytes {
+    let path = return_to.unwrap_or_default();
+    let plain = match domain {
+        Some(domain) => format!("{} {} {path}", text::id(domain.house.0), domain.url),
+        None if path.is_empty() => return Bytes::new(),
+        None => path.to_owned(),
+    };
+    let secrets = &context.config.people;
+    secrets.seal(Purpose::Mail, context.random_bytes(), plain.as_bytes())
+}
+
+/// The arguments of [`content`]. A path has no spaces.
+fn read_content(context: &Context, content: &[u8]) -> Option<(Option<Domain>, String)> {
+    if content.is_empty() {
+        return Some((None, String::new()));
+    }
+    let plain = String::from_utf8(context.config.people.open(Purpose::Mail, content)?).ok()?;
+    let Some((house, rest)) = plain.split_once(' ') else {
+        return Some((None, plain));
+    };
+    let (url, path) = rest.split_once(' ')?;
+    let domain = Domain::new(HouseId(text::parse_id(house)?), url)?;
+    Some((Some(domain), path.to_owned()))
+}
+
+/// The email for a mail of the outbox that has a [`Mail::code`], with its sign-in.
 pub(crate) fn queued(context: &Context, mail: &Mail) -> Result<(Message, SignIn), NoMessage> {
     let found = read_people(&*context.backend, |people, _| {
         let id = mail.code?.sign_in;
@@ -65,18 +116,13 @@ pub(crate) fn queued(context: &Context, mail: &Mail) -> Result<(Message, SignIn)
     let profile = context
         .open_profile(&sign_in.profile)
         .map_err(|_| unreadable())?;
-    let return_to = (!mail.content.is_empty()).then(|| {
-        let plain = context.config.people.open(Purpose::Mail, &mail.content);
-        plain
-            .and_then(|it| String::from_utf8(it).ok())
-            .ok_or_else(unreadable)
-    });
-    let return_to = return_to.transpose()?;
+    let (domain, return_to) = read_content(context, &mail.content).ok_or_else(unreadable)?;
     let message = message(
         context,
+        domain.as_ref(),
         (id, sign_in.digits()),
         &profile,
-        return_to.as_deref(),
+        Some(return_to.as_str()).filter(|path| !path.is_empty()),
     );
     Ok((message, sign_in))
 }

@@ -3,20 +3,19 @@
 use api_types::accounts::{CodeAnswer, CodeRequest};
 use api_types::problem::{Code, Problem};
 use base::address_block::AddressBlock;
+use base::config::domains::Domain;
 use base::metrics::Kind;
 use base::people::profile::Profile;
 use base::{Context, rejections};
-use bytes::Bytes;
 use catalogue::backend::read_people;
 use catalogue::text;
-use catalogue::version::{CODES_BY_NETWORK, MAIL_QUEUES};
+use catalogue::version::{CODES_BY_NETWORK, HOUSE_DOMAINS, MAIL_QUEUES};
 use ledger::BuyerId;
 use people::address::Address;
 use people::limits::{
     CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
     STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
 };
-use people::secrets::Purpose;
 use people::{CodePriority, PeopleAcceptance, PeopleCommand, Roles, SignIn, SignInId};
 use sha2::{Digest, Sha256};
 
@@ -28,6 +27,8 @@ const RETURN_TO_BYTES_MAX: usize = 1_000;
 /// The client that requests a sign-in code.
 pub struct Requester<'a> {
     pub client: Option<AddressBlock>,
+    /// The only domain at which the code will be valid; `None` for the operator's.
+    pub domain: Option<&'a Domain>,
     pub response: ChallengeResponse<'a>,
 }
 
@@ -49,6 +50,13 @@ pub async fn send(
     let shop = &context.config.shop;
     if !shop.sends_mail {
         let detail = "this cluster has no mail server: see [mail] in the settings";
+        return Err(Problem::new(Code::SIGN_IN_UNAVAILABLE, detail));
+    }
+    let domain = requester.domain;
+    if domain.is_some() && context.backend.version() < HOUSE_DOMAINS {
+        let detail = format!(
+            "signing in at the domain of a house is possible from cluster version {HOUSE_DOMAINS} on (`usher cluster upgrade --finish`)"
+        );
         return Err(Problem::new(Code::SIGN_IN_UNAVAILABLE, detail));
     }
     let address =
@@ -89,14 +97,11 @@ pub async fn send(
     let profile = Profile::new(address.to_string(), request.language);
     let return_to = request.return_to.as_deref();
     let priority = (context.backend.version() >= MAIL_QUEUES).then_some(priority);
-    let mail = match (priority, return_to) {
-        (Some(_), None) => Bytes::new(),
-        (Some(_), Some(path)) => {
-            secrets.seal(Purpose::Mail, context.random_bytes(), path.as_bytes())
-        }
-        (None, _) => {
+    let mail = match priority {
+        Some(_) => code_mail::content(context, domain, return_to),
+        None => {
             let code = (sign_in, if digits == 0 { CODE_DIGITS } else { digits });
-            let message = code_mail::message(context, code, &profile, return_to);
+            let message = code_mail::message(context, domain, code, &profile, return_to);
             message.seal(secrets, context.random_bytes())
         }
     };

@@ -18,7 +18,7 @@ const NAME_CHARS_MAX: usize = 200;
 /// The caller's profile.
 pub async fn show(context: &Context, caller: Caller) -> Result<MeView, Problem> {
     let person = context.current_person(caller.person).await?;
-    me_view(context, caller.person, &person)
+    view_for(context, &caller, &person)
 }
 
 /// Changes the caller's profile.
@@ -29,10 +29,29 @@ pub async fn change(
 ) -> Result<MeView, Problem> {
     let now = context.backend.now();
     let changed = change_profile(context, caller.person, |profile| {
+        if caller.house.is_some() {
+            check_at_house(&change, profile)?;
+        }
         apply(&change, now, profile)
     });
     let changed = changed.await?;
-    me_view(context, caller.person, &changed)
+    view_for(context, &caller, &changed)
+}
+
+/// The profile belongs to all houses, so the session of one house may only add a missing name.
+fn check_at_house(change: &ProfileChange, profile: &Profile) -> Result<(), Problem> {
+    let names = change.name.as_deref().zip(profile.name.as_deref());
+    let field = if names.is_some_and(|(new, known)| new.trim() != known) {
+        "name"
+    } else if change.language.is_some() {
+        "language"
+    } else if change.news_consent.is_some() {
+        "news_consent"
+    } else {
+        return Ok(());
+    };
+    let detail = "this can be changed only at the operator's domain";
+    Err(Problem::new(Code::FORBIDDEN, detail).at(field))
 }
 
 fn apply(change: &ProfileChange, now: Timestamp, profile: &mut Profile) -> Result<(), Problem> {
@@ -73,6 +92,21 @@ pub async fn sign_out_everywhere(context: &Context, caller: Caller) -> Result<()
         .propose_people(PeopleCommand::EndSessions { person })
         .await?;
     Ok(())
+}
+
+/// The session of one house gets only what the checkout needs.
+fn view_for(context: &Context, caller: &Caller, person: &Person) -> Result<MeView, Problem> {
+    let view = me_view(context, caller.person, person)?;
+    Ok(match caller.house {
+        None => view,
+        Some(_) => MeView {
+            news_consent_at: None,
+            roles: Vec::new(),
+            known_since: text::time(context.backend.now()),
+            passkeys: Vec::new(),
+            ..view
+        },
+    })
 }
 
 pub fn me_view(context: &Context, id: BuyerId, person: &Person) -> Result<MeView, Problem> {

@@ -63,5 +63,5 @@ pub async fn start_provider_session(
         },
     };
     let receipt = context.propose_people(command).await?;
-    started_session(context, receipt, role, secret)
+    started_session(context, receipt, None, role, secret)
 }

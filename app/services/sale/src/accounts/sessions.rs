@@ -13,10 +13,10 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::{BuyerId, Timestamp};
-use people::secrets::session_id;
+use people::secrets::session_id_at;
 use people::{
-    NewSession, PeopleAcceptance, PeopleCommand, PeopleRejection, SessionId, SignIn, SignInId,
-    StaffRole,
+    HouseId, NewSession, PeopleAcceptance, PeopleCommand, PeopleRejection, SessionId, SignIn,
+    SignInId, StaffRole,
 };
 use subtle::ConstantTimeEq;
 
@@ -26,15 +26,20 @@ use super::profile_change::adopt_language;
 /// How long a token of a session is valid.
 pub const TOKEN_MS: u64 = 15 * 60_000;
 
-/// Starts a session with a code.
+/// Starts a session with a code. `house` is that of the request's domain: a code of any other domain counts as wrong.
 pub async fn start(
     context: &Context,
+    house: Option<HouseId>,
     key: Option<String>,
     request: SignInRequest,
 ) -> Result<StartedSession, Problem> {
     let sign_in = text::parse_id(&request.sign_in_id).map(SignInId);
     let sign_in = sign_in.ok_or_else(|| Problem::field("sign_in_id", "this is not an id"))?;
     let role = staff_role(request.role.as_deref())?;
+    if house.is_some() && role.is_some() {
+        let detail = "staff sign in at the operator's domain";
+        return Err(Problem::new(Code::FORBIDDEN, detail).at("role"));
+    }
     let secrets = &context.config.people;
     let typed: String = request
         .code
@@ -42,7 +47,7 @@ pub async fn start(
         .filter(|letter| !matches!(letter, ' ' | '-' | '\u{a0}'))
         .collect();
     let known = sign_in_to_finish(context, sign_in).await?;
-    let code = secrets.code(sign_in, known.digits());
+    let code = secrets.code_at(house, sign_in, known.digits());
     let is_right = bool::from(typed.as_bytes().ct_eq(code.as_bytes()));
     // Checked before the log as well: codes that can start nothing must not cost every node an entry.
     let may_be_repeated = is_right && known.session.is_some();
@@ -60,7 +65,7 @@ pub async fn start(
         None => context.random_bytes(),
     };
     let session = NewSession {
-        id: session_id(&secret),
+        id: session_id_at(house, &secret),
         role,
         is_granted: false,
     };
@@ -76,18 +81,22 @@ pub async fn start(
         Err(_) => "refused",
     };
     context.metrics.sign_ins.get_or_create(&Kind { kind }).inc();
-    let answer = started_session(context, started?, role, secret)?;
+    let answer = started_session(context, started?, house, role, secret)?;
     Ok(answer)
 }
 
-/// Gets a new token for a session.
-pub async fn renew(context: &Context, request: RenewalRequest) -> Result<StartedSession, Problem> {
+/// Gets a new token for a session that was started at the domain of `house`, or at the operator's.
+pub async fn renew(
+    context: &Context,
+    house: Option<HouseId>,
+    request: RenewalRequest,
+) -> Result<StartedSession, Problem> {
     let over = || Problem::new(Code::SESSION_OVER, "sign in again");
     let secret = URL_SAFE_NO_PAD.decode(&request.renewal_token).ok();
     let secret: [u8; 32] = secret
         .and_then(|bytes| bytes.try_into().ok())
         .ok_or_else(over)?;
-    let id = session_id(&secret);
+    let id = session_id_at(house, &secret);
     let now = context.backend.now();
     let read = || {
         read_people(&*context.backend, |people, freshness| {
@@ -110,6 +119,7 @@ pub async fn renew(context: &Context, request: RenewalRequest) -> Result<Started
     let session = IssuedSession {
         id,
         person: session.person,
+        house,
         role: session.role,
         until: session.until,
     };
@@ -139,6 +149,7 @@ pub(super) fn prefix(role: Option<StaffRole>) -> String {
 struct IssuedSession {
     id: SessionId,
     person: BuyerId,
+    house: Option<HouseId>,
     role: Option<StaffRole>,
     until: Timestamp,
 }
@@ -160,6 +171,7 @@ async fn sign_in_to_finish(context: &Context, id: SignInId) -> Result<SignIn, Pr
 pub fn started_session(
     context: &Context,
     acceptance: PeopleAcceptance,
+    house: Option<HouseId>,
     role: Option<StaffRole>,
     secret: [u8; 32],
 ) -> Result<StartedSession, Problem> {
@@ -172,8 +184,9 @@ pub fn started_session(
         return Err(unexpected_acceptance());
     };
     let session = IssuedSession {
-        id: session_id(&secret),
+        id: session_id_at(house, &secret),
         person,
+        house,
         role,
         until,
     };
@@ -198,7 +211,7 @@ fn issue_session(
         person: session.person,
         role,
         session: session.id,
-        house: None,
+        house: session.house,
         issued_at: now,
         until: expires_at,
     };

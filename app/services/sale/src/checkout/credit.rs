@@ -36,6 +36,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
             }
         })?;
     }
+    sums.retain(|account, _| caller.house.is_none_or(|house| house.0 == account.issuer.0));
     let mut credit = Vec::with_capacity(sums.len());
     for (account, amount) in sums {
         // The event at which it was granted has orders, so it is live or archived.

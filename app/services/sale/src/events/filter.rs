@@ -6,6 +6,7 @@ use api_types::events::ListQuery;
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, ProductionId, text};
 use ledger::{EventId, Timestamp};
+use people::HouseId;
 
 use super::organizer_name::organizer_name;
 
@@ -23,6 +24,8 @@ const SEARCH_CHARS_MAX: usize = 100;
 pub struct Filter {
     pub after: Option<EventId>,
     pub limit: usize,
+    /// The house whose domain shows the list.
+    pub house: Option<HouseId>,
     /// In lower case.
     words: Vec<String>,
     town: Option<String>,
@@ -93,6 +96,7 @@ impl Filter {
             after: after.transpose()?,
             production: production.transpose()?,
             limit,
+            house: None,
             words: search.split_whitespace().map(str::to_owned).collect(),
             town: query
                 .town
@@ -132,6 +136,9 @@ impl Filter {
 
     /// Events without a date take place at any time.
     pub fn contains(&self, record: &EventRecord) -> bool {
+        if self.house.is_some_and(|house| house.0 != record.organizer) {
+            return false;
+        }
         if self.production.is_some_and(|it| it != record.production()) {
             return false;
         }

@@ -204,7 +204,7 @@ impl Letter {
         let has_tickets = !pages.is_empty();
         let house = context.house_of(record);
         let public = house.map(|house| public_house(&house, record.plan.event));
-        let (language, site) = (words.profile.language, shop.public_url.as_deref());
+        let (language, site) = (words.profile.language, shop.url_of(record.organizer));
         let mut legal = legal_links(
             &shop.legal,
             public.as_ref(),

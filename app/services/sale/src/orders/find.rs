@@ -116,8 +116,8 @@ pub(super) async fn home(context: &SaleContext, order: OrderId) -> Result<ShardI
     exists.then(|| order.home()).ok_or_else(unknown)
 }
 
-/// Finds an order. With `linearizable` the result includes everything that any node acknowledged before this call.
-async fn find(
+/// Finds an order without checking the caller's rights. With `linearizable` the result includes everything that any node acknowledged before this call.
+pub async fn find(
     context: &Context,
     order: OrderId,
     linearizable: bool,

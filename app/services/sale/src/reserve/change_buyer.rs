@@ -37,7 +37,10 @@ pub async fn change(
     let other = context
         .identities
         .verify(&request.token, context.backend.now());
-    let to = other.and_then(|other| other.require_buyer());
+    let to = other.and_then(|other| {
+        other.require(other.house == caller.house, "a token of another domain")?;
+        other.require_buyer()
+    });
     let to = to.map_err(|_| Problem::field("token", "a valid token of a buyer"))?;
     let mut found = find_own_held(context, id, from).await?;
     let record = context.event(found.event())?;

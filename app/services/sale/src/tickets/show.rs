@@ -128,6 +128,9 @@ pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<Visibl
         false => id,
     };
     let found = find_any(context, id).await?;
+    if !context.shows(caller.house, found.record.plan.event) {
+        return Err(unknown());
+    }
     let view = view_for(context, caller, &found).await?;
     let ticket = found.ticket;
     Ok(VisibleTicket { ticket, view })

@@ -88,7 +88,7 @@ fn address_of_code(context: &Context, ticket: &CodedTicket<'_>, id: TicketId) ->
         section,
         seat,
     });
-    match &context.config.shop.public_url {
+    match context.url_of_event(ticket.facts.event) {
         // QR codes need less space for capital letters.
         Some(url) => format!("{}/T/{code}", url.to_ascii_uppercase()),
         None => code,

@@ -34,7 +34,7 @@ pub struct Words<'a> {
 
 /// Address of an order's page; `None` if the shop's address is not configured.
 pub fn order_page(context: &Context, order: &Order) -> Option<String> {
-    let shop = context.config.shop.public_url.as_ref();
+    let shop = context.url_of_event(order.event);
     shop.map(|url| format!("{url}/o/{}", text::id(order.id.0)))
 }
 

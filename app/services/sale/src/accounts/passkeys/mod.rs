@@ -97,7 +97,7 @@ pub async fn sign_in(context: &Context, request: PasskeySignIn) -> Result<Starte
     let receipt = context.propose_people(command).await?;
     let kind = "passkey";
     context.metrics.sign_ins.get_or_create(&Kind { kind }).inc();
-    let started = started_session(context, receipt, role, secret)?;
+    let started = started_session(context, receipt, None, role, secret)?;
     Ok(started)
 }
 
