@@ -70,7 +70,12 @@ routes! {
         access: EVENT_READERS "`figures`", load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
         answer: services::back_office::events::archive::list(caller, house, client, query),
     }
-    /// Blocks or unblocks seats. Other seats are not changed.
+    /// The named blocks of an event, with their seats and release times.
+    blocks_list(id): GET "/api/v1/events/{id}/blocks" -> 200 office::NamedBlockList {
+        access: ORGANIZERS "`counter`", load: Browse, scope: Event, key: Unbound, body: SMALL,
+        answer: services::back_office::events::blocking::list(caller, id),
+    }
+    /// Blocks or unblocks seats, and creates, changes or releases a named block. Other seats are not changed.
     seats_change(id): PATCH "/api/v1/events/{id}/seats", json office::BlockingRequest -> 200 office::BlockingAnswer {
         access: ORGANIZERS "`orders`", load: NeverShed, scope: Event, key: Unbound,
         body: json(services::back_office::events::blocking::SEATS_BYTES_MAX, Event(&[Task::Orders])),

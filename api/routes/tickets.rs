@@ -3,21 +3,21 @@
 routes! {
     /// The caller's valid tickets of a paid order as a PDF, one on each page. The recipient of a transfer gets the transferred tickets.
     order_tickets_pdf(id): GET "/api/v1/orders/{id}/tickets.pdf" -> 200 Bytes {
-        access: ORDER_FILES "`people`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
         response: handlers::mails::order_tickets_pdf(caller, id),
         openapi: [file("application/pdf")],
     }
     /// The event of a paid order as a calendar file, for holders of its tickets. The file of a cancelled event cancels the entry, also
     /// after the refund.
     order_calendar(id): GET "/api/v1/orders/{id}/event.ics" -> 200 Bytes {
-        access: ORDER_FILES "`people`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
         response: handlers::mails::order_calendar(caller, id),
         openapi: [text("text/calendar")],
     }
     /// Sends the tickets of a paid order again, to its buyer or to the recipient of a transfer. Requests by members of the house are
     /// recorded in the audit log.
     order_mail(id): POST "/api/v1/orders/{id}/mail" -> 202 orders::OrderStatusAnswer {
-        access: ORDER_FILES "`people`, or own sale", load: Mail, scope: Order, key: Bound, body: SMALL,
+        access: ORDER_FILES "`customers`, or own sale", load: Mail, scope: Order, key: Bound, body: SMALL,
         answer: handlers::mails::order_mail(caller, audit, id),
     }
     /// The caller's tickets, including those that were transferred to them.
@@ -38,7 +38,7 @@ routes! {
     }
     /// The history of a ticket. Holders see no names, and a buyer who has transferred it sees no later entries.
     ticket_history(id): GET "/api/v1/tickets/{id}/history" -> 200 tickets::TicketHistory {
-        access: ORDER_FILES "`orders`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`counter`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
         answer: services::back_office::office::ticket_history::show(caller, id),
     }
     /// Pending transfers to the caller.
@@ -84,18 +84,18 @@ routes! {
     }
     /// A valid ticket as a pass for Apple Wallet.
     ticket_apple_wallet(id): GET "/api/v1/tickets/{id}/apple-wallet" -> 200 Bytes {
-        access: ORDER_FILES "`people`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`customers`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
         response: handlers::wallet::ticket_apple_wallet(caller, id),
         openapi: [file("application/vnd.apple.pkpass")],
     }
     /// The URL that adds a valid ticket to Google Wallet.
     ticket_google_wallet(id): GET "/api/v1/tickets/{id}/google-wallet" -> 200 wallet::WalletLink {
-        access: ORDER_FILES "`people`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`customers`", load: Browse, scope: Ticket, key: Unbound, body: SMALL,
         response: handlers::wallet::ticket_google_wallet(caller, id),
     }
     /// The caller's valid tickets of a paid order for Apple Wallet: a single pass, or a bundle of passes.
     order_apple_wallet(id): GET "/api/v1/orders/{id}/apple-wallet" query wallet::BundleQuery -> 200 Bytes {
-        access: ORDER_FILES "`people`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
+        access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
         response: handlers::wallet::order_apple_wallet(caller, id, query),
         openapi: [file("application/vnd.apple.pkpass").file("application/vnd.apple.pkpasses")],
     }

@@ -30,7 +30,7 @@ use super::front::wire::key_fingerprint;
 use super::leader_tasks::{
     ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask,
     OutboxRelay, PassNoticeTask, PaymentTask, PlacementReconciler, ReconciliationTask,
-    RetentionTask, StandbyTask, WebhookTask,
+    RetentionTask, StandbyTask, TimedReleaseTask, WebhookTask,
 };
 use super::machines::{MachineFactory, Replicas};
 use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper, Unregistered};
@@ -298,6 +298,9 @@ async fn start(
             context: context.clone(),
         }),
         Arc::new(StandbyTask {
+            context: context.clone(),
+        }),
+        Arc::new(TimedReleaseTask {
             context: context.clone(),
         }),
         Arc::new(RetentionTask {

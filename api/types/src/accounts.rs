@@ -163,7 +163,7 @@ pub struct GivenAnswers {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct Membership {
     pub house_id: String,
-    /// `everything`, `sale`, `box_office`, `gate` or `numbers`.
+    /// `everything`, `sale`, `box_office`, `cashier`, `gate` or `numbers`.
     pub role: Cow<'static, str>,
 }
 

@@ -107,7 +107,7 @@ pub struct MemberView {
     pub email: Option<String>,
     /// Set for a program, and for the founder of the house.
     pub name: Option<String>,
-    /// `everything`, `sale`, `box_office`, `gate` or `numbers`.
+    /// `everything`, `sale`, `box_office`, `cashier`, `gate` or `numbers`.
     pub role: String,
     /// Ids of the only events at which the role applies. Absent: all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -163,9 +163,9 @@ pub struct MemberChange {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct HouseView {
     pub house_id: String,
-    /// The caller's role: `everything`, `sale`, `box_office`, `gate` or `numbers`.
+    /// The caller's role: `everything`, `sale`, `box_office`, `cashier`, `gate` or `numbers`.
     pub role: String,
-    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`.
+    /// The caller's rights: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`, `counter`, `customers`.
     pub may: Vec<String>,
     /// Whether the caller is a member who is limited to certain events. `may` then applies only to those.
     #[serde(default)]

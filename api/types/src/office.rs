@@ -12,7 +12,8 @@ use crate::schema::{IntoParams, ToSchema};
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BlockingRequest {
-    /// Seats to block. Held or sold seats are blocked when they become available.
+    /// Seats to block. Held or sold seats are blocked when they become available. They leave their named block, and join that of
+    /// `name`, if given.
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub block: Vec<String>,
@@ -20,6 +21,38 @@ pub struct BlockingRequest {
     #[serde(default)]
     #[schema(max_items = 5000)]
     pub release: Vec<String>,
+    /// The named block that the request creates or changes, for example `Press`. Case is ignored. Buyers never see it. Enter no
+    /// personal data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 60)]
+    pub name: Option<String>,
+    /// Whether seats of `block` that are already blocked without a name join the named block too. By default they stay as they are.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub include_unnamed: bool,
+    /// The RFC 3339 time at which the named block is released. An empty text removes the time. Absent: it stays as it is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub release_at: Option<String>,
+    /// Releases all seats of the named block now, and removes it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub release_all: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct NamedBlockList {
+    /// Sorted by name.
+    pub blocks: Vec<NamedBlockView>,
+}
+
+/// Blocked seats with a name.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct NamedBlockView {
+    pub name: String,
+    /// Seat ids, including those of held and sold seats.
+    pub seats: Vec<String>,
+    /// When the seats are released. Absent: only by hand.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = "date-time")]
+    pub release_at: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

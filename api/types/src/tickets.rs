@@ -232,7 +232,7 @@ pub struct TicketHistoryEntry {
     pub place: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub earlier_place: Option<String>,
-    /// Name or email address of the sender of a transfer. Only for members with the right `people`.
+    /// Name or email address of the sender of a transfer. Only for members with the right `customers`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
     /// The same for the recipient.

@@ -300,6 +300,9 @@ impl CatalogueCommand {
             Self::RegisterDocument { file, .. } if file.format == DocumentFormat::AccessList => {
                 version::TOURS
             }
+            Self::CreateEvent(it) if !it.details.blocks.is_empty() => version::NAMED_BLOCKS,
+            Self::ChangeDetails(it) if !it.details.blocks.is_empty() => version::NAMED_BLOCKS,
+            Self::CorrectEvent(it) if !it.change.details.blocks.is_empty() => version::NAMED_BLOCKS,
             Self::CreateEvent(it) if it.details.has_area_fields() || it.plan.has_areas() => {
                 version::AREAS
             }

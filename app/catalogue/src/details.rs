@@ -4,6 +4,7 @@ use ledger::events::AfterSale;
 use ledger::limits::EARLIER_TERMS_MAX;
 use ledger::{SectionNo, Timestamp};
 
+use super::blocks::NamedBlock;
 use super::{
     AreaDetails, Day, DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax,
 };
@@ -88,6 +89,8 @@ pub struct EventDetails {
     /// Since cluster version 6, as the next one.
     pub areas: Vec<AreaDetails>,
     pub days: Vec<Day>,
+    /// Names and release times of blocked seats, which buyers do not see. Since cluster version 6.
+    pub blocks: Vec<NamedBlock>,
 }
 
 /// Shared by the events of one house that are dates of the same show (ADR 0110).

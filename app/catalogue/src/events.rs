@@ -241,7 +241,7 @@ impl Catalogue {
             || (self.version() >= version::PRODUCTIONS
                 && after.keeps_ticket_types(before)
                 && sections.iter().all(has_prices));
-        if before.chart != after.chart || !types_fit {
+        if before.chart != after.chart || !types_fit || !after.has_valid_blocks(sections) {
             return Err(CatalogueRejection::EventInvalid);
         }
         if !self.has_documents(after) {
@@ -410,6 +410,7 @@ pub(super) fn is_valid(record: &EventRecord, router: Router) -> bool {
         && sections.len() <= SECTIONS_PER_EVENT_MAX
         && record.section_names.len() == sections.len()
         && names.len() == sections.len()
+        && record.details.has_valid_blocks(sections)
         && sections
             .iter()
             .all(|section| (1..=router.count()).contains(&section.shard.0))

@@ -34,7 +34,7 @@ impl Catalogue {
         let deleted_by_houses: u64 = self.deleted_by_house.values().sum();
         [
             (
-                "every section of an event has its own name and an existing shard",
+                "every section of an event has its own name and an existing shard, and the seats of named blocks are blocked",
                 self.events()
                     .all(|event| self.router().is_some_and(|router| is_valid(event, router))),
             ),

@@ -15,6 +15,7 @@ mod areas;
 mod audit_log;
 pub mod backend;
 pub mod blobs;
+pub mod blocks;
 mod capacity;
 mod caps;
 mod closings;

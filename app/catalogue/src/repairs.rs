@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use cluster::SYSTEM_GROUP;
 use ledger::events::Sale;
+use ledger::outcome::LegSeats;
 use ledger::repair::Measure;
 use ledger::{EventId, ShardId, Timestamp, shard_generation};
 
@@ -124,6 +125,12 @@ impl Catalogue {
                 let EventRecord { plan, details, .. } = Arc::make_mut(record);
                 if let Measure::Block { section, seats, .. } = measure {
                     details.lower_capacities(section, seats.count().into());
+                    // A lost order can have them, so the time of their block must not release them.
+                    if let LegSeats::Numbered(lost) = seats {
+                        details.retain_named_seats(|(of, seat)| {
+                            of != section || !lost.as_slice().contains(&seat)
+                        });
+                    }
                 }
                 if matches!(measure, Measure::Pause { .. }) && plan.rules.sale == Sale::Scheduled {
                     self.repairs.paused_unopened.insert(plan.event);

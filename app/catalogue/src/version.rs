@@ -12,7 +12,7 @@
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
 //! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; questions per order; productions; added and retired ticket types; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive; shard nodes and added shards; session tokens with HMAC; claimed homes and transactions across shards; replaced and moved nodes |
-//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks; erasure of single customers; queues of sign-in codes, and one sender of all emails; tours and sale phases |
+//! | 6 | 0.5 | comparisons of replicas; repairs of lost shards; losses that follow exchanges; earlier logos of houses, and the shop's name on receipts; shares of houses in the people's store; exclusive doors; renewed, shortened and handed over reservations; facts about corrections; encrypted URLs and admins of webhooks; erasure of single customers; queues of sign-in codes, and one sender of all emails; tours and sale phases; named blocks of seats; cashiers |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -144,5 +144,9 @@ pub const ARCHIVE_OVERVIEW: u16 = 6;
 pub const TOURS: u16 = ledger::version::TOURS;
 /// The version that introduced areas, days, conditions of ticket types and questions for a date.
 pub const AREAS: u16 = ledger::version::AREAS;
+/// The version that introduced the member role of cashiers.
+pub const CASHIERS: u16 = people::CASHIERS_VERSION;
+/// The version that introduced named blocks of seats.
+pub const NAMED_BLOCKS: u16 = 6;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

@@ -58,6 +58,8 @@ pub const SHARES_VERSION: u16 = 6;
 pub const CODE_QUEUE_VERSION: u16 = 6;
 /// The cluster version that introduced the import of bank statements.
 pub const BANK_RECORDS_VERSION: u16 = 6;
+/// The cluster version that introduced [`HouseRole::Cashier`].
+pub const CASHIERS_VERSION: u16 = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -396,6 +398,11 @@ impl PeopleCommand {
             Self::AddProForma { .. } | Self::CopyOrderFile { .. } => ledger::version::RESERVATIONS,
             Self::ReviewOrder { .. } => REVIEWS_VERSION,
             Self::ResetClock => ledger::version::CLOCK_RESET,
+            Self::Invite(invitation) if invitation.role == HouseRole::Cashier => CASHIERS_VERSION,
+            Self::ChangeMember {
+                role: HouseRole::Cashier,
+                ..
+            } => CASHIERS_VERSION,
             Self::Invite(invitation) if !invitation.events.is_empty() => MEMBER_EVENTS_VERSION,
             Self::ChangeMember { events, .. } if !events.is_empty() => MEMBER_EVENTS_VERSION,
             Self::Invite(_) | Self::ChangeMember { .. } | Self::RemoveMember { .. } => {

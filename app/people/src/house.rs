@@ -34,15 +34,18 @@ pub enum HouseRole {
     Gate,
     /// Reads how sales go.
     Numbers,
+    /// Sells at the counter, without refunds and exports. Since cluster version 6.
+    Cashier,
 }
 
 impl HouseRole {
-    pub const ALL: [Self; 5] = [
+    pub const ALL: [Self; 6] = [
         Self::Everything,
         Self::Sale,
         Self::BoxOffice,
         Self::Gate,
         Self::Numbers,
+        Self::Cashier,
     ];
 
     /// To how many events a member can be limited. An admin could lift a limit, and therefore has none.

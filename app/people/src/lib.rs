@@ -47,10 +47,10 @@ mod wallet_pass;
 pub use answers::Answers;
 pub use bank_records::BankRecord;
 pub use command::{
-    BANK_RECORDS_VERSION, CODE_QUEUE_VERSION, CUSTOMERS_ERASED_VERSION, CUSTOMERS_VERSION,
-    LETTERS_VERSION, NewSession, PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION, PROFILE_HISTORY_VERSION,
-    PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, RETENTION_VERSION,
-    SHARES_VERSION, STANDBY_VERSION, WALLET_PASSES_VERSION,
+    BANK_RECORDS_VERSION, CASHIERS_VERSION, CODE_QUEUE_VERSION, CUSTOMERS_ERASED_VERSION,
+    CUSTOMERS_VERSION, LETTERS_VERSION, NewSession, PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION,
+    PROFILE_HISTORY_VERSION, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection,
+    RETENTION_VERSION, SHARES_VERSION, STANDBY_VERSION, WALLET_PASSES_VERSION,
 };
 pub use house::{HouseId, HouseRole, Invitation, Member};
 pub use invoice_address::InvoiceAddress;

@@ -14,6 +14,7 @@ mod placement_reconciler;
 mod reconciliation;
 mod retention;
 mod standby;
+mod timed_release;
 mod webhooks;
 
 use std::time::Duration;
@@ -32,6 +33,7 @@ use raft_node::{Client, ProposeError};
 pub use reconciliation::ReconciliationTask;
 pub use retention::RetentionTask;
 pub use standby::StandbyTask;
+pub use timed_release::TimedReleaseTask;
 pub use webhooks::WebhookTask;
 
 pub use self::payments::PaymentTask;

@@ -96,6 +96,7 @@ fn details() -> EventDetails {
         changed: vec!["town".to_owned()],
         areas: Vec::new(),
         days: Vec::new(),
+        blocks: Vec::new(),
     }
 }
 

@@ -28,7 +28,7 @@ newtypes!(
 numbers! {
     AccountKind { Unclaimed = 1, SignedIn = 2, ProviderStaff = 3 }
     CodePriority { Ordinary = 1, Last = 2 }
-    HouseRole { Everything = 1, Sale = 2, BoxOffice = 3, Gate = 4, Numbers = 5 }
+    HouseRole { Everything = 1, Sale = 2, BoxOffice = 3, Gate = 4, Numbers = 5, Cashier = 14 }
     StandbyResult { Held = 1, Refused = 2, Over = 3, Bought = 4 }
     Store {
         Customers = 1, Answers = 2, InvoiceAddresses = 3, OrderFiles = 4, OrderReviews = 5, Reminders = 6, WalletPasses = 7, Mails = 8,

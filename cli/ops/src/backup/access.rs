@@ -134,6 +134,7 @@ fn role_label(role: HouseRole) -> &'static str {
         HouseRole::Everything => "admin",
         HouseRole::Sale => "sales",
         HouseRole::BoxOffice => "box office",
+        HouseRole::Cashier => "cashier",
         HouseRole::Gate => "doors",
         HouseRole::Numbers => "reports only",
     }

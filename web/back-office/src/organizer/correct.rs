@@ -290,8 +290,12 @@ impl Difference {
             .map(|part| (Vec::new(), part.to_vec()));
         let parts: Vec<_> = blocks.chain(releases).collect();
         for (block, release) in parts {
-            let call = calls::seats_change(id, &BlockingRequest { block, release });
-            caller.send(call).await?;
+            let request = BlockingRequest {
+                block,
+                release,
+                ..BlockingRequest::default()
+            };
+            caller.send(calls::seats_change(id, &request)).await?;
         }
         Ok(response)
     }

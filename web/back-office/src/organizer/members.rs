@@ -26,7 +26,7 @@ struct MembersPage {
     o: &'static OrganizerTexts,
     h: &'static HouseTexts,
     members: Vec<MemberView>,
-    roles: [Role; 5],
+    roles: Vec<Role>,
     choice: EventChoice,
     has_name: bool,
     input: FormState,
@@ -42,15 +42,19 @@ struct Role {
     more: &'static str,
 }
 
-fn roles(h: &HouseTexts) -> [Role; 5] {
+/// The roles that a cluster of this version has.
+fn roles(h: &HouseTexts, version: u16) -> Vec<Role> {
     let role = |id, name, more| Role { id, name, more };
-    [
+    let mut roles = vec![
         role("sale", h.sale, h.sale_more),
         role("box_office", h.box_office, h.box_office_more),
+        role("cashier", h.cashier, h.cashier_more),
         role("gate", h.gate, h.gate_more),
         role("numbers", h.numbers, h.numbers_more),
         role("everything", h.everything, h.everything_more),
-    ]
+    ];
+    roles.retain(|it| it.id != "cashier" || version >= catalogue::version::CASHIERS);
+    roles
 }
 
 #[derive(Default, Deserialize)]
@@ -75,7 +79,7 @@ impl MembersPage {
             o: OrganizerTexts::of(visitor.language),
             h,
             members,
-            roles: roles(h),
+            roles: roles(h, visitor.shop.state.backend.version()),
             choice,
             has_name: house.face.name.is_some(),
             input,

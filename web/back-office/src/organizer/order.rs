@@ -61,6 +61,8 @@ struct OrderPage {
     can_mail: bool,
     /// Whether the visitor's role includes names, addresses and notes.
     may_see_people: bool,
+    /// Whether it includes refunds, payouts, and other seats or holders for paid tickets.
+    may_refund: bool,
     /// Whether the visitor gets tickets and receipts. A role without people does for its own sales.
     may_print: bool,
     /// Whether it waits for its payment.
@@ -110,7 +112,8 @@ impl OrderPage {
         let order = caller.send(calls::order_show(id)).await?;
         let event = caller.send(calls::event_show(&order.event_id)).await?;
         let history = caller.send(calls::order_history(id)).await?;
-        let may_see_people = may(&of_event(caller, &order.event_id).await?, "people");
+        let house = of_event(caller, &order.event_id).await?;
+        let may_see_people = may(&house, "customers");
         let may_print = may_see_people || gets_tickets(visitor, &order).await?;
         let zone = event.about.time_zone.as_deref();
         let own = format!("/organizer/orders/{id}");
@@ -164,6 +167,7 @@ impl OrderPage {
             reservation,
             can_mail: shop.state.config.shop.sends_mail,
             may_see_people,
+            may_refund: may(&house, "orders"),
             may_print,
             line,
             tickets,

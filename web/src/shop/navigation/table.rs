@@ -1,7 +1,7 @@
 //! The table of the back office's menu and tabs.
 
 use base::auth::Task;
-use base::auth::Task::{Doors, House, Orders, People, Sale};
+use base::auth::Task::{Counter, Customers, Doors, House, Orders, People, Sale};
 use catalogue::version;
 
 use self::Need::{AllEvents, Archive, Either, NotArchived, Right, Seats, Version};
@@ -49,12 +49,12 @@ pub const MENU: &[Section] = &[
         page("", |n| n.events, &[]),
         page("/archive", |n| n.archive, &[Archive]),
     ]),
-    Section(|n| n.orders, &[page("/orders", |n| n.orders, &[Right(People)])]),
+    Section(|n| n.orders, &[page("/orders", |n| n.orders, &[Right(Customers)])]),
     Section(|n| n.money, &[
         page("/money", |n| n.statement, &[Right(Orders)]),
         page("/bank", |n| n.bank, &[Right(Orders), AllEvents, Version(version::BANK_STATEMENTS)]),
         page("/takings", |n| n.takings, &[Right(Orders)]),
-        page("/closings", |n| n.closings, &[Right(Orders)]),
+        page("/closings", |n| n.closings, &[Right(Counter)]),
     ]),
     Section(|n| n.doors, &[page("/doors", |n| n.doors, &[Right(Doors)])]),
     Section(|n| n.settings, &[
@@ -70,9 +70,9 @@ pub const MENU: &[Section] = &[
 #[rustfmt::skip]
 pub const EVENT: &[Section] = &[
     Section(|n| n.overview, &[page("/live", |n| n.overview, &[])]),
-    Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Orders), NotArchived])]),
-    Section(|n| n.reservations, &[page("/reservations", |n| n.reservations, &[Right(Orders), NotArchived])]),
-    Section(|n| n.seats, &[page("/seats", |n| n.seats, &[Right(Orders), Seats])]),
+    Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Counter), NotArchived])]),
+    Section(|n| n.reservations, &[page("/reservations", |n| n.reservations, &[Right(Counter), NotArchived])]),
+    Section(|n| n.seats, &[page("/seats", |n| n.seats, &[Right(Counter), Seats])]),
     Section(|n| n.guests, &[
         page("/lists", |n| n.reports, &[Right(People)]),
         page("/guests", |n| n.complimentary, &[Right(Orders), NotArchived]),

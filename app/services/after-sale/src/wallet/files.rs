@@ -42,7 +42,7 @@ pub async fn apple_pass(
     caller: &Caller,
     id: &str,
 ) -> Result<Vec<u8>, Problem> {
-    let found = find_visible(context, caller, id, Task::People).await?;
+    let found = find_visible(context, caller, id, Task::Customers).await?;
     check_delivered(context, caller, found.ticket.order, &found.record)?;
     let ticket = UnsignedPass::new(context, &found).await?.for_apple()?;
     sign(context, pictures, ticket).await
@@ -100,7 +100,7 @@ pub async fn google_link(
     caller: &Caller,
     id: &str,
 ) -> Result<WalletLink, Problem> {
-    let found = find_visible(context, caller, id, Task::People).await?;
+    let found = find_visible(context, caller, id, Task::Customers).await?;
     check_delivered(context, caller, found.ticket.order, &found.record)?;
     let ticket = UnsignedPass::new(context, &found).await?.valid()?;
     let (keys, now_s) = (&context.config.wallets, now_s(context));

@@ -9,6 +9,7 @@ use api_types::problem::{Code, Problem};
 use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::{Context, rejections};
+use catalogue::blocks::is_blocked;
 use catalogue::version::{AREAS, PREVIOUS, PRODUCTIONS, RETURNS_END};
 use catalogue::{
     AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
@@ -179,8 +180,12 @@ fn change_command(
         return Ok(None);
     }
     let unchanged = no_correction(record);
+    let mut change = change.unwrap_or(unchanged.change);
+    change
+        .details
+        .retain_named_seats(|seat| is_blocked(&sections, seat));
     let correction = CorrectEvent {
-        change: change.unwrap_or(unchanged.change),
+        change,
         rules,
         sections,
     };

@@ -26,3 +26,4 @@ pub mod sale;
 pub(crate) mod shift;
 mod slug;
 pub(crate) mod ticket_types;
+pub mod timed_release;

@@ -10,9 +10,11 @@ use base::auth::Task;
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::blocks::is_blocked;
 use catalogue::{CatalogueRejection, EventDetails, EventRecord, ProductionId, text};
 use ledger::EventId;
 
+use super::shift::Shift;
 use crate::vouchers::inherit::{copy_to, is_inherited};
 
 /// The dates that are not archived, the earliest first.
@@ -47,12 +49,32 @@ pub(super) async fn inherit(
     record.details.production = Some(original.production());
     check_date(context, record.plan.event, &record.venue, &record.details)?;
     record.plan.rules.bank_transfer = original.plan.rules.bank_transfer;
+    inherit_blocks(&original, record);
     let (now, vouchers) = (context.backend.now(), original.plan.rules.vouchers.iter());
     for voucher in vouchers.filter(|it| is_inherited(it, now)) {
         let copy = copy_to(voucher, &original, record);
         record.plan.rules.vouchers.extend(copy);
     }
     Ok(())
+}
+
+/// Seats that are blocked at both dates get the same names. Release times keep their distance from the start.
+fn inherit_blocks(original: &EventRecord, record: &mut EventRecord) {
+    let base_names = |it: &EventRecord| it.section_names[..it.plan.base_section_count()].to_vec();
+    if original.details.chart != record.details.chart || base_names(original) != base_names(record)
+    {
+        return;
+    }
+    let start = record
+        .details
+        .starts_at
+        .unwrap_or(record.plan.rules.opens_at);
+    let shift = Shift::new(&original.details, original.plan.rules.opens_at, start);
+    record.details.blocks = shift.details(&original.details).blocks;
+    let sections = &record.plan.sections;
+    record
+        .details
+        .retain_named_seats(|seat| is_blocked(sections, seat));
 }
 
 /// Refuses a date that the production has already. From cluster version 6 on, the catalogue also decides between concurrent requests.

@@ -1,7 +1,8 @@
 //! Times that follow the beginning of a rescheduled event.
 //!
-//! The doors, the end of the event, the ends of its sale, of transfers and of returns, and the times of single doors keep their distance
-//! to the beginning. A delay within the day leaves them as they are, unless the beginning would pass one of them.
+//! The doors, the end of the event, the ends of its sale, of transfers and of returns, the times of single doors, and the release times
+//! of blocked seats keep their distance to the beginning. A delay within the day leaves them as they are, unless the beginning would pass
+//! one of them.
 
 use api_types::events::About;
 use catalogue::{EventDetails, text};
@@ -48,7 +49,9 @@ fn shift_of(about: &About, before: &EventDetails) -> Option<Shift> {
     ];
     let of_doors = before.doors.iter().flat_map(|door| [door.from, door.until]);
     let earlier = before.earlier_deadlines.iter().map(|it| it.end);
-    let mut times = own.into_iter().chain(of_doors).chain(earlier).flatten();
+    let releases = before.blocks.iter().map(|it| it.release_at);
+    let times = own.into_iter().chain(of_doors).chain(earlier);
+    let mut times = times.chain(releases).flatten();
     let passes_one = times.any(|at| (at <= old) != (at <= new));
     (shift.is_to_another_day() || passes_one).then_some(shift)
 }

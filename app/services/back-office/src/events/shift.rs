@@ -52,7 +52,13 @@ impl Shift {
         let of_doors = moved.doors.iter_mut();
         let of_doors = of_doors.flat_map(|door| [&mut door.from, &mut door.until]);
         let earlier = moved.earlier_deadlines.iter_mut().map(|it| &mut it.end);
-        for time in times.into_iter().chain(of_doors).chain(earlier) {
+        let releases = moved.blocks.iter_mut().map(|it| &mut it.release_at);
+        for time in times
+            .into_iter()
+            .chain(of_doors)
+            .chain(earlier)
+            .chain(releases)
+        {
             *time = time.map(|at| self.apply(at));
         }
         for day in &mut moved.days {

@@ -28,6 +28,7 @@ impl Invited<'_> {
             HouseRole::Everything => t.everything,
             HouseRole::Sale => t.sale,
             HouseRole::BoxOffice => t.box_office,
+            HouseRole::Cashier => t.cashier,
             HouseRole::Gate => t.gate,
             HouseRole::Numbers => t.numbers,
         };

@@ -20,7 +20,7 @@ use super::member_view::{
 };
 use super::own::house_name;
 
-const ROLES: &str = "everything, sale, box_office, gate or numbers";
+const ROLES: &str = "everything, sale, box_office, cashier, gate or numbers";
 
 /// The members of the house.
 pub async fn list(

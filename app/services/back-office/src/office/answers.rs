@@ -32,8 +32,8 @@ pub async fn change(
     id: &str,
     request: AnswersRequest,
 ) -> Result<AnswersView, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
-    let may_change = may_hand_out(context, &caller, Task::People, &record, found.id());
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
+    let may_change = may_hand_out(context, &caller, Task::Customers, &record, found.id());
     if !may_change.await? {
         return Err(context
             .rights(&caller)

@@ -32,7 +32,7 @@ pub async fn reserve(
     let event = text::parse_event(&request.event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context.event_on_sale(event)?;
-    context.require(&caller, Task::Orders, &record)?;
+    context.require(&caller, Task::Counter, &record)?;
 
     let now = context.backend.now();
     let until = match &request.until {

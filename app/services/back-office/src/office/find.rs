@@ -52,7 +52,7 @@ pub async fn find(
     query: FindQuery,
 ) -> Result<FoundOrders, Problem> {
     let rights = context.rights(&caller);
-    let is_own = rights.event_filter(Task::People, chosen);
+    let is_own = rights.event_filter(Task::Customers, chosen);
     let text = query.text.map(|text| text.trim().to_owned());
     let found = Box::pin(everywhere(context, index, text, is_own)).await;
     index.forget_when_unused();

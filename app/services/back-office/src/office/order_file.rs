@@ -35,7 +35,7 @@ pub async fn add_note(
     key: RequestKey,
     request: NoteRequest,
 ) -> Result<NoteView, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::People, false).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::Customers, false).await?;
     let note = lines(&request.text, NOTE_CHARS_MAX).filter(|note| charts::is_visible(note));
     let note = note.ok_or_else(|| {
         let detail = format!("1 to {NOTE_CHARS_MAX} characters");
@@ -80,7 +80,7 @@ pub async fn remove_note(
     id: &str,
     note: &str,
 ) -> Result<(), Problem> {
-    let (found, _) = find_visible(context, id, &caller, Task::People, false).await?;
+    let (found, _) = find_visible(context, id, &caller, Task::Customers, false).await?;
     let order = found.id();
     let unknown = || Problem::new(Code::NOT_FOUND, "the order has no such note");
     let command = PeopleCommand::RemoveNote {
@@ -103,7 +103,7 @@ pub async fn set_mail_to(
     id: &str,
     request: MailToRequest,
 ) -> Result<MailToView, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::People, true).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::Customers, true).await?;
     let (buyer, order) = (found.buyer(), found.id());
     let email = request.email.as_deref().map(str::trim).unwrap_or_default();
     let own = own_address(context, &found);

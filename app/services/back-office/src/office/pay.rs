@@ -20,8 +20,8 @@ pub async fn record(
     id: &str,
     request: OfficePayRequest,
 ) -> Result<PayOutcome, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
-    context.require(&caller, Task::Orders, &record)?;
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
+    context.require(&caller, Task::Counter, &record)?;
     let FoundOrder::Open(order) = found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
     };
@@ -30,6 +30,9 @@ pub async fn record(
     let way = OfficeWay::parse(&request.method);
     if way.is_none() && request.method != "free" {
         return Err(Problem::field("method", "cash, card, transfer or free"));
+    }
+    if way.is_none() {
+        context.require(&caller, Task::Orders, &record)?;
     }
     let method = way.map_or(String::new(), |way| way.method(caller.person.0));
     context.read(home, |ledger, _| {

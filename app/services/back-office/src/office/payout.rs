@@ -26,7 +26,7 @@ pub async fn record(
     id: &str,
     request: PayoutRequest,
 ) -> Result<RefundAnswer, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
     context.require(&caller, Task::Orders, &record)?;
     let order = found.id();
     context.require_version(order.home(), version::JOURNAL)?;

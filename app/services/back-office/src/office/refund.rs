@@ -30,7 +30,8 @@ pub async fn refund(
     request: RefundRequest,
 ) -> Result<RefundAnswer, Problem> {
     // Linearizable, because only a request that starts a refund gets an audit log entry.
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
+    context.require(&caller, Task::Orders, &record)?;
     let (order, home) = (found.id(), found.id().home());
     let scope = scope(&request, &record)?;
     let pay_out = request.pay_out.unwrap_or(true);

@@ -19,8 +19,8 @@ pub async fn release(
     audit: AuditContext,
     id: &str,
 ) -> Result<OrderStatusAnswer, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
-    context.require(&caller, Task::Orders, &record)?;
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
+    context.require(&caller, Task::Counter, &record)?;
     let released = OrderStatusAnswer {
         status: "cancelled".into(),
     };

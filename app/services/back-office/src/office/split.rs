@@ -44,8 +44,8 @@ pub async fn create(
     id: &str,
     request: SplitRequest,
 ) -> Result<OrderView, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
-    context.require(&caller, Task::Orders, &record)?;
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
+    context.require(&caller, Task::Counter, &record)?;
     let FoundOrder::Open(order) = &found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
     };
@@ -61,11 +61,15 @@ pub async fn create(
     };
     let has_them = match (request.ticket_ids.as_slice(), request.seats.as_slice()) {
         ([], seats) => split.reserved(seats, &key).await?,
-        (tickets, []) => split.paid(tickets).await?,
+        (tickets, []) => {
+            // The new holder could return or resell them.
+            context.require(&caller, Task::Orders, &record)?;
+            split.paid(tickets).await?
+        }
         _ => return Err(Problem::field("seats", "either this or `ticket_ids`")),
     };
     let id = text::id(has_them.0);
-    let (found, _) = find_visible(context, &id, &caller, Task::Orders, true).await?;
+    let (found, _) = find_visible(context, &id, &caller, Task::Counter, true).await?;
     remind_of(context, &record, &found).await?;
     let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, false))
@@ -84,10 +88,10 @@ impl Split<'_> {
     /// The caller chooses the recipient's address, and so can read the codes, names and answers that go there.
     async fn require_people(&self) -> Result<(), Problem> {
         let (context, caller, record) = (self.context, self.caller, self.record);
-        let is_own_sale = may_hand_out(context, caller, Task::People, record, self.order.id);
+        let is_own_sale = may_hand_out(context, caller, Task::Customers, record, self.order.id);
         match is_own_sale.await? {
             true => Ok(()),
-            false => context.require(caller, Task::People, record),
+            false => context.require(caller, Task::Customers, record),
         }
     }
 

@@ -55,7 +55,7 @@ pub async fn apply(
     // First, so that a seat is not for sale when its ticket leaves it.
     let block = BlockingRequest {
         block: request.seats,
-        release: Vec::new(),
+        ..BlockingRequest::default()
     };
     blocking::change(context, caller, audit.clone(), event_id, block).await?;
     let budget = TimeBudget::start();

@@ -26,7 +26,7 @@ pub async fn create(
     MoveQuery { check }: MoveQuery,
     request: MoveRequest,
 ) -> Result<MoveAnswer, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
     context.require(&caller, Task::Orders, &record)?;
     let FoundOrder::Open(order) = found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));

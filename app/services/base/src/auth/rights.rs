@@ -23,6 +23,7 @@ pub fn role_name(role: HouseRole) -> &'static str {
         HouseRole::BoxOffice => "box_office",
         HouseRole::Gate => "gate",
         HouseRole::Numbers => "numbers",
+        HouseRole::Cashier => "cashier",
     }
 }
 
@@ -37,9 +38,10 @@ pub enum Task {
     Figures,
     /// Events, drafts, hall plans, pictures, prices and sales.
     Sale,
-    /// Reading and refunding an order, and the money of the house: tills, debts and the statement.
+    /// Refunds, payouts, moves, complimentary tickets, blocked seats, the feed, and the money of the house: all tills, debts and
+    /// the statement.
     Orders,
-    /// Finding people, reading their answers and receipts, sending them their tickets, and giving tickets new codes.
+    /// Lists of people, announcements, the fraud review, and giving tickets new codes.
     People,
     /// Reading a ticket with its code, which admits.
     Tickets,
@@ -47,10 +49,15 @@ pub enum Task {
     Doors,
     /// The house itself and its members.
     House,
+    /// Reading an order, selling, reserving, taking payments, and closing one's own till. Every role with [`Self::Orders`] has it.
+    Counter,
+    /// Finding the order of a customer, its names, answers, notes and receipts, and printing or sending its tickets. Every role
+    /// with [`Self::People`] has it.
+    Customers,
 }
 
 impl Task {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 9] = [
         Self::Figures,
         Self::Sale,
         Self::Orders,
@@ -58,6 +65,8 @@ impl Task {
         Self::Tickets,
         Self::Doors,
         Self::House,
+        Self::Counter,
+        Self::Customers,
     ];
 
     pub const fn name(self) -> &'static str {
@@ -69,6 +78,8 @@ impl Task {
             Self::Tickets => "tickets",
             Self::Doors => "doors",
             Self::House => "house",
+            Self::Counter => "counter",
+            Self::Customers => "customers",
         }
     }
 
@@ -76,10 +87,18 @@ impl Task {
     fn is_of(self, role: HouseRole) -> bool {
         match role {
             HouseRole::Everything => true,
-            HouseRole::Sale => matches!(self, Self::Figures | Self::Sale | Self::Orders),
-            HouseRole::BoxOffice => matches!(
+            HouseRole::Sale => {
+                matches!(
+                    self,
+                    Self::Figures | Self::Sale | Self::Orders | Self::Counter
+                )
+            }
+            HouseRole::BoxOffice => {
+                matches!(self, Self::Orders | Self::People) || self.is_of(HouseRole::Cashier)
+            }
+            HouseRole::Cashier => matches!(
                 self,
-                Self::Figures | Self::Orders | Self::People | Self::Tickets
+                Self::Figures | Self::Tickets | Self::Counter | Self::Customers
             ),
             HouseRole::Gate => matches!(self, Self::Figures | Self::Tickets | Self::Doors),
             HouseRole::Numbers => self == Self::Figures,
@@ -343,12 +362,16 @@ mod tests {
         let table = [
             (
                 HouseRole::Everything,
-                "figures sale orders people tickets doors house",
+                "figures sale orders people tickets doors house counter customers",
             ),
-            (HouseRole::Sale, "figures sale orders"),
-            (HouseRole::BoxOffice, "figures orders people tickets"),
+            (HouseRole::Sale, "figures sale orders counter"),
+            (
+                HouseRole::BoxOffice,
+                "figures orders people tickets counter customers",
+            ),
             (HouseRole::Gate, "figures tickets doors"),
             (HouseRole::Numbers, "figures"),
+            (HouseRole::Cashier, "figures tickets counter customers"),
         ];
         assert_eq!(table.map(|(role, _)| role), HouseRole::ALL);
         for (role, expected) in table {

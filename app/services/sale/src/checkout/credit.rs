@@ -89,7 +89,7 @@ pub async fn spend(
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(home, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
-    let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, _) = find_visible(context, id, &caller, Task::Counter, true).await?;
     let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, true))
 }

@@ -67,7 +67,7 @@ pub async fn pay(
     let is_open = matches!(found, FoundOrder::Open(_));
     if is_open && (method.is_none() || found.is_free()) {
         // The ticket types, and with them the price, may have been changed through another node a moment ago.
-        (found, _) = orders::find_visible(context, id, &caller, Task::Orders, true).await?;
+        (found, _) = orders::find_visible(context, id, &caller, Task::Counter, true).await?;
     }
     if let FoundOrder::Open(order) = &found {
         Box::pin(conditions::check_payment(context, order)).await?;

@@ -53,7 +53,7 @@ pub async fn set(
     committed
         .outcome
         .map_err(|why| rejections::problem(why).at("code"))?;
-    let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, _) = find_visible(context, id, &caller, Task::Counter, true).await?;
     let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, true))
 }

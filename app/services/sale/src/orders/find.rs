@@ -253,7 +253,7 @@ pub(crate) async fn find_to_price(
     let found = match is_buyer {
         true => find_own_held(context, id, caller.require_buyer()?).await?,
         false => {
-            find_visible(context, id, caller, Task::Orders, true)
+            find_visible(context, id, caller, Task::Counter, true)
                 .await?
                 .0
         }

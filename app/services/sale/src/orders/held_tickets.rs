@@ -61,7 +61,7 @@ pub async fn find_to_hand_out(
     caller: &Caller,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     let (found, record) = find_with_event(context, id).await?;
-    match may_hand_out(context, caller, Task::People, &record, found.id()).await? {
+    match may_hand_out(context, caller, Task::Customers, &record, found.id()).await? {
         true => Ok((found, record)),
         false => Err(unknown_order()),
     }

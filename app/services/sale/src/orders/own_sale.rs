@@ -20,7 +20,7 @@ pub async fn may_hand_out(
     if context.rights(caller).may(task, event) {
         return Ok(true);
     }
-    let may_sell = context.rights(caller).may(Task::Orders, event);
+    let may_sell = context.rights(caller).may(Task::Counter, event);
     Ok(may_sell && has_sold(context, caller, order).await?)
 }
 

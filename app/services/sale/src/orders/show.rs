@@ -30,7 +30,7 @@ pub async fn show(
 ) -> Result<OrderView, Problem> {
     let linearizable = linearizable(query.consistency.as_deref())?;
     let (order, record) =
-        find::find_visible(context, id, &caller, Task::Orders, linearizable).await?;
+        find::find_visible(context, id, &caller, Task::Counter, linearizable).await?;
     let for_buyer = order.buyer() == caller.person;
     let mut resold = 0;
     if let FoundOrder::Open(order) = &order {

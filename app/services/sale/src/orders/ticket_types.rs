@@ -60,7 +60,7 @@ pub async fn set(
         .propose(order.home(), command, deadline)
         .await?;
     committed.outcome.map_err(rejections::problem)?;
-    let (found, _) = find::find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, _) = find::find_visible(context, id, &caller, Task::Counter, true).await?;
     Ok(order_view(&Places::of(context, &record)?, &found, true))
 }
 

@@ -130,7 +130,7 @@ pub async fn change(
     let found = match is_own {
         true => find_own_held(context, id, caller.person).await?,
         false => {
-            find_visible(context, id, &caller, Task::People, false)
+            find_visible(context, id, &caller, Task::Customers, false)
                 .await?
                 .0
         }

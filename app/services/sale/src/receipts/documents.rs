@@ -33,7 +33,7 @@ struct Found {
 impl Found {
     /// `None` for an order that has ended unpaid.
     async fn read(context: &Context, caller: &Caller, id: &str) -> Result<Option<Self>, Problem> {
-        let (found, _) = find_visible(context, id, caller, Task::Orders, false).await?;
+        let (found, _) = find_visible(context, id, caller, Task::Counter, false).await?;
         let FoundOrder::Open(mut order) = found else {
             return Ok(None);
         };
@@ -42,7 +42,7 @@ impl Found {
         // This replica may lack the replacement that was issued for the next recipient.
         if addresses.recipients.get(next).is_some()
             && let (FoundOrder::Open(current), _) =
-                find_visible(context, id, caller, Task::Orders, true).await?
+                find_visible(context, id, caller, Task::Counter, true).await?
         {
             order = current;
         }
@@ -88,7 +88,7 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<Receipt
     let may_change = match caller.role {
         Role::Buyer => true,
         Role::ReadOnly => false,
-        _ => context.rights(&caller).may(Task::People, record),
+        _ => context.rights(&caller).may(Task::Customers, record),
     };
     let can_change = address::can_change(context, order, &found.addresses);
     let until = until.filter(|until| now < *until && may_change && can_change);
@@ -137,7 +137,7 @@ async fn may_see_buyer(
     order: &Order,
 ) -> Result<bool, Problem> {
     Ok(caller.role == Role::Buyer
-        || may_hand_out(context, caller, Task::People, record, order.id).await?)
+        || may_hand_out(context, caller, Task::Customers, record, order.id).await?)
 }
 
 fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {

@@ -36,6 +36,12 @@ pub struct Count {
     ticket_type: Option<String>,
 }
 
+impl Count {
+    pub fn is_complimentary(&self) -> bool {
+        self.field == COMPLIMENTARY
+    }
+}
+
 /// The seats that a form asks for. Both are empty if it names none.
 #[derive(Default)]
 pub struct Seats {
@@ -83,7 +89,7 @@ impl Fields {
         for count in &self.counts {
             let own = present
                 .iter()
-                .filter(|line| match count.field == COMPLIMENTARY {
+                .filter(|line| match count.is_complimentary() {
                     true => line.complimentary,
                     false => !line.complimentary && line.ticket_type == count.ticket_type,
                 });

@@ -7,17 +7,19 @@ use api_types::events::EventView;
 use api_types::office::BlockingRequest;
 use askama::Template;
 use axum::response::{IntoResponse, Response};
+use catalogue::version;
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
 use web::shop::own_path::encode;
 use web::shop::pages::seats::{MapFrame, legend};
 use web::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, private_html,
-    redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, invalid_form,
+    private_html, redirect,
 };
 
 use super::keep::keep;
+use super::naming::{self, Naming};
 use super::words::{Chosen, EventSeats};
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
@@ -29,7 +31,7 @@ const SEATS_MAX: usize = 5_000;
 /// Seats that can be chosen one by one on the map.
 const TAPPED_MAX: u16 = 500;
 /// Longer addresses are refused by some proxies.
-const ROWS_BYTES_MAX: usize = 6_000;
+pub const ROWS_BYTES_MAX: usize = 6_000;
 
 #[derive(Template)]
 #[template(path = "organizer/seats.html")]
@@ -42,6 +44,7 @@ struct ChoosePage {
     has_wheelchair_places: bool,
     input: FormState,
     seats_max: u16,
+    has_named_blocks: bool,
 }
 
 #[derive(Template)]
@@ -60,7 +63,8 @@ pub struct ChosenPage {
     is_one_order: bool,
     message: &'static str,
     k: &'static CounterTexts,
-    /// The form with which seats are reserved for a customer.
+    naming: Naming,
+    /// The form with which seats are blocked, or reserved for a customer.
     input: FormState,
     key: String,
 }
@@ -69,6 +73,8 @@ pub struct ChosenPage {
 #[serde(default)]
 pub struct SeatsQuery {
     rows: String,
+    /// The name with which the form for blocking begins.
+    block: String,
     /// The completed action.
     done: String,
 }
@@ -110,13 +116,18 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuer
     let s = SeatingTexts::of(language);
     let mut input = FormState::default();
     input.set("rows", query.rows.clone());
+    input.set("block", query.block);
     if query.rows.is_empty() {
         return Ok(choose(visitor, event, input));
     }
     let chosen = seats.choose(&query.rows, std::iter::empty());
     match (refusal(language, &chosen), chosen) {
         (None, Ok(chosen)) => {
-            let page = ChosenPage::new(visitor, &event, &seats, chosen, FormState::default());
+            let selected = chosen.ids.len();
+            let mut page = ChosenPage::new(visitor, &event, &seats, chosen, input).await?;
+            if page.naming.unnamed == selected {
+                page.input.set("include_unnamed", "1");
+            }
             let message = match query.done.as_str() {
                 "block" => s.is_blocked,
                 "release" => s.is_released,
@@ -146,33 +157,47 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     };
     let own = format!("/organizer/events/{id}/seats?rows={}", encode(&chosen.rows));
     let action = form.get("action");
-    if action == "keep" {
-        return keep(visitor, event, &seats, chosen, input).await;
+    match action {
+        "keep" => return keep(visitor, event, &seats, chosen, input).await,
+        "block" => {
+            naming::block(visitor, &event, &chosen.ids, &mut input).await?;
+            if input.faults() > 0 {
+                let page = ChosenPage::new(visitor, &event, &seats, chosen, input).await?;
+                return Ok(invalid_form(&page));
+            }
+        }
+        "release" => {
+            let request = BlockingRequest {
+                release: chosen.ids,
+                ..BlockingRequest::default()
+            };
+            caller.send(calls::seats_change(&id, &request)).await?;
+        }
+        _ if input.is("block", "") => return Ok(redirect(&own)),
+        _ => {
+            return Ok(redirect(&format!(
+                "{own}&block={}",
+                encode(input.get("block"))
+            )));
+        }
     }
-    if matches!(action, "block" | "release") {
-        let (block, release) = match action {
-            "block" => (chosen.ids, Vec::new()),
-            _ => (Vec::new(), chosen.ids),
-        };
-        let call = calls::seats_change(&id, &BlockingRequest { block, release });
-        caller.send(call).await?;
-        return Ok(redirect(&format!("{own}&done={action}")));
-    }
-    Ok(redirect(&own))
+    Ok(redirect(&format!("{own}&done={action}")))
 }
 
 impl ChosenPage {
-    pub fn new(
+    pub async fn new(
         visitor: &Visitor,
         event: &EventView,
         seats: &EventSeats,
         chosen: Chosen,
         input: FormState,
-    ) -> Self {
+    ) -> Result<Self, Failure> {
+        let naming = Naming::read(visitor, event, seats, &chosen.ids).await?;
         let language = visitor.language;
         let s = SeatingTexts::of(language);
         let key = Some(input.get("key")).filter(|key| !key.is_empty());
-        Self {
+        Ok(Self {
+            naming,
             frame: visitor.frame(s.title),
             o: OrganizerTexts::of(language),
             s,
@@ -187,7 +212,7 @@ impl ChosenPage {
             message: "",
             key: key.map_or_else(|| visitor.shop.new_key(), str::to_owned),
             input,
-        }
+        })
     }
 }
 
@@ -210,5 +235,6 @@ fn choose(visitor: &Visitor, event: EventView, input: FormState) -> Response {
         event,
         input,
         seats_max: TAPPED_MAX,
+        has_named_blocks: visitor.shop.state.backend.version() >= version::NAMED_BLOCKS,
     })
 }

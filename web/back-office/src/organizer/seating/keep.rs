@@ -81,7 +81,7 @@ pub async fn keep(
     }
     match &orders[..] {
         _ if input.faults() > 0 => {
-            let page = ChosenPage::new(visitor, &event, seats, chosen, input);
+            let page = ChosenPage::new(visitor, &event, seats, chosen, input).await?;
             Ok(invalid_form(&page))
         }
         [order] => Ok(redirect(&format!(

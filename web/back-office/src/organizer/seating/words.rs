@@ -69,6 +69,16 @@ impl EventSeats {
         Ok(Chosen { ids, rows })
     }
 
+    /// Seats with a row on each line.
+    pub fn rows(&self, ids: Vec<String>) -> String {
+        held_back::of_ids(self.hall(), &ids.into_iter().collect())
+    }
+
+    /// Whether the seat is neither for sale nor taken.
+    pub fn is_blocked(&self, id: &str) -> bool {
+        self.map.state(id) == Some('B')
+    }
+
     /// How many of the seats are free, taken and not for sale, in words.
     pub fn states(&self, language: Language, ids: &[String]) -> Vec<String> {
         let s = SeatingTexts::of(language);

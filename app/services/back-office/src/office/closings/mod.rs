@@ -46,7 +46,7 @@ pub enum Closings {
     Spreadsheet(spreadsheets::Kind, Vec<u8>),
 }
 
-/// The closings of the house's tills. A member who is limited to certain events gets only their own.
+/// The closings of the house's tills. A cashier, and a member who is limited to certain events, get only their own.
 pub async fn list(
     context: &Context,
     caller: &Caller,
@@ -54,7 +54,7 @@ pub async fn list(
     query: ClosingsQuery,
 ) -> Result<Closings, Problem> {
     let rights = context.rights(caller);
-    let house = rights.house_of_member(chosen, Task::Orders)?;
+    let house = rights.house_of_member(chosen, Task::Counter)?;
     let limit = query.limit.unwrap_or(CLOSINGS_DEFAULT);
     if !(1..=CLOSINGS_MAX).contains(&limit) {
         let detail = format!("1 to {CLOSINGS_MAX}");
@@ -62,10 +62,11 @@ pub async fn list(
     }
     catch_up_with_tills(context).await?;
     let mut known = context.backend.closings(house);
-    if rights.is_limited(house) {
+    if !rights.may_in(Task::Orders, house) {
         known.retain(|(_, closing)| closing.clerk == caller.person);
     }
     if let Some(kind) = file_kind(query.format.as_deref())? {
+        rights.house_of_member(chosen, Task::Orders)?;
         let file = file::write(context, &known, kind)?;
         return Ok(Closings::Spreadsheet(kind, file));
     }
@@ -93,7 +94,7 @@ pub async fn close(
 ) -> Result<ClosingView, Problem> {
     let house = context
         .rights(&caller)
-        .house_of_member(chosen, Task::Orders)?;
+        .house_of_member(chosen, Task::Counter)?;
     let mut content = validate(&request)?;
     catch_up_with_tills(context).await?;
     let known = context.backend.closings(house);

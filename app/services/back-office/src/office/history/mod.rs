@@ -86,8 +86,8 @@ fn open_money(
 
 /// The history of an order.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHistory, Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::Orders, false).await?;
-    let with_people = context.rights(&caller).may(Task::People, &record);
+    let (found, record) = find_visible(context, id, &caller, Task::Counter, false).await?;
+    let with_people = context.rights(&caller).may(Task::Customers, &record);
     let mut entries = Entries::default();
     let mail_to = match with_people {
         true => {

@@ -58,6 +58,10 @@ pub async fn change(
             };
             find::require_customer(context, &caller, &from, order.id).await?;
             find::require_unpaid(&order)?;
+            if let Some(lines) = &wanted.tickets {
+                let present = tickets::of_order(&order);
+                tickets::require_complimentary(context, &caller, &record, lines, &present)?;
+            }
             let until = new_deadline(&order, &record, &wanted, context.backend.now())?;
             match content((&order, &from), &opening, &wanted, until)? {
                 Some(content) => Box::pin(opening.open(&content)).await?,

@@ -32,6 +32,7 @@ pub async fn create(
     wanted: ReservationRequest,
 ) -> Result<ReservationView, Problem> {
     let record = event_to_reserve(context, &caller, event)?;
+    tickets::require_complimentary(context, &caller, &record, &wanted.tickets, &[])?;
     let customer = Customer::read(
         context,
         Some(&wanted.name),
@@ -80,7 +81,7 @@ pub(super) fn event_to_reserve(
 ) -> Result<Arc<EventRecord>, Problem> {
     let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event");
     let record = context.event_on_sale(text::parse_event(id).ok_or_else(unknown)?)?;
-    context.require(caller, Task::Orders, &record)?;
+    context.require(caller, Task::Counter, &record)?;
     if context.is_archive() {
         return Err(Problem::new(Code::SALE_CLOSED, "the sale has ended"));
     }

@@ -26,7 +26,7 @@ pub async fn reservation(
         .backend
         .catch_up(SYSTEM, context.config.limits.deadline)
         .await?;
-    let (found, record) = find_visible(context, id, caller, Task::Orders, true).await?;
+    let (found, record) = find_visible(context, id, caller, Task::Counter, true).await?;
     match &found {
         FoundOrder::Open(order) if !is_reservation(context, order) => Err(Problem::new(
             Code::NOT_FOUND,
@@ -68,8 +68,8 @@ pub async fn require_customer(
     record: &EventRecord,
     order: OrderId,
 ) -> Result<(), Problem> {
-    if !may_hand_out(context, caller, Task::People, record, order).await? {
-        context.require(caller, Task::People, record)?;
+    if !may_hand_out(context, caller, Task::Customers, record, order).await? {
+        context.require(caller, Task::Customers, record)?;
     }
     Ok(())
 }

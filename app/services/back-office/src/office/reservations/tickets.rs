@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
 use api_types::reservations::ReservedTickets;
+use base::Context;
+use base::auth::Task;
+use base::identity::Caller;
 use catalogue::EventRecord;
 use ledger::command::VoucherCode;
 use ledger::limits::SEATS_PER_ORDER_MAX;
@@ -55,6 +58,23 @@ pub fn counted(record: &EventRecord, kinds: &[Kind]) -> Vec<ReservedTickets> {
         complimentary: kind.is_complimentary,
     });
     lines.collect()
+}
+
+/// # Errors
+/// `ROLE_MISSING` if a cashier asks for more complimentary tickets than there are in `present`.
+pub fn require_complimentary(
+    context: &Context,
+    caller: &Caller,
+    record: &EventRecord,
+    wanted: &[ReservedTickets],
+    present: &[Kind],
+) -> Result<(), Problem> {
+    let lines = wanted.iter().filter(|line| line.complimentary);
+    let count: usize = lines.map(|line| usize::from(line.count)).sum();
+    match count > present.iter().filter(|it| it.is_complimentary).count() {
+        true => context.require(caller, Task::Orders, record),
+        false => Ok(()),
+    }
 }
 
 /// One entry for each ticket of a request. Of a retired type there can be as many as in `present`.

@@ -31,7 +31,7 @@ const LISTED_MAX: usize = 2_000;
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<ReservationView, Problem> {
     let (found, record) = find::reservation(context, &caller, id).await?;
     let order = find::open_or_expired(context, &found)?;
-    let with_customer = may_hand_out(context, &caller, Task::People, &record, order.id).await?;
+    let with_customer = may_hand_out(context, &caller, Task::Customers, &record, order.id).await?;
     let phase = match found {
         FoundOrder::Open(_) => order.phase(),
         FoundOrder::Closed(_) => OrderPhase::Closed(CloseReason::Expired),
@@ -54,9 +54,9 @@ pub async fn list(
         .catch_up(SYSTEM, context.config.limits.deadline)
         .await?;
     let record = context.event(text::parse_event(event).ok_or_else(unknown)?)?;
-    context.require(&caller, Task::Orders, &record)?;
+    context.require(&caller, Task::Counter, &record)?;
     context.catch_up_event(&record.plan).await?;
-    let with_customers = context.rights(&caller).may(Task::People, &record);
+    let with_customers = context.rights(&caller).may(Task::Customers, &record);
     let context = context.clone();
     let listed = blocking::run(move || unpaid(&context, &record, with_customers));
     listed

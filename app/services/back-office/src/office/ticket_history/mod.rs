@@ -39,8 +39,8 @@ impl Reader {
             Role::Buyer if found.ticket.buyer == caller.person => Ok(Self::Holder),
             Role::Buyer if found.bought_by == caller.person => Ok(Self::Giver),
             Role::Buyer => Err(unknown()),
-            _ if rights.may(Task::Orders, &found.record) => Ok(Self::House {
-                with_names: rights.may(Task::People, &found.record),
+            _ if rights.may(Task::Counter, &found.record) => Ok(Self::House {
+                with_names: rights.may(Task::Customers, &found.record),
             }),
             _ => Err(unknown()),
         }

@@ -3,6 +3,7 @@ opening = { $organizer } hat Sie ins Team eingeladen. Sie können { $permissions
 everything = alles verwalten und andere einladen
 sale = Veranstaltungen anlegen, verkaufen und Tickets erstatten
 box-office = Bestellungen finden, Tickets noch einmal schicken und erstatten
+cashier = an der Kasse Tickets verkaufen und reservieren
 gate = Gäste einlassen und sehen, wer erwartet wird
 numbers = Verkaufsberichte ansehen
 sign-in = Melden Sie sich als { $email } an:

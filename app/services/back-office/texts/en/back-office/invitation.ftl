@@ -7,6 +7,7 @@ opening = { $organizer } has invited you to join its team. You can { $permission
 everything = manage everything and invite others
 sale = create events, run their sales and refund tickets
 box-office = find orders, and resend and refund tickets
+cashier = sell and reserve tickets at the counter
 gate = check in attendees and view the attendee list
 numbers = view sales reports
 sign-in = Sign in as { $email }:

@@ -42,7 +42,8 @@ const KEPT_MS: u64 = 366 * 24 * 3_600_000;
 
 /// The questions for the tickets of an order, and their answers.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<AnswersView, Problem> {
-    let (mut found, record) = find::find_visible(context, id, &caller, Task::People, false).await?;
+    let (mut found, record) =
+        find::find_visible(context, id, &caller, Task::Customers, false).await?;
     if found.phase() == OrderPhase::Opening {
         // Until all seats are held, it is not known for how many tickets to ask.
         found = find::wait_until_held(context, found.id(), found.buyer()).await?;

@@ -33,8 +33,8 @@ pub async fn change(
     id: &str,
     request: NamesRequest,
 ) -> Result<(), Problem> {
-    let (found, record) = find_visible(context, id, &caller, Task::People, true).await?;
-    context.require(&caller, Task::People, &record)?;
+    let (found, record) = find_visible(context, id, &caller, Task::Customers, true).await?;
+    context.require(&caller, Task::Customers, &record)?;
     let order = open_order(&found)?;
     if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
         return Err(Problem::new(Code::ORDER_OVER, "the order is refunded"));
