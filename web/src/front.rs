@@ -17,6 +17,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, Method, header};
 
 use crate::shop::api_client::ApiClient;
+use crate::shop::slugs::{EVENT_HEADER, event_of_slug};
 use crate::shop::visitor::Failure;
 
 const KEPT_FORM_BYTES_MAX: usize = 16 << 10;
@@ -71,10 +72,19 @@ impl FrontPages {
         self.failure_page.forward(request).await
     }
 
+    /// Whether the front has a view of the event with this id or slug. If it lacks that of an id, it asks for one.
+    fn has_view(&self, name: &str) -> bool {
+        let event = text::parse_event(name).or_else(|| event_of_slug(&self.state, None, name));
+        event.is_some_and(|event| self.state.backend.event(event).is_some())
+    }
+
     fn is_local(&self, path: &str) -> bool {
         let mut segments = path.split('/').skip(1);
         let is_legal = |name| LegalPage::ALL.iter().any(|page| page.name() == name);
         match [(); 4].map(|()| segments.next()) {
+            [Some("embed"), Some("e"), Some(name), None] => {
+                text::parse_event(name).is_some() || self.has_view(name)
+            }
             [Some("" | "language" | "resume"), None, ..]
             | [
                 Some("assets" | "embed" | "embed.js" | "service-worker.js"),
@@ -93,9 +103,7 @@ impl FrontPages {
                     ]
                     .contains(&page)
                 };
-                page.is_none_or(|page| is_of_sale(page) || is_legal(page))
-                    && text::parse_event(id)
-                        .is_some_and(|id| self.state.backend.event(id).is_some())
+                page.is_none_or(|page| is_of_sale(page) || is_legal(page)) && self.has_view(id)
             }
             [Some(first), ..] => is_legal(first) || self.api_segments.contains(first),
             [None, ..] => false,
@@ -104,11 +112,14 @@ impl FrontPages {
 }
 
 pub(crate) async fn run(State(pages): State<FrontPages>, request: Request, next: Next) -> Response {
-    match pages.is_local(request.uri().path()) {
-        true => next.run(request).await,
+    let response = match pages.is_local(request.uri().path()) {
+        true => return next.run(request).await,
         false if accepts_html(request.headers()) => pages.forward_page(request).await,
         false => pages.state.forward(request).await,
-    }
+    };
+    // The next request with the same slug finds the event's view.
+    pages.has_view(header_text(response.headers(), EVENT_HEADER));
+    response
 }
 
 fn accepts_html(headers: &HeaderMap) -> bool {

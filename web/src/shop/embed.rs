@@ -18,6 +18,7 @@ use super::api_client::Refusal;
 use super::format::event_time;
 use super::poster::refused;
 use super::productions::{Production, by_production, read_page};
+use super::slugs::EVENT_HEADER;
 use super::texts::Language;
 use super::visitor::language;
 use super::visitor::session::Area;
@@ -53,7 +54,7 @@ struct Line {
 
 /// The data of an event that the script shows.
 struct Facts<'a> {
-    id: &'a str,
+    path: String,
     name: String,
     venue: &'a str,
     starts_at: Option<&'a str>,
@@ -67,7 +68,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
     let t = PageTexts::of(language);
     let when = event_time(language, facts.starts_at, facts.zone);
     Line {
-        path: format!("/e/{}", facts.id),
+        path: facts.path,
         name: facts.name,
         when: [&*when, facts.venue]
             .join(", ")
@@ -90,15 +91,16 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
     }
 }
 
-/// One event.
+/// One event, by its id or a slug.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
+    let id = shop.event_named(&id).map_or(id, |event| text::id(event.0));
     let language = language::read(shop.cookies(), request.headers(), Area::Shop);
     let answer = shop.caller(&request).send(calls::event_show(&id)).await;
     let events = answer.map(|event| {
         vec![line(
             language,
             Facts {
-                id: &event.event_id,
+                path: event.public_path(),
                 sale: event.sale(),
                 sells_in_phases: event.sells_in_phases(),
                 name: event.name,
@@ -109,7 +111,11 @@ pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Re
             },
         )]
     });
-    answer_with(language, events)
+    let header = events.is_ok().then(|| id.parse::<HeaderValue>());
+    let header = header.and_then(Result::ok).map(|id| (EVENT_HEADER, id));
+    let mut response = answer_with(language, events);
+    response.headers_mut().extend(header);
+    response
 }
 
 /// The next productions, of one organizer if the query says so.
@@ -144,7 +150,7 @@ pub async fn events(
 fn production_line(language: Language, production: Production<EventSummary>) -> Line {
     let date = |event: EventSummary| {
         let facts = Facts {
-            id: &event.event_id,
+            path: event.public_path(),
             sale: event.sale(),
             sells_in_phases: event.sells_in_phases,
             name: event.name,

@@ -6,9 +6,11 @@ use http::request::Parts;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::visitor::{Failure, Form};
+use super::slugs::EVENT_HEADER;
+use super::visitor::{Failure, Form, Visitor};
 
-/// The id in a path, in the form in which the API writes it. Anything else is answered like an unknown path.
+/// The id in a path, in the form in which the API writes it. Below `/e/`, a slug stands for its event's id. Anything else is
+/// answered like an unknown path.
 pub struct Id(pub String);
 
 impl FromRequestParts<()> for Id {
@@ -16,8 +18,20 @@ impl FromRequestParts<()> for Id {
 
     async fn from_request_parts(parts: &mut Parts, (): &()) -> Result<Self, Failure> {
         let path = Path::<String>::from_request_parts(parts, &()).await;
-        let id = path.ok().and_then(|Path(id)| text::parse_id(&id));
-        id.map(|id| Self(text::id(id))).ok_or(Failure::NotFound)
+        let Path(segment) = path.map_err(|_| Failure::NotFound)?;
+        if let Some(id) = text::parse_id(&segment) {
+            return Ok(Self(text::id(id)));
+        }
+        if !parts.uri.path().starts_with("/e/") {
+            return Err(Failure::NotFound);
+        }
+        let visitor = Visitor::of(&parts.extensions)?;
+        let event = visitor.shop.event_named(&segment);
+        let id = text::id(event.ok_or(Failure::NotFound)?.0);
+        if let Ok(value) = id.parse() {
+            visitor.add_header(EVENT_HEADER, value);
+        }
+        Ok(Self(id))
     }
 }
 

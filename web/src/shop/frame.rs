@@ -40,6 +40,8 @@ pub struct Frame {
     pub kept_since: Option<Time>,
     /// Whether this page of the back office is about an archived event.
     pub is_archived: bool,
+    /// Whether the page is about an unlisted event, which search engines must leave out.
+    pub is_unlisted: bool,
     /// `None` outside the back office, and for visitors without a house.
     pub navigation: Option<Box<Navigation>>,
     /// The server's time. Scripts correct the browser's clock with it.
@@ -78,7 +80,8 @@ impl Frame {
     }
 
     /// The page is about an event, whose house can have a face of its own.
-    pub fn of_event(self, shop: &Shop, event: &EventView) -> Self {
+    pub fn of_event(mut self, shop: &Shop, event: &EventView) -> Self {
+        self.is_unlisted = !event.is_listed();
         let Some(house) = &event.house else {
             return self;
         };

@@ -9,7 +9,7 @@
 //! context directly only for what has no route or is the same for every visitor:
 //!
 //! - the clock, random bytes, settings and the cluster version;
-//! - parsed hall plans, the sizes of pictures, the event that a ticket code names, and whether an id is that of a sale phase;
+//! - parsed hall plans, the sizes of pictures, the event that a ticket code or a slug names, and whether an id is that of a sale phase;
 //! - the payment provider's form and methods, and whether wallets are configured;
 //! - a member's house, event and rights, for the navigation of the back office (ADR 0115);
 //! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);
@@ -55,6 +55,7 @@ pub(crate) mod public_files;
 pub mod render;
 mod routing;
 mod seats_in_hall;
+pub(crate) mod slugs;
 mod structured_data;
 pub mod texts;
 pub mod visitor;
@@ -169,6 +170,12 @@ impl Shop {
         let house = text::parse_event(event_id).and_then(|event| self.state.organizer_of(event));
         let domain = house.and_then(|house| self.state.config.shop.domains.of_house(house));
         domain.map_or(self.address(), |domain| &domain.url)
+    }
+
+    /// The event that a segment of a path names by its id or a slug.
+    pub fn event_named(&self, segment: &str) -> Option<ledger::EventId> {
+        let of_slug = || slugs::event_of_slug(&self.state, self.domain.as_deref(), segment);
+        text::parse_event(segment).or_else(of_slug)
     }
 
     /// The hall of an event with a hall plan.

@@ -36,7 +36,7 @@ impl StructuredData {
     ) -> Self {
         let site = shop.address();
         let about = &event.about;
-        let url = format!("{site}/e/{}", event.event_id);
+        let url = format!("{site}{}", event.public_path());
         let picture = LinkPicture::of(shop, event);
         let image = match &about.picture {
             // Search engines know more formats than messengers.

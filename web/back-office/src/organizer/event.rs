@@ -30,6 +30,7 @@ struct EventPage {
     /// Whether the visitor may change the event and its sale.
     may_sell: bool,
     is_changeable: bool,
+    has_slugs: bool,
     input: FormState,
     dates: DateChoice,
     message: &'static str,
@@ -66,7 +67,11 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let o = OrganizerTexts::of(visitor.language);
     let mut input = FormState::of(form);
     let before = caller.send(calls::event_show(id)).await?;
-    let about = edited(o, &mut input, &before, visitor.shop.now());
+    let mut about = edited(o, &mut input, &before, visitor.shop.now());
+    let (slug, is_unlisted) = facts::read_link(o, &mut input);
+    if is_unlisted == before.is_listed() {
+        about.insert("unlisted".to_owned(), is_unlisted.into());
+    }
     require(o, &mut input, &["name", "venue"]);
     if input.faults() == 0 {
         let about = About::deserialize(Value::Object(about)).map_err(|error| {
@@ -76,6 +81,7 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         let change = ChangeRequest {
             name: Some(input.text("name").to_owned()).filter(|it| it != before.name.trim()),
             venue: Some(input.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
+            slug: Some(slug).filter(|it| it != before.slug.as_deref().unwrap_or_default()),
             about: Some(about),
             all_dates: is_all(form.get("dates")),
             ..ChangeRequest::default()
@@ -95,6 +101,10 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             }
             Err(refusal) if refusal.cause() == Some(FieldCause::DateExists) => {
                 input.refuse("starts", o.date_exists);
+            }
+            Err(refusal) if refusal.text("field") == Some("slug") => {
+                let why = super::causes::event_refusal(visitor.language, &refusal);
+                input.refuse("slug", why.text);
             }
             changed => {
                 let changed = changed?;
@@ -116,6 +126,8 @@ fn shown_form(event: &EventView) -> FormState {
     let (mut input, about, none) = (FormState::default(), json!(event.about), Map::new());
     let about = about.as_object().unwrap_or(&none);
     facts::show(&mut input, &event.name, &event.venue, about);
+    let slug = event.slug.as_deref().unwrap_or_default();
+    facts::show_link(&mut input, slug, !event.is_listed());
     input
 }
 
@@ -176,6 +188,7 @@ impl EventPage {
             o,
             may_sell,
             is_changeable: is_changeable(&visitor.shop, &event),
+            has_slugs: visitor.shop.state.backend.version() >= catalogue::version::SLUGS,
             input: shown_form(&event),
             message: "",
         })

@@ -1,9 +1,10 @@
-//! `/organizer`: the organizer's events with what is sold, and drafts. People without the role learn what is missing.
+//! `/organizer`: the organizer's events by production with what is sold, and drafts. People without the role learn what is missing.
 
 use api_types::client::calls;
 use api_types::drafts::DraftSummary;
-use api_types::events::{CountsView, EventSummary, ListQuery, SaleState};
+use api_types::events::{CountsView, ListQuery, SaleState};
 use api_types::problem::Code;
+use api_types::season::{SeasonDate, SeasonProduction, SeasonQuery};
 use askama::Template;
 use catalogue::{text, version};
 use http::{HeaderMap, StatusCode, header};
@@ -19,8 +20,12 @@ use web::shop::{
 };
 
 use super::houses::{self, Choice, may};
+use super::season::{self, FilterForm, FilterQuery};
 use super::snippet::Snippet;
-use crate::texts::{HouseTexts, OrganizerTexts, TimelineTexts};
+use crate::texts::{HouseTexts, OrganizerTexts, SeasonTexts, TimelineTexts};
+
+/// A longer list of dates is folded, unless it is all that the page shows.
+const UNFOLDED_MAX: usize = 10;
 
 #[derive(Template)]
 #[template(path = "organizer/events.html")]
@@ -28,7 +33,14 @@ struct EventsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     drafts: Vec<Entry>,
-    events: Vec<Entry>,
+    s: &'static SeasonTexts,
+    /// `None` for a house without events.
+    filter_form: Option<FilterForm>,
+    /// Of all events that match.
+    totals: Vec<String>,
+    /// Empty if the tickets of all events are counted.
+    not_counted: String,
+    productions: Vec<Production>,
     /// `None` without events.
     snippet: Option<Snippet>,
     /// Address of the next page.
@@ -51,7 +63,18 @@ struct Entry {
     when: String,
     /// State of the sale, or when a draft was changed, as markup.
     state: String,
+    is_unlisted: bool,
     sold: Option<Sold>,
+    /// The revenue, and the tickets of an archived event.
+    sums: Vec<String>,
+}
+
+struct Production {
+    name: String,
+    /// Empty if only one date matches, which is then shown on its own.
+    sums: Vec<String>,
+    is_unfolded: bool,
+    dates: Vec<Entry>,
 }
 
 /// Numbers of places in words, and the parts of a bar.
@@ -103,7 +126,6 @@ impl NoRolePage {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct EventsQuery {
-    after: String,
     /// Numbers of events and drafts that were just created.
     published: u64,
     drafts: u64,
@@ -112,6 +134,7 @@ pub struct EventsQuery {
 pub async fn show(
     visitor: &Visitor,
     Params(params): Params<EventsQuery>,
+    Params(filter): Params<FilterQuery>,
     headers: HeaderMap,
 ) -> PageResult {
     let shop = &visitor.shop;
@@ -136,16 +159,27 @@ pub async fn show(
     let of_house = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
     // A member of one house sees all of their events, as before there were houses.
     let caller = if houses.is_empty() { caller } else { &of_house };
-    let query = ListQuery {
-        order: Some("start".to_owned()),
-        after: Some(params.after.clone()).filter(|after| !after.is_empty()),
+    let filter = FilterForm::new(language, filter);
+    let list = caller.send(calls::season_show().query(&filter.query));
+    let list = list.await?;
+    let mut has_events = filter.is_filtered() || list.totals.events > 0;
+    if !has_events {
+        let archived = SeasonQuery {
+            period: Some("all".to_owned()),
+            limit: Some(1),
+            ..SeasonQuery::default()
+        };
+        let archived = caller.send(calls::season_show().query(&archived));
+        has_events = archived.await?.totals.events > 0;
+    }
+    let any_event = ListQuery {
+        limit: Some(1),
         ..ListQuery::default()
     };
-    let list = caller.send(calls::own_events().query(&query));
-    let list = list.await?;
+    let any_event = caller.send(calls::own_events().query(&any_event)).await?;
     let is_ready = shop.state.backend.version() >= version::DRAFTS;
     let can_write = is_ready && may(&house, "sale") && !house.limited;
-    let drafts = match can_write && params.after.is_empty() {
+    let drafts = match can_write && filter.query.after.is_none() && !filter.is_filtered() {
         true => caller.send(calls::drafts_list()).await?.drafts,
         false => Vec::new(),
     };
@@ -154,13 +188,16 @@ pub async fn show(
         (o.dates_drafted, params.drafts),
     ];
     let created = created.into_iter().filter(|(_, count)| *count > 0);
+    let (s, totals) = (SeasonTexts::of(language), &list.totals);
+    let events = fill(s.events, &[&number(language, totals.events)]);
+    let is_alone = list.productions.len() == 1;
     Ok(private_html(&EventsPage {
         messages: created
             .map(|(words, count)| fill(words, &[&number(language, count)]))
             .collect(),
         frame: visitor.frame(o.events).with_script("copy.js"),
         o,
-        snippet: list
+        snippet: any_event
             .events
             .first()
             .filter(|_| may(&house, "sale"))
@@ -169,12 +206,19 @@ pub async fn show(
             .iter()
             .map(|draft| of_draft(language, draft))
             .collect(),
-        events: list
-            .events
+        s,
+        totals: season::sums(language, Some(events), totals),
+        not_counted: match totals.events_not_counted {
+            0 => String::new(),
+            count => fill(s.not_counted, &[&number(language, count)]),
+        },
+        productions: list
+            .productions
             .iter()
-            .map(|event| of_event(language, event))
+            .map(|production| of_production(language, production, is_alone))
             .collect(),
-        next: list.next.map(|next| format!("/organizer?after={next}")),
+        next: list.next.as_deref().map(|next| filter.next_page(next)),
+        filter_form: has_events.then_some(filter),
         can_write,
         is_ready,
         h: HouseTexts::of(language),
@@ -248,27 +292,50 @@ fn of_draft(language: Language, draft: &DraftSummary) -> Entry {
             .unwrap_or_else(|| o.without_name.to_owned()),
         when: [&*when, venue].join(". ").trim_end_matches(". ").to_owned(),
         state: fill(o.changed, &[&changed_at]),
+        is_unlisted: false,
         sold: None,
+        sums: Vec::new(),
     }
 }
 
-fn of_event(language: Language, event: &EventSummary) -> Entry {
+fn of_production(language: Language, production: &SeasonProduction, is_alone: bool) -> Production {
+    let (s, totals) = (SeasonTexts::of(language), &production.totals);
+    let count = fill(s.dates, &[&number(language, totals.events)]);
+    let dates = production.dates.iter();
+    Production {
+        name: production.name.clone(),
+        sums: match totals.events {
+            1 => Vec::new(),
+            _ => season::sums(language, Some(count), totals),
+        },
+        is_unfolded: is_alone || dates.len() <= UNFOLDED_MAX,
+        dates: dates.map(|date| of_date(language, date)).collect(),
+    }
+}
+
+fn of_date(language: Language, date: &SeasonDate) -> Entry {
+    let (o, s) = (OrganizerTexts::of(language), SeasonTexts::of(language));
     let when = when(
         language,
-        event.starts_at.as_deref(),
-        event.time_zone.as_deref(),
+        date.starts_at.as_deref(),
+        date.time_zone.as_deref(),
     );
+    let (sale, live) = (SaleState::of(&date.sale), date.live.as_ref());
     Entry {
-        path: format!("/organizer/events/{}/live", event.event_id),
-        name: event.name.clone(),
-        when: format!("{when}. {}", event.venue),
-        state: state(
-            language,
-            event.sale(),
-            &event.opens_at,
-            event.sells_in_phases,
-        ),
-        sold: Some(Sold::of(language, event.counts)),
+        path: format!("/organizer/events/{}/live", date.event_id),
+        name: date.name.clone(),
+        when: format!("{when}. {}", date.venue),
+        state: match live {
+            Some(live) => state(language, sale, &live.opens_at, live.sells_in_phases),
+            None if sale == SaleState::Cancelled => format!("{}. {}", o.cancelled, s.archived),
+            None => s.archived.to_owned(),
+        },
+        is_unlisted: live.is_some_and(|live| live.unlisted),
+        sold: live.map(|live| Sold::of(language, live.counts)),
+        sums: match live {
+            Some(_) => season::revenue(language, &date.totals),
+            None => season::sums(language, None, &date.totals),
+        },
     }
 }
 

@@ -175,11 +175,16 @@ async fn dates(visitor: &Visitor, event: &EventView) -> Result<Vec<(String, Stri
         x.same_date,
         &[&when(&event.about.starts_at, &event.about.time_zone)],
     );
+    let unlisted = crate::texts::OrganizerTexts::of(visitor.language).unlisted;
     let others = others.into_iter().map(|it| {
         let (date, count) = (
             when(&it.starts_at, &it.time_zone),
             it.counts.available.to_string(),
         );
+        let date = match it.unlisted {
+            true => format!("{date} ({unlisted})"),
+            false => date,
+        };
         (it.event_id, fill(x.other_date, &[&date, &count]))
     });
     Ok(std::iter::once((event.event_id.clone(), own))

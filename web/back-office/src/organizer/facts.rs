@@ -174,6 +174,21 @@ pub fn read_changes(
     facts
 }
 
+/// Fills the fields about the event's link.
+pub fn show_link(input: &mut FormState, slug: &str, is_unlisted: bool) {
+    input.set("slug", slug);
+    input.set("unlisted", if is_unlisted { "1" } else { "" });
+}
+
+/// The slug, which is empty for the default, and whether the event is unlisted.
+pub fn read_link(o: &OrganizerTexts, input: &mut FormState) -> (String, bool) {
+    let slug = input.text("slug").to_lowercase();
+    if !slug.is_empty() && !catalogue::slugs::is_slug(&slug) {
+        input.refuse("slug", o.no_slug);
+    }
+    (slug, input.is("unlisted", "1"))
+}
+
 /// Notes which of these fields are empty.
 pub fn require(o: &OrganizerTexts, input: &mut FormState, fields: &[&str]) {
     for field in fields {

@@ -37,6 +37,7 @@ struct FactsPage {
     t: &'static TimelineTexts,
     a: &'static AreaSetupTexts,
     offers_festival: bool,
+    has_slugs: bool,
     input: FormState,
     /// Path of the draft; `None` before it is begun.
     draft: Option<String>,
@@ -99,6 +100,8 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let (none, about) = (Map::new(), draft.about());
     let about = about.unwrap_or(&none);
     facts::show(&mut input, draft.text("name"), draft.text("venue"), about);
+    let is_unlisted = about.get("unlisted") == Some(&Value::Bool(true));
+    facts::show_link(&mut input, draft.text("slug"), is_unlisted);
     let opens_at = text::parse_time(draft.text("opens_at"));
     if opens_at.is_some_and(|at| at > visitor.shop.now()) {
         let shown = to_field(Some(draft.text("opens_at")), text_in(about, "time_zone"));
@@ -181,6 +184,7 @@ impl FactsPage {
             o,
             t: TimelineTexts::of(visitor.language),
             a: AreaSetupTexts::of(visitor.language),
+            has_slugs: visitor.shop.state.backend.version() >= catalogue::version::SLUGS,
             offers_festival: areas::are_ready(&visitor.shop),
             input,
             draft: None,
@@ -236,8 +240,11 @@ fn read(shop: &Shop, language: Language, input: &mut FormState, event: &mut Map<
     put(event, "venue", facts.venue);
     let opens_at: Timestamp = facts.opens_at.unwrap_or(now);
     put(event, "opens_at", Some(text::time(opens_at).into()));
+    let (slug, is_unlisted) = facts::read_link(o, input);
+    put(event, "slug", (!slug.is_empty()).then(|| slug.into()));
     let about = event.entry("about").or_insert_with(|| json!({}));
     if let Value::Object(about) = about {
+        put(about, "unlisted", is_unlisted.then_some(Value::Bool(true)));
         for (field, value) in facts.about {
             put(about, field, value);
         }

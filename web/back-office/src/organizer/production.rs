@@ -44,6 +44,7 @@ struct DateLine {
     when: String,
     /// Markup.
     state: String,
+    is_unlisted: bool,
     sold: Sold,
 }
 
@@ -62,6 +63,7 @@ impl DateLine {
                 event.sells_in_phases,
             ),
             sold: Sold::of(language, event.counts),
+            is_unlisted: event.unlisted,
             id: event.event_id,
             name: event.name,
         }

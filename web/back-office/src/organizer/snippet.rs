@@ -1,5 +1,7 @@
 //! A line of HTML that brings the tickets to the organizer's own website.
 
+use api_types::client::calls;
+use api_types::events::EventView;
 use askama::Template;
 use web::shop::{Frame, Id, Language, PageResult, Shop, Visitor, embed, private_html};
 
@@ -17,7 +19,8 @@ struct WebsitePage {
 /// `/organizer/events/{id}/website`.
 pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     require_own(visitor.person()?, &id).await?;
-    let snippet = Snippet::of_event(&visitor.shop, visitor.language, &id);
+    let event = visitor.person()?.send(calls::event_show(&id)).await?;
+    let snippet = Snippet::of_event(&visitor.shop, visitor.language, &event);
     Ok(private_html(&WebsitePage {
         frame: visitor.frame(snippet.s.title).with_script("copy.js"),
         o: OrganizerTexts::of(visitor.language),
@@ -33,14 +36,9 @@ pub struct Snippet {
 }
 
 impl Snippet {
-    fn of_event(shop: &Shop, language: Language, event: &str) -> Self {
-        let s = SnippetTexts::of(language);
-        Self::new(
-            shop.address_of(event),
-            s,
-            s.event_more,
-            &format!("/e/{event}"),
-        )
+    fn of_event(shop: &Shop, language: Language, event: &EventView) -> Self {
+        let (s, address) = (SnippetTexts::of(language), shop.address_of(&event.event_id));
+        Self::new(address, s, s.event_more, &event.public_path())
     }
 
     /// `organizer` is the name that the API gives to the owner of the events, and `event` the id of one of them.

@@ -147,6 +147,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
         let tour = visitor.caller().send(calls::tour_show(&id)).await?;
         page = page.with_tour(visitor, &tour);
         nights = tour.nights;
+        super::room::remember_night(visitor, &event);
     }
     page.other_dates = super::other_dates::of(visitor, &event, &nights).await?;
     let offer = Offer::known(visitor, &headers, &id).await?;
@@ -342,7 +343,7 @@ pub fn way_on(visitor: &Visitor, event: &EventView) -> (String, &'static str) {
     match action(visitor, event) {
         Action::Link(path, text, _) if event.sale() == SaleState::Open => (path, text),
         _ => (
-            format!("/e/{}", event.event_id),
+            event.public_path(),
             PageTexts::of(visitor.language).more_about,
         ),
     }

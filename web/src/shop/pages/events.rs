@@ -94,7 +94,7 @@ struct Only {
 }
 
 struct Entry {
-    id: String,
+    path: String,
     name: String,
     /// Address of the picture.
     picture: String,
@@ -343,7 +343,7 @@ fn entry(language: Language, today: Date, listed: Listed) -> Entry {
             event.sale(),
             SaleState::SoldOut | SaleState::Closed | SaleState::Cancelled
         ),
-        id: event.event_id,
+        path: event.public_path(),
         name: event.name,
         venue: match event.town {
             Some(town) => format!("{}, {town}", event.venue),

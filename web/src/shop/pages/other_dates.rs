@@ -45,7 +45,7 @@ impl OtherDates {
 }
 
 pub struct DateLink {
-    id: String,
+    path: String,
     label: String,
     /// Markup.
     state: String,
@@ -69,7 +69,7 @@ impl DateLink {
             (date.venue != venue).then(|| date.venue.clone()),
         ];
         Self {
-            id: date.event_id.clone(),
+            path: date.public_path(),
             label: Vec::from_iter(parts.into_iter().flatten()).join(", "),
             state: super::events::state(language, date),
             anchor: String::new(),

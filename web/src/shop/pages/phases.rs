@@ -1,6 +1,6 @@
 //! The sale phases and nights of a tour, as the event page and the waiting room show them.
 
-use api_types::events::{EventView, SaleState};
+use api_types::events::{EventView, SaleState, public_path};
 use api_types::tours::{Access, NightView, PhaseState, PhaseView, TourView};
 use askama::Template;
 use catalogue::text;
@@ -65,7 +65,7 @@ impl TourSection {
             .iter()
             .filter(|it| it.event_id != event.event_id);
         let line = |night: &NightView| NightLine {
-            path: Some(format!("/e/{}", night.event_id)),
+            path: Some(public_path(&night.event_id, night.slug.as_deref())),
             label: night_label(visitor.language, tour, night),
             state: why_not_on_sale(t, night).unwrap_or_default().to_owned(),
         };

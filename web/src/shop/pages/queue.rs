@@ -265,7 +265,7 @@ pub async fn show(
     Params(query): Params<QueueQuery>,
     headers: HeaderMap,
 ) -> PageResult {
-    let room = Room::load(visitor, &id).await?;
+    let room = Room::load_with_night(visitor, &id, &headers).await?;
     if room.phase.is_none() && (room.event.queue.is_none() || room.opens_at.is_none()) {
         return Ok(redirect(&format!("/e/{id}/seats")));
     }

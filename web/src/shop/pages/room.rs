@@ -19,6 +19,9 @@ use crate::texts::TourTexts;
 
 /// Longer than any sale with a waiting room.
 const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
+/// The cookie with the id of the unlisted night whose page the visitor has opened last.
+const NIGHT_COOKIE: &str = "night";
+
 /// Of more nights, a heading names the first and the last.
 const NAMED_NIGHTS_MAX: usize = 4;
 
@@ -34,6 +37,15 @@ pub(super) struct Room {
 
 impl Room {
     pub async fn load(visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        Self::load_with_night(visitor, id, &HeaderMap::new()).await
+    }
+
+    /// The nights of a phase include the unlisted one through whose link the visitor has come.
+    pub async fn load_with_night(
+        visitor: &Visitor,
+        id: &str,
+        headers: &HeaderMap,
+    ) -> Result<Self, Failure> {
         let caller = visitor.caller();
         if !is_phase(&visitor.shop, id) {
             let event = caller.send(calls::event_show(id)).await?;
@@ -49,7 +61,10 @@ impl Room {
                 opens_at,
             });
         }
-        let tour = caller.send(calls::tour_show(id)).await?;
+        let tour = match tour_of_remembered_night(visitor, headers).await? {
+            Some(tour) if tour.phases.iter().any(|it| it.phase_id == id) => tour,
+            _ => caller.send(calls::tour_show(id)).await?,
+        };
         let phase = tour.phases.iter().find(|it| it.phase_id == id);
         let phase = phase.ok_or(Failure::NotFound)?.clone();
         let is_over =
@@ -137,6 +152,32 @@ impl Room {
 
     pub fn token<'a>(&self, visitor: &Visitor, headers: &'a HeaderMap) -> Option<&'a str> {
         read_token(visitor, headers, &self.id, self.phase.is_some())
+    }
+}
+
+/// Lets the waiting room of a phase offer an unlisted night to a visitor who has its link.
+pub(super) fn remember_night(visitor: &Visitor, night: &EventView) {
+    let cookies = visitor.shop.cookies();
+    if !night.is_listed()
+        && night.sells_in_phases()
+        && let Some(cookie) = cookies.write(NIGHT_COOKIE, &night.event_id, TOKEN_LIFETIME_S)
+    {
+        visitor.add_header(header::SET_COOKIE, cookie);
+    }
+}
+
+/// `None` also if the night has been deleted.
+async fn tour_of_remembered_night(
+    visitor: &Visitor,
+    headers: &HeaderMap,
+) -> Result<Option<TourView>, Refusal> {
+    let night = visitor.shop.cookies().read(headers, NIGHT_COOKIE);
+    let Some(night) = night.and_then(text::parse_id).map(text::id) else {
+        return Ok(None);
+    };
+    match visitor.caller().send(calls::tour_show(&night)).await {
+        Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => Ok(None),
+        tour => tour.map(Some),
     }
 }
 

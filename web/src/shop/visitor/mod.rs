@@ -15,7 +15,7 @@ pub(crate) mod same_origin;
 pub mod session;
 
 use std::panic::AssertUnwindSafe;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use api::bodies::BodyRule;
 use api_types::problem::Problem;
@@ -84,6 +84,8 @@ pub struct Visitor {
     caller: Caller,
     session: Result<bool, Failure>,
     memory: FormMemory,
+    /// See [`Self::add_header`].
+    added_headers: Mutex<Vec<(http::HeaderName, HeaderValue)>>,
 }
 
 impl Visitor {
@@ -117,6 +119,21 @@ impl Visitor {
             },
             other => other,
         })
+    }
+
+    /// Adds a header to the response, unless the page fails.
+    pub fn add_header(&self, name: http::HeaderName, value: HeaderValue) {
+        let headers = self.added_headers.lock();
+        let mut headers = headers.unwrap_or_else(PoisonError::into_inner);
+        headers.push((name, value));
+    }
+
+    fn move_headers_to(&self, response: &mut Response) {
+        let headers = self.added_headers.lock();
+        let mut headers = headers.unwrap_or_else(PoisonError::into_inner);
+        for (name, value) in headers.drain(..) {
+            response.headers_mut().append(name, value);
+        }
     }
 
     /// Whether an organizer has chosen a house in this browser.
@@ -157,6 +174,7 @@ impl Visitor {
         let shop = &self.shop;
         let frame = Frame {
             is_archived: false,
+            is_unlisted: false,
             navigation: None,
             title: title.into(),
             shop: shop.config.name.clone(),
@@ -246,6 +264,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         caller,
         session,
         memory: FormMemory::default(),
+        added_headers: Mutex::default(),
     });
     let form = match *request.method() {
         Method::POST => Box::pin(read_form(&visitor, &mut request)).await,
@@ -266,6 +285,8 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     };
     if let Some(failure) = response.extensions_mut().remove::<Failure>() {
         response = failure.render(&visitor, &form);
+    } else {
+        visitor.move_headers_to(&mut response);
     }
     let provider = response.extensions_mut().remove::<ProviderOrigins>();
     let data = response.extensions_mut().remove::<DataOrigins>();

@@ -24,6 +24,11 @@ paused = Paused
 closed = Sale closed
 cancelled = Cancelled
 sold-out = Sold out
+unlisted = Unlisted
+unlisted-more = Only people with the link can find the event. For a link that cannot be guessed, leave the web address empty; earlier web addresses then stop working.
+slug = Web address
+slug-more = the end of the link, as in /e/summer-gala. If empty, it is made from the title. Earlier links keep working.
+no-slug = Use up to 80 characters: the letters a to z and digits, with single hyphens between them.
 # Shown to users who are not organizers.
 only-organizers = For organizers only
 no-role = { $email } is not registered as an organizer. The operator of this shop can change that with one command:
