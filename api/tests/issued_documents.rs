@@ -48,6 +48,7 @@ fn company() -> Value {
 }
 
 fn event_change(picture: &str, other_date: &str) -> Value {
+    let everywhere = json!({"de": "Anders", "en": "Otherwise", "fr": "Autrement"});
     json!({
         "name": "Summer Dream", "venue": "Barn", "opens_at": "2027-06-02T10:00:00Z", "max_per_order": 5, "max_per_buyer": 15,
         "sections": [{"name": "A", "price": 7000}], "held_back": [], "date_of": other_date,
@@ -61,6 +62,7 @@ fn event_change(picture: &str, other_date: &str) -> Value {
             "re_entry": true, "no_single_seats": true, "changing_codes": true, "doors": [{"name": "North", "sections": ["A"]}],
             "questions": [{"kind": "text", "text": "Phone", "optional": true}], "tax": other_tax(),
             "after_sale": {"pass_on": true, "returns": {"kept": 1000}},
+            "translations": {"Gala": everywhere, "Summer Dream": everywhere, "Adults": everywhere, "A": everywhere},
         },
     })
 }
@@ -71,6 +73,7 @@ fn house_change() -> Value {
             "name": "New Stage", "logo": "", "colour": "#1b5e7a", "imprint": "About us", "privacy": "We keep little", "terms": "Our terms",
             "contact": "ask@stage.example", "sender": "The stage", "reply_to": "office@stage.example", "bank_details": "Account 456",
             "bank_account": {"holder": "New Stage", "iban": "DE89370400440532013000"},
+            "translations": {"Our terms": {"de": "Unsere Bedingungen"}},
         },
         "tax": {"seller": other_tax()["seller"], "rates": [{"rate": 260}]},
     })

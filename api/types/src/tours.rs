@@ -25,6 +25,10 @@ pub struct NightView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub slug: Option<String>,
     pub name: String,
+    /// Those of the name, as in the event's `about`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
+    pub translations: Option<crate::translations::Translations>,
     pub venue: String,
     pub town: Option<String>,
     pub starts_at: Option<String>,

@@ -103,7 +103,6 @@ impl EventView {
             return;
         };
         translations.reader = Some(language);
-        let questions = about.questions.iter_mut().flatten().map(|it| &mut it.text);
         let areas = self
             .areas
             .iter_mut()
@@ -114,12 +113,12 @@ impl EventView {
             &mut about.refund_rules,
         ];
         let texts = optional.into_iter().flatten().chain([&mut self.name]);
-        for text in texts.chain(questions).chain(areas) {
+        for text in texts.chain(areas) {
             Translations::replace(&about.translations, language, text);
         }
     }
 
-    /// The name of a ticket type, area, tier, day or option in the language of [`Self::translate`], or else as it is.
+    /// A question, or the name of a ticket type, area, tier, day or option, in the language of [`Self::translate`], or else as it is.
     pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
         match &self.about.translations {
             Some(Translations {

@@ -109,6 +109,8 @@ if ("caches" in globalThis && document.body.dataset.person !== undefined) forget
 // A second click would repeat the request. That is harmless, because forms have idempotency keys, and confusing.
 document.addEventListener("submit", (event) => {
   const form = event.target;
+  // A preview opens in another tab, and the form stays in use.
+  if (event.submitter?.hasAttribute("formtarget")) return;
   if (form.dataset.sent) {
     event.preventDefault();
     return;

@@ -10,7 +10,9 @@ use api::bodies::FromPage;
 use api::clients::{Peer, identifying_headers};
 use api_types::client::Call;
 pub use api_types::client::Refusal;
-use api_types::events::EventView;
+use api_types::events::{EventList, EventView};
+use api_types::tours::TourView;
+use api_types::translations::Translations;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
@@ -20,6 +22,7 @@ use futures::future::BoxFuture;
 use http::response::Parts;
 use http::{HeaderMap, HeaderValue, header};
 use http_body_util::BodyExt;
+use locale::Language;
 use tower::ServiceExt;
 
 /// A client of the API that calls it on behalf of a visitor.
@@ -28,6 +31,8 @@ pub struct Caller {
     api: ApiClient,
     /// The bearer token; `None` for visitors who are not signed in.
     pub token: Option<String>,
+    /// The language into which events are turned; `None` in the back office, which works with the originals.
+    pub reader: Option<Language>,
     peer: Option<Peer>,
     headers: HeaderMap,
 }
@@ -38,6 +43,7 @@ impl Caller {
         Self {
             api: api.clone(),
             token: None,
+            reader: None,
             peer: request.extensions().get().copied(),
             headers: identifying_headers(request.headers()),
         }
@@ -67,10 +73,14 @@ impl Caller {
 
     pub async fn send<T: 'static, Q>(&self, call: Call<T, Q>) -> Result<T, Refusal> {
         let (head, body) = self.fetch(call.request()).await?;
-        match shared_event(&head) {
-            Some(event) => Ok(event),
-            None => call.answer(head.status, &body).inspect_err(unreadable),
+        let mut answer: T = match shared_event(&head) {
+            Some(event) => event,
+            None => call.answer(head.status, &body).inspect_err(unreadable)?,
+        };
+        if let Some(language) = self.reader {
+            translate(&mut answer, language);
         }
+        Ok(answer)
     }
 
     /// The part of [`Self::send`] that is the same for all calls. It is boxed, so that it is compiled once.
@@ -114,6 +124,19 @@ fn shared_event<T: 'static>(head: &Parts) -> Option<T> {
     let shared = head.extensions.get::<Arc<EventView>>()?;
     let event: &mut dyn Any = &mut Some(EventView::clone(shared));
     event.downcast_mut::<Option<T>>()?.take()
+}
+
+/// Turns the organizer's texts in an answer into the reader's language. The API's answers, and so its caches, are the same for all.
+fn translate(answer: &mut dyn Any, language: Language) {
+    if let Some(event) = answer.downcast_mut::<EventView>() {
+        event.translate(language);
+    } else if let Some(list) = answer.downcast_mut::<EventList>() {
+        list.events.iter_mut().for_each(|it| it.translate(language));
+    } else if let Some(tour) = answer.downcast_mut::<TourView>() {
+        for night in &mut tour.nights {
+            Translations::replace(&night.translations, language, &mut night.name);
+        }
+    }
 }
 
 fn unreadable(refusal: &Refusal) {

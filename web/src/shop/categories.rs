@@ -117,7 +117,7 @@ impl Plate {
 
     /// Without a seat, only its type tells a child's ticket from an adult's.
     pub fn of_ticket(t: &'static PageTexts, event: &EventView, ticket: &TicketView) -> Self {
-        let name = ticket.area.as_ref().unwrap_or(&ticket.section);
+        let name = event.label(ticket.area.as_ref().unwrap_or(&ticket.section));
         let mut further = event.ticket_types.iter().skip(1);
         let kind = further.find(|it| ticket.ticket_type.as_ref() == Some(&it.name));
         Self {
@@ -125,8 +125,8 @@ impl Plate {
             letter: letter_of(event, &ticket.section),
             place: ticket.place.clone(),
             section: match kind.filter(|_| ticket.place.is_none()) {
-                Some(kind) => format!("{name}, {}", kind.name),
-                None => name.clone(),
+                Some(kind) => format!("{name}, {}", event.label(&kind.name)),
+                None => name.to_owned(),
             },
         }
     }

@@ -44,6 +44,7 @@ pub mod format;
 pub mod frame;
 pub mod hall_drawing;
 pub(crate) mod link_preview;
+pub mod markdown;
 pub(crate) mod navigation;
 pub mod own_path;
 pub mod pages;

@@ -10,6 +10,7 @@ use super::Shop;
 use super::areas::{is_to_come, period, product_name, public_admissions, public_tiers};
 use super::categories::categories;
 use super::link_preview::LinkPicture;
+use super::markdown::Text;
 use super::texts::Language;
 use crate::texts::PageTexts;
 
@@ -43,10 +44,12 @@ impl StructuredData {
             Some(picture) => format!("{site}{}", calls::picture_show(picture).target()),
             None => picture.url.clone(),
         };
-        let json_ld = json_ld(event, &url, &image);
+        let text = about.description.as_deref().map(|it| Text::of(it, 2));
+        let words = text.as_ref().map(|it| it.words.as_str());
+        let json_ld = json_ld(event, words, &url, &image);
         Self {
             json_ld: json_ld.map(|data| data.to_string().replace('<', "\\u003c")),
-            description: description(language, event, when, prices),
+            description: description(language, event, words, when, prices),
             url,
             picture,
         }
@@ -54,7 +57,13 @@ impl StructuredData {
 }
 
 /// The most urgent notice, the date and the venue, and as much of the event's description as there is room for.
-fn description(language: Language, event: &EventView, when: &str, prices: &str) -> String {
+fn description(
+    language: Language,
+    event: &EventView,
+    words: Option<&str>,
+    when: &str,
+    prices: &str,
+) -> String {
     let t = PageTexts::of(language);
     let (first, prices) = match event.sale() {
         SaleState::Cancelled => (t.event_cancelled, ""),
@@ -66,8 +75,7 @@ fn description(language: Language, event: &EventView, when: &str, prices: &str) 
         Some(town) => format!("{}, {town}", event.venue),
         None => event.venue.clone(),
     };
-    let line = event.about.description.as_deref().unwrap_or_default();
-    let line = line.lines().next().unwrap_or_default();
+    let line = words.unwrap_or_default().lines().next().unwrap_or_default();
     let parts = [first, when, &place, prices, line];
     let parts = parts.into_iter().filter(|part| !part.is_empty());
     let text = parts.collect::<Vec<_>>().join(". ");
@@ -81,7 +89,7 @@ fn description(language: Language, event: &EventView, when: &str, prices: &str) 
 }
 
 /// The event as <https://schema.org/Event>, with the properties that Google documents for events. What is not known is left out.
-fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
+fn json_ld(event: &EventView, words: Option<&str>, url: &str, image: &str) -> Option<Value> {
     let about = &event.about;
     let zone = about.time_zone.as_deref().unwrap_or_default();
     // With the venue's offset. In UTC, an evening in America would be on the next day.
@@ -126,7 +134,7 @@ fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
         ("endDate", time(&about.ends_at).map(Value::from)),
         ("doorTime", time(&about.doors_at).map(Value::from)),
         ("eventStatus", Some(schema(status))),
-        ("description", about.description.clone().map(Value::from)),
+        ("description", words.map(Value::from)),
         (
             "location",
             Some(json!({ "@type": "Place", "name": event.venue, "address": address })),
@@ -168,7 +176,7 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
         };
         known([
             ("@type", Some("Offer".into())),
-            ("name", Some(name.into())),
+            ("name", Some(event.label(name).into())),
             ("url", Some(url.into())),
             ("price", Some(decimal(first.price, &event.currency).into())),
             ("priceCurrency", Some(event.currency.clone().into())),

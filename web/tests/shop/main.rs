@@ -56,6 +56,7 @@ mod signin;
 mod standby;
 mod tours;
 mod transfer_link;
+mod translations;
 mod units;
 mod vouchers;
 mod wallets;

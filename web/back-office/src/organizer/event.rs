@@ -19,6 +19,7 @@ use super::all_dates::{Change, DateChoice, is_all, is_changeable};
 use super::facts::{self, require};
 use super::form_state::FormState;
 use super::houses::{may, of_event};
+use super::translations::{Originals, OutdatedNotice};
 use super::{archive, sale, series};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 
@@ -33,6 +34,7 @@ struct EventPage {
     has_slugs: bool,
     input: FormState,
     dates: DateChoice,
+    outdated: OutdatedNotice,
     message: &'static str,
 }
 
@@ -182,7 +184,13 @@ impl EventPage {
         let may_sell = may(&house, "sale");
         let event = caller.send(calls::event_show(id)).await?;
         let o = OrganizerTexts::of(visitor.language);
+        let originals = Originals::of_event(visitor.language, &json!(event));
         Ok(Self {
+            outdated: OutdatedNotice::new(
+                visitor.language,
+                &originals,
+                &format!("/organizer/events/{id}"),
+            ),
             dates: DateChoice::of(visitor, &event).await?,
             frame: visitor.frame(o.what),
             o,

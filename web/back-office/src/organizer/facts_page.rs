@@ -38,6 +38,7 @@ struct FactsPage {
     a: &'static AreaSetupTexts,
     offers_festival: bool,
     has_slugs: bool,
+    offers_translations: bool,
     input: FormState,
     /// Path of the draft; `None` before it is begun.
     draft: Option<String>,
@@ -186,6 +187,7 @@ impl FactsPage {
             a: AreaSetupTexts::of(visitor.language),
             has_slugs: visitor.shop.state.backend.version() >= catalogue::version::SLUGS,
             offers_festival: areas::are_ready(&visitor.shop),
+            offers_translations: super::translations::are_ready(&visitor.shop),
             input,
             draft: None,
             revision: 0,
@@ -224,6 +226,7 @@ fn go_on(draft: &Draft, action: &str) -> Response {
         "hall" => redirect(&draft.path("/hall")),
         "picture" => redirect(&draft.path("/picture")),
         "questions" => redirect(&draft.path("/questions")),
+        "translations" => redirect(&draft.path("/translations")),
         _ => redirect(&draft.path("/prices")),
     }
 }

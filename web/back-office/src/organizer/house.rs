@@ -15,6 +15,7 @@ use web::shop::{
 
 use super::form_state::FormState;
 use super::houses::{self, may};
+use super::translations::{Originals, OutdatedNotice};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
 /// Initial value of the colour picker.
@@ -27,6 +28,7 @@ struct HousePage {
     o: &'static OrganizerTexts,
     h: &'static HouseTexts,
     input: FormState,
+    outdated: OutdatedNotice,
     revision: u64,
     /// Id of the logo; empty without one.
     logo: String,
@@ -51,11 +53,13 @@ impl HousePage {
     fn new(visitor: &Visitor, house: &HouseView) -> Self {
         let h = HouseTexts::of(visitor.language);
         let is_ready = visitor.shop.state.backend.version() >= version::HOUSES;
+        let originals = Originals::of_house(visitor.language, &serde_json::json!(house.face));
         Self {
             frame: visitor.frame(h.house),
             o: OrganizerTexts::of(visitor.language),
             h,
             input: input(&house.face),
+            outdated: OutdatedNotice::new(visitor.language, &originals, "/organizer/house"),
             revision: house.revision,
             logo: house.face.logo.clone().unwrap_or_default(),
             is_ready,

@@ -9,6 +9,8 @@
 //! | `halls` | halls: the list, plans from files, the editor |
 //! | `picture` | the picture of a draft or an event |
 //! | `questions` | what the holder of each ticket is asked |
+//! | `translations` | the texts of a draft, an event or a house in other languages |
+//! | `text_preview` | a field's Markdown as buyers will see it |
 //! | `prices`, `limits` | a draft's prices and ticket types; how many tickets a person can buy, and how fast |
 //! | `type_conditions` | there: where and with whom a ticket type is sold |
 //! | `areas` | days, tickets without seats, and extras of a draft or an event |
@@ -123,8 +125,10 @@ mod standby;
 pub(crate) mod takings;
 mod tax;
 mod tax_form;
+mod text_preview;
 mod ticket_types;
 pub(crate) mod times;
+mod translations;
 mod type_conditions;
 mod voucher_form;
 mod vouchers;
@@ -160,6 +164,14 @@ pub fn routes() -> Pages {
         .form(questions::change)
         .page("/organizer/events/{id}/questions", questions::show)
         .form(questions::change)
+        .page("/organizer/drafts/{id}/translations", translations::show)
+        .form(translations::save)
+        .page("/organizer/events/{id}/translations", translations::show)
+        .form(translations::save)
+        .page("/organizer/house/translations", translations::show)
+        .form(translations::save)
+        .page("/organizer/preview", text_preview::show)
+        .form(text_preview::render)
         .page("/organizer/events/{id}/correct", correct::show)
         .form(correct::act)
         .page("/organizer/events/{id}/production", production::show)

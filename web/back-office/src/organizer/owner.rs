@@ -5,6 +5,7 @@ use api_types::events::{About, ChangeRequest, EventView};
 use api_types::houses::{Face, HouseChange, HouseView};
 use api_types::questions::Question;
 use api_types::receipts::Tax;
+use api_types::translations::TranslationMap;
 use axum::extract::FromRequestParts;
 use axum::response::Response;
 use http::request::Parts;
@@ -28,6 +29,8 @@ pub enum Detail {
     Picture(String),
     Questions(Vec<Question>),
     Tax(Box<Tax>),
+    /// All of a draft; otherwise the changed ones.
+    Translations(TranslationMap),
 }
 
 impl Detail {
@@ -37,6 +40,7 @@ impl Detail {
             Self::Picture(picture) => about.picture = Some(picture),
             Self::Questions(questions) => about.questions = Some(questions),
             Self::Tax(tax) => about.tax = Some(*tax),
+            Self::Translations(texts) => about.translations = Some(texts.into()),
         }
         about
     }
@@ -147,6 +151,7 @@ impl Owner {
                     revision: house.revision,
                     face: Face {
                         logo: about.picture,
+                        translations: about.translations,
                         ..Face::default()
                     },
                     tax: about.tax,
@@ -158,12 +163,12 @@ impl Owner {
     }
 }
 
-/// Writes the members of `changes` into `about` of a draft. An empty text or list removes its member.
+/// Writes the members of `changes` into `about` of a draft. An empty text, list or object removes its member.
 fn merge_about(event: &mut Map<String, Value>, changes: &Value) {
     let about = event.entry("about").or_insert_with(|| json!({}));
     if let (Value::Object(about), Value::Object(changes)) = (about, changes) {
         for (member, value) in changes {
-            let is_empty = *value == json!("") || *value == json!([]);
+            let is_empty = *value == json!("") || *value == json!([]) || *value == json!({});
             put(about, member, (!is_empty).then(|| value.clone()));
         }
     }

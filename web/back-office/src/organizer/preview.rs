@@ -21,6 +21,7 @@ use web::shop::{
 use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
+use super::translations::{Originals, OutdatedNotice};
 use crate::texts::{AreaSetupTexts, OrganizerTexts, TimelineTexts};
 
 /// The buyers' page, with a strip above it and without its button.
@@ -32,6 +33,7 @@ struct PreviewPage<'a> {
     draft: String,
     revision: u64,
     warnings: Vec<String>,
+    outdated: OutdatedNotice,
     /// The highest possible revenue.
     sum: String,
     /// The text of the link to the draft's areas, if it has any.
@@ -124,7 +126,9 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
             fill(o.opens_later, &[&time])
         }
     };
+    let originals = Originals::of_event(language, &serde_json::json!(draft.event));
     let page = PreviewPage {
+        outdated: OutdatedNotice::new(language, &originals, &draft.path("")),
         page: EventPage::of(visitor, &event),
         o,
         draft: draft.path(""),

@@ -167,6 +167,9 @@ fn settings(event: &EventView, form: &Form) -> ChangeRequest {
     if is_chosen("questions") {
         about.questions = Some(event.about.questions.clone().unwrap_or_default());
     }
+    if is_chosen("texts") || is_chosen("questions") {
+        about.translations.clone_from(&event.about.translations);
+    }
     ChangeRequest {
         about: Some(about),
         all_dates: true,

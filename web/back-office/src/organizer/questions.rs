@@ -11,6 +11,7 @@ use super::all_dates::DateChoice;
 use super::areas::{self, wizard};
 use super::form_state::FormState;
 use super::owner::{Detail, Owner};
+use super::translations::OutdatedNotice;
 use crate::texts::{OrganizerTexts, QuestionTexts};
 
 /// Beside the question for the name. The API's limit is ten together.
@@ -25,6 +26,7 @@ const OPTIONS_MAX: usize = 50;
 struct QuestionsPage {
     frame: Frame,
     dates: DateChoice,
+    outdated: OutdatedNotice,
     o: &'static OrganizerTexts,
     q: &'static QuestionTexts,
     input: FormState,
@@ -82,6 +84,7 @@ impl QuestionsPage {
         let count = used.map_or(0, |last| last + 1) + more;
         Ok(Self {
             dates: owner.date_choice(visitor).await?,
+            outdated: OutdatedNotice::of(visitor.language, owner),
             frame: visitor.frame(q.title),
             o: OrganizerTexts::of(visitor.language),
             q,

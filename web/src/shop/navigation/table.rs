@@ -59,6 +59,7 @@ pub const MENU: &[Section] = &[
     Section(|n| n.doors, &[page("/doors", |n| n.doors, &[Right(Doors)])]),
     Section(|n| n.settings, &[
         page("/house", |n| n.profile, &[Right(House)]),
+        page("/house/translations", |n| n.translations, &[Right(House), Version(version::TRANSLATIONS)]),
         page("/house/people", |n| n.team, &[Right(House), Version(version::HOUSES)]),
         page("/halls", |n| n.halls, &[Right(Sale), AllEvents]),
         page("/house/tax", |n| n.tax, &[Right(House), Version(version::HOUSE_TAX)]),
@@ -99,6 +100,7 @@ pub const EVENT: &[Section] = &[
         page("/phases", |n| n.phases, &[Right(Sale), NotArchived, Version(version::TOURS)]),
         page("/picture", |n| n.image, &[Right(Sale), NotArchived]),
         page("/questions", |n| n.questions, &[Right(Sale), NotArchived]),
+        page("/translations", |n| n.translations, &[Right(Sale), NotArchived, Version(version::TRANSLATIONS)]),
         page("/website", |n| n.website, &[Right(Sale), NotArchived]),
         page("/end", |n| n.end, &[Right(Sale)]),
     ]),

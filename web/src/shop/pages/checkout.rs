@@ -1,5 +1,6 @@
 //! The page on which an order is paid. Seats that the shop has found can be changed there too.
 
+use base::legal::LegalPage;
 use std::time::Duration;
 
 use api_types::client::calls;
@@ -88,6 +89,8 @@ struct CheckoutPage<'a> {
     waiting: &'static str,
     time: Countdown,
     seller: String,
+    /// The sentence about the terms and conditions, and their address.
+    terms: Option<(String, String)>,
     /// When tickets can be returned, in words; or whom to ask.
     refund_rules: String,
     /// Link to the form for a company's address; empty without invoices.
@@ -360,6 +363,7 @@ pub async fn checkout(
         amount: order.price.amount,
         time,
         seller: fill(t.you_buy_from, &[seller]),
+        terms: terms(shop, t, event, seller),
         company: match event.invoices && !is_free {
             true => ReceiptTexts::of(language).company,
             false => "",
@@ -386,6 +390,17 @@ pub async fn checkout(
     let origins = ProviderOrigins(origins.join(" "));
     response.extensions_mut().insert(origins);
     Ok(response)
+}
+
+/// The shop's terms apply unless the house has its own.
+fn terms(shop: &Shop, t: &PageTexts, event: &EventView, seller: &str) -> Option<(String, String)> {
+    match event.house.as_ref().and_then(|house| house.terms.clone()) {
+        Some(address) => Some((fill(t.terms_of_seller, &[seller]), address)),
+        None => {
+            let address = shop.state.config.shop.legal.address(LegalPage::Terms, "")?;
+            Some((t.terms_of_shop.to_owned(), address))
+        }
+    }
 }
 
 /// How the order can be paid with the provider's form.

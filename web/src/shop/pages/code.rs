@@ -192,7 +192,8 @@ impl Offer {
         let discount = discount_words(language, terms.discount, &event.currency);
         let mut words: Vec<String> = discount.iter().map(|words| format!("{words}.")).collect();
         if !terms.categories.is_empty() {
-            words.push(fill(c.only, &[&terms.categories.join(", ")]));
+            let names: Vec<&str> = terms.categories.iter().map(|it| event.label(it)).collect();
+            words.push(fill(c.only, &[&names.join(", ")]));
         }
         if !terms.seats.is_empty() {
             words.push(fill(c.kept, &[&number(language, terms.seats.len() as u64)]));

@@ -1,5 +1,7 @@
 //! `GET /e/{event}`: an event with its prices, and one button that fits the state of the sale.
 
+use std::sync::Arc;
+
 use api_types::client::calls;
 use api_types::events::{Audience, Day, EventView, SaleState};
 use api_types::problem::Code;
@@ -23,6 +25,7 @@ use crate::shop::areas::public_admissions;
 use crate::shop::categories::{Category, categories};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
+use crate::shop::markdown::Text;
 use crate::shop::own_path::encode;
 use crate::shop::render::{fresh_html, html};
 use crate::shop::structured_data::StructuredData;
@@ -30,8 +33,6 @@ use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{Frame, Id, Language, PageResult, Visitor, private_html};
 use crate::texts::{CodeTexts, PageTexts, StandbyTexts, TourTexts};
 
-/// A longer first line of the description is not shown below the name.
-const TAGLINE_CHARS_MAX: usize = 100;
 /// Sections of one price that are named; of more, only the number is given.
 const NAMED_SECTIONS_MAX: usize = 3;
 
@@ -47,10 +48,7 @@ pub struct EventPage<'a> {
     pub picture_size: Option<(usize, usize)>,
     /// Address of the hall's picture.
     pub hall: Option<String>,
-    /// First line of the description if it is short.
-    pub tagline: Option<&'a str>,
-    /// The rest of the description, by paragraphs.
-    pub description: Vec<&'a str>,
+    pub description: Option<Arc<Text>>,
     pub shown: EventFacts,
     /// Doors, end and age.
     pub facts: Vec<String>,
@@ -231,18 +229,6 @@ impl<'a> EventPage<'a> {
             };
             fill(t.ends, &[&end])
         });
-        let mut description: Vec<&str> = about
-            .description
-            .iter()
-            .flat_map(|text| text.split("\n\n"))
-            .collect();
-        let tagline = description
-            .first()
-            .filter(|line| line.chars().count() <= TAGLINE_CHARS_MAX)
-            .copied();
-        if tagline.is_some() {
-            description.remove(0);
-        }
         let full_prices = || public_admissions(event).map(|section| section.price);
         let has_hidden = event.areas.iter().any(|it| it.audience == Audience::Code);
         let range = full_prices().min().zip(full_prices().max());
@@ -271,15 +257,15 @@ impl<'a> EventPage<'a> {
                 .filter(|_| event.has_seats())
                 .map(|chart| format!("/hall/{chart}.svg")),
             shown,
-            tagline,
-            description,
+            description: about.description.as_deref().map(|it| Text::of(it, 2)),
             price_range,
             is_free: event.is_free(),
             is_over: matches!(event.sale(), SaleState::Closed | SaleState::Cancelled),
             facts: doors.into_iter().chain(ends).chain(age).collect(),
-            type_names: on_sale().map(|known| &*known.name).collect(),
-            companion: companion
-                .map_or(String::new(), |known| fill(t.companion_who, &[&known.name])),
+            type_names: on_sale().map(|known| event.label(&known.name)).collect(),
+            companion: companion.map_or(String::new(), |known| {
+                fill(t.companion_who, &[event.label(&known.name)])
+            }),
             opening: (event.sale() == SaleState::Scheduled && !event.sells_in_phases())
                 .then(|| Opening::new(language, &event.opens_at, event.queue.is_some())),
             days: event
@@ -335,7 +321,7 @@ impl<'a> EventPage<'a> {
 /// The description's first paragraph; empty without one.
 pub fn first_line(event: &EventView) -> String {
     let text = event.about.description.as_deref().unwrap_or_default();
-    text.split("\n\n").next().unwrap_or_default().to_owned()
+    Text::of(text, 2).first_words().to_owned()
 }
 
 /// Where a visitor of the event goes on from another page, and the text of the link.
@@ -395,9 +381,10 @@ fn day(language: Language, event: &EventView, day: &Day) -> String {
         true => LocalTime::new(until, zone).clock(language),
         false => LocalTime::new(until, zone).date_and_clock(language),
     };
-    match start.contains(&day.name) {
+    let name = event.label(&day.name);
+    match start.to_lowercase().contains(&name.to_lowercase()) {
         true => format!("{start} – {end}"),
-        false => format!("{}: {start} – {end}", day.name),
+        false => format!("{name}: {start} – {end}"),
     }
 }
 
@@ -456,7 +443,7 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
                         true => "–".to_owned(),
                         false => ticket_price(language, *amount, &event.currency),
                     };
-                    (kind.clone(), price)
+                    (event.label(kind).to_owned(), price)
                 })
                 .collect(),
             left: match available {

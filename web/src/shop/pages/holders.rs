@@ -12,6 +12,7 @@ use askama::Template;
 use locale::format::{fill, place_name};
 use serde::Deserialize;
 
+use crate::shop::areas::product_name;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::{
     Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html,
@@ -44,8 +45,8 @@ pub struct Field {
     pub name: String,
     pub label: String,
     pub kind: Kind,
-    /// The answers of a choice.
-    pub options: Vec<String>,
+    /// The answers of a choice, as they are stored and as they are shown.
+    pub options: Vec<(String, String)>,
     pub value: String,
     pub is_optional: bool,
     pub is_per_order: bool,
@@ -63,6 +64,7 @@ pub enum Kind {
 
 pub struct Choice<'a> {
     pub text: &'a str,
+    pub label: &'a str,
     pub is_chosen: bool,
 }
 
@@ -79,18 +81,23 @@ impl Holders {
         }
         let call = calls::order_answers(&order.order_id);
         let loaded = visitor.caller().send(call).await?;
-        let holders = Self::new(visitor.language, &loaded, buyer);
+        let holders = Self::new(visitor.language, event, &loaded, buyer);
         Ok(Some(holders).filter(|it| !it.groups.is_empty()))
     }
 
-    fn new(language: Language, loaded: &AnswersView, buyer: Option<&str>) -> Self {
+    fn new(
+        language: Language,
+        event: &EventView,
+        loaded: &AnswersView,
+        buyer: Option<&str>,
+    ) -> Self {
         let (h, t) = (HolderTexts::of(language), PageTexts::of(language));
         let asked = loaded.questions.iter();
         let (consents, others): (Vec<&Question>, Vec<&Question>) = asked
             .filter(|question| loaded.tickets.iter().any(|it| it.is_asked(question)))
             .partition(|question| question.kind == "consent");
         let field = |question: &Question, at: usize, ticket: &TicketAnswers| {
-            let mut field = Field::new(h, question, &format!("a.{at}"), &ticket.answers);
+            let mut field = Field::new(h, event, question, &format!("a.{at}"), &ticket.answers);
             if question.kind == "name" && at == 0 {
                 field.autocomplete = "name";
                 if field.value.is_empty() {
@@ -105,7 +112,7 @@ impl Holders {
                 Some((row, seat)) => place_name(&ticket.section, row, seat, [t.row, t.seat]),
                 None => format!(
                     "{}, {}",
-                    ticket.section,
+                    event.label(product_name(event, &ticket.section)),
                     fill(h.ticket, &[&(at + 1).to_string()])
                 ),
             },
@@ -137,14 +144,14 @@ impl Holders {
                     .iter()
                     .all(|it| it.answers.contains_key(id) || it.not_asked.contains(id))
             });
-            let consent = |question: &&Question| Field::new(h, question, "c", &agreed);
+            let consent = |question: &&Question| Field::new(h, event, question, "c", &agreed);
             groups.push(Group {
                 legend: String::new(),
                 fields: consents.iter().map(consent).collect(),
             });
         }
         if !loaded.order_questions.is_empty() {
-            let field = |question| Field::new(h, question, "o", &loaded.order);
+            let field = |question| Field::new(h, event, question, "o", &loaded.order);
             groups.push(Group {
                 legend: h.order.to_owned(),
                 fields: loaded.order_questions.iter().map(field).collect(),
@@ -160,7 +167,12 @@ impl Holders {
     }
 
     /// The fields for tickets of an incoming transfer; `None` if the organizer asks nothing.
-    pub fn of_offers(language: Language, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
+    pub fn of_offers(
+        language: Language,
+        event: &EventView,
+        offers: &[OfferView],
+        name: Option<&str>,
+    ) -> Option<Self> {
         let mut questions: Vec<Question> = Vec::new();
         for question in offers.iter().flat_map(|it| &it.questions) {
             if questions.iter().all(|it| it.id != question.id) {
@@ -190,7 +202,7 @@ impl Holders {
             ..AnswersView::default()
         };
         let has_questions = !loaded.questions.is_empty();
-        has_questions.then(|| Self::new(language, &loaded, name))
+        has_questions.then(|| Self::new(language, event, &loaded, name))
     }
 
     /// Says that the payment needs more answers.
@@ -206,6 +218,7 @@ impl Field {
     /// The form names it `{prefix}.{id}`.
     fn new(
         h: &HolderTexts,
+        event: &EventView,
         question: &Question,
         prefix: &str,
         answers: &BTreeMap<String, String>,
@@ -215,7 +228,7 @@ impl Field {
             name: format!("{prefix}.{id}"),
             label: match question.text.as_str() {
                 "" => h.name.to_owned(),
-                text => text.to_owned(),
+                text => event.label(text).to_owned(),
             },
             kind: match question.kind.as_str() {
                 "consent" => Kind::Consent,
@@ -223,7 +236,11 @@ impl Field {
                 "date" => Kind::Date,
                 _ => Kind::Line,
             },
-            options: question.options.clone(),
+            options: question
+                .options
+                .iter()
+                .map(|it| (it.clone(), event.label(it).to_owned()))
+                .collect(),
             value: answers.get(&id).cloned().unwrap_or_default(),
             is_optional: question.optional,
             is_per_order: question.per_order,
@@ -243,8 +260,9 @@ impl Field {
     }
 
     pub fn choices(&self) -> impl Iterator<Item = Choice<'_>> {
-        self.options.iter().map(|text| Choice {
+        self.options.iter().map(|(text, label)| Choice {
             text,
+            label,
             is_chosen: *text == self.value,
         })
     }
@@ -347,7 +365,7 @@ pub async fn show(
     if loaded.questions.is_empty() && loaded.order_questions.is_empty() {
         return Err(Failure::NotFound);
     }
-    let holders = Holders::new(visitor.language, &loaded, None);
+    let holders = Holders::new(visitor.language, &event, &loaded, None);
     Ok(private_html(&AnswersPage {
         frame: visitor
             .frame(holders.h.title)

@@ -1,20 +1,24 @@
 //! `GET /imprint`, `/privacy`, `/terms` and `/contact`: what the shop says about itself. Below `/e/{event}`, it is the house that
 //! runs the event.
 
+use std::sync::Arc;
+
 use api_types::client::calls;
+use api_types::translations::{Translations, translate};
 use askama::Template;
 use axum::extract::MatchedPath;
 use base::legal::{LegalPage, Statement};
 
+use crate::shop::markdown::Text;
 use crate::shop::render::html;
 use crate::shop::{Failure, Frame, Id, PageResult, Visitor, redirect};
 
 #[derive(Template)]
 #[template(path = "shop/legal.html")]
-struct TextPage<'a> {
+struct TextPage {
     frame: Frame,
     title: &'static str,
-    paragraphs: Vec<&'a str>,
+    text: Arc<Text>,
 }
 
 pub async fn show(visitor: &Visitor, route: MatchedPath) -> PageResult {
@@ -28,7 +32,7 @@ pub async fn show(visitor: &Visitor, route: MatchedPath) -> PageResult {
     Ok(html(&TextPage {
         frame: visitor.frame(title),
         title,
-        paragraphs: text.split("\n\n").collect(),
+        text: Text::of(text, 2),
     }))
 }
 
@@ -42,7 +46,12 @@ pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> Page
         LegalPage::Terms => house.terms,
         LegalPage::Contact => house.contact,
     };
-    let text = match text.as_deref().map(Statement::parse) {
+    let translations = Translations::texts(&house.translations);
+    let statement = text.as_deref().map(|original| {
+        let translated = translate(translations, visitor.language, original);
+        Statement::parse(translated).or_else(|_| Statement::parse(original))
+    });
+    let text = match statement {
         Some(Ok(Statement::Text(text))) => text,
         Some(Ok(Statement::At(address))) => return Ok(redirect(&address)),
         // The house has removed it, and the shop's own applies.
@@ -52,7 +61,7 @@ pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> Page
     Ok(html(&TextPage {
         frame: visitor.frame(title).of_event(&visitor.shop, &event),
         title,
-        paragraphs: text.split("\n\n").collect(),
+        text: Text::of(&text, 2),
     }))
 }
 

@@ -325,12 +325,13 @@ async fn waiting(visitor: &Visitor, caller: &Caller) -> Result<Vec<Waiting>, Ref
             continue;
         }
         let facts = facts_of(visitor, &entry.event_id).await?;
+        let (name, when) = facts.map(|facts| (facts.name, facts.when)).unzip();
         waiting.push(Waiting {
-            when: facts.map_or(String::new(), |facts| facts.when),
+            when: when.unwrap_or_default(),
             tickets: standby::tickets(&entry, visitor.language),
             place: standby::place(&entry, visitor.language),
             event: entry.event_id,
-            name: entry.name,
+            name: name.unwrap_or(entry.name),
         });
     }
     Ok(waiting)
@@ -407,7 +408,10 @@ async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, R
         place: seat.place().cloned(),
         section: match seat.standing_count() {
             Some(count) if count > 1 => counted_name(line.event, seat.section(), count.into()),
-            _ => seat.area().unwrap_or(seat.section()).to_owned(),
+            _ => line
+                .event
+                .label(seat.area().unwrap_or(seat.section()))
+                .to_owned(),
         },
     });
     Ok(Some(OpenOrder {
@@ -486,7 +490,10 @@ fn plates(t: &'static PageTexts, line: &Line<'_>) -> Vec<Plate> {
         letter: letter_of(line.event, section),
         place: None,
         section: match count {
-            1 => product_name(line.event, section).to_owned(),
+            1 => line
+                .event
+                .label(product_name(line.event, section))
+                .to_owned(),
             count => counted_name(line.event, section, count),
         },
     });

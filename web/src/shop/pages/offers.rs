@@ -19,6 +19,7 @@ use super::explained;
 use super::holders::{self, Holders};
 use super::ticket_card::Stub;
 use super::tickets::asks_for_names;
+use crate::shop::areas::product_name;
 use crate::shop::categories::letter_of;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::deadline;
@@ -116,7 +117,9 @@ async fn groups(visitor: &Visitor, own: Option<&MeView>) -> Result<Vec<Group>, F
         let until = deadline(language, until.unwrap_or_default(), zone);
         let ticket = |offer: OfferView| {
             let seat = offer.seat_id.zip(offer.seat);
-            let stub = Stub::new(&event, offer.section, seat, offer.ticket_type);
+            let kind = offer.ticket_type.map(|it| event.label(&it).to_owned());
+            let name = product_name(&event, &offer.section).to_owned();
+            let stub = Stub::new(&event, name, seat, kind);
             (offer.ticket_id, stub)
         };
         groups.push(Group {
@@ -125,7 +128,7 @@ async fn groups(visitor: &Visitor, own: Option<&MeView>) -> Result<Vec<Group>, F
             message: String::new(),
             until: fill(OfferTexts::of(language).until, &[&until]),
             facts: EventFacts::of(language, &event),
-            holders: Holders::of_offers(language, &offers, name),
+            holders: Holders::of_offers(language, &event, &offers, name),
             own_name: (!asks_for_names(&event)).then(|| name.unwrap_or_default().to_owned()),
             tickets: offers.into_iter().map(ticket).collect(),
         });
@@ -191,7 +194,7 @@ impl OffersPage {
         }
         let mut types = BTreeMap::new();
         for name in transfer.ticket_types.into_iter().flatten() {
-            *types.entry(name).or_default() += 1;
+            *types.entry(event.label(&name).to_owned()).or_default() += 1;
         }
         self.preview = Some(Preview {
             from: sent_by(visitor, transfer.from.as_deref(), count),

@@ -375,11 +375,16 @@ pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<Se
         },
         section: match seat.place() {
             Some(place) => described(place),
-            None => seat.area().unwrap_or(seat.section()).to_owned(),
+            None => event
+                .label(seat.area().unwrap_or(seat.section()))
+                .to_owned(),
         },
         ticket_type: seat.ticket_type().map(str::to_owned),
         type_label: t
-            .type_label(seat.ticket_type(), seat.is_complimentary())
+            .type_label(
+                seat.ticket_type().map(|it| event.label(it)),
+                seat.is_complimentary(),
+            )
             .filter(|_| !seat.is_extra()),
         types: Vec::new(),
         count: seat.ticket_count(),

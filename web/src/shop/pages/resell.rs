@@ -188,10 +188,8 @@ fn choice<'a>(
         button: match tickets.len() {
             1 => {
                 let seat = first.place.as_ref().map(|place| t.chair_name(place));
-                let seat = seat
-                    .as_ref()
-                    .or(first.area.as_ref())
-                    .unwrap_or(&first.section);
+                let area = event.label(first.area.as_ref().unwrap_or(&first.section));
+                let seat = seat.as_deref().unwrap_or(area);
                 fill(r.offer_one, &[seat, &money])
             }
             count => fill(r.offer_more, &[&count.to_string(), &money]),

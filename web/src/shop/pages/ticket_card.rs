@@ -75,7 +75,10 @@ impl Stub {
             .zip(id)
             .filter(|_| entrance.is_some());
         Self {
-            section: place.as_ref().map_or(section, |place| place.block.clone()),
+            section: place.as_ref().map_or_else(
+                || event.label(&section).to_owned(),
+                |place| place.block.clone(),
+            ),
             way: way.map(|(chart, seat)| format!("/hall/{chart}.svg?seat={}", encode(&seat))),
             facts: facts.into_iter().chain(entrance).collect(),
             place,
@@ -93,11 +96,16 @@ impl TicketCard {
     ) -> Result<Self, Failure> {
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let (t, s) = (NoCodeTexts::of(language), TicketStateTexts::of(language));
-        let ticket_type = ticket_kind(language, &ticket);
+        let ticket_type = ticket_kind(language, &ticket).map(|it| event.label(&it).to_owned());
         let (mut state, tone) = state(language, event, &ticket, visitor.shop.now());
         let when = ticket_times(language, event, &ticket);
-        let days: Vec<String> = ticket.days.iter().map(|day| day.name.clone()).collect();
-        let days = known(&list(&days)).filter(|days| ticket.area.as_ref() != Some(days));
+        let days: Vec<String> = ticket
+            .days
+            .iter()
+            .map(|day| event.label(&day.name).to_owned())
+            .collect();
+        let area = ticket.area.as_deref().map(|it| event.label(it));
+        let days = known(&list(&days)).filter(|days| area != Some(days.as_str()));
         let no_code = match (ticket.state(), &ticket.delivered_at) {
             (TicketState::PassedOn, _) => t.passed_on.to_owned(),
             (TicketState::Void, _) => {

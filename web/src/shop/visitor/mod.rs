@@ -241,6 +241,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     let area = Area::of(&path);
     let headers = request.headers();
     let language = language::in_region(&shop, language::read(cookies, headers, area), headers);
+    caller.reader = (area == Area::Shop).then_some(language);
     let (session, set_cookies) = session::read(cookies, &caller, headers, shop.now(), area).await;
     let house = session::house(cookies, headers, area);
     if let Some(house) = house {

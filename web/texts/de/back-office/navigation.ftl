@@ -41,6 +41,7 @@ dates = Termine
 phases = Verkaufsphasen
 image = Bild
 questions = Fragen
+translations = Übersetzungen
 website = Website
 end = Beenden oder absagen
 areas = Tickets und Extras

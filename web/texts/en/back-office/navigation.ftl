@@ -43,6 +43,7 @@ dates = Dates
 phases = Sale phases
 image = Image
 questions = Questions
+translations = Translations
 website = Website
 end = Close or cancel
 areas = Tickets and extras

@@ -225,6 +225,8 @@ get-tickets = Get free tickets
 getting-tickets = Getting your tickets…
 getting-tickets-more = They will appear here in a moment. You can also close this page and find them under My tickets.
 you-buy-from = Sold by { $seller }.
+terms-of-seller = The terms and conditions of { $seller } apply.
+terms-of-shop = This shop’s terms and conditions apply.
 # Followed by an email address.
 tickets-go-to = Tickets will be sent to
 change-address = Use another email

@@ -31,7 +31,7 @@ use sale::orders::contact::{Contact, contact};
 use sale::orders::{Answered, holder_answers, save_holder_answers};
 use sale::tickets::days::Schedule;
 use sale::tickets::show::ticket_type;
-use sale::tickets::words::{name_with_days, when};
+use sale::tickets::words::{event_name, name_with_days, translated, when};
 
 use super::offer_link::OfferLink;
 use super::offer_mail::{self, Facts};
@@ -357,7 +357,12 @@ fn place(places: &Places<'_>, language: Language, ticket: &Ticket) -> String {
     let section = ticket.section.section;
     match ticket.seat {
         Some(seat) => places.seat(section, seat).name(seat_words(language)),
-        None => places.record().product_name(section).to_owned(),
+        None => translated(
+            places.record(),
+            language,
+            places.record().product_name(section),
+        )
+        .to_owned(),
     }
 }
 
@@ -370,7 +375,7 @@ fn facts(places: &Places<'_>, language: Language, tickets: impl Iterator<Item = 
     let mut lines = vec![when(record, &days, language), record.venue.clone()];
     lines.extend(seats);
     Facts {
-        event: record.name.clone(),
+        event: event_name(record, language).to_owned(),
         dated: name_with_days(record, &days, language),
         count,
         lines,

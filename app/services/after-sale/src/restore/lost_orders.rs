@@ -9,7 +9,7 @@ use locale::format::{fill, price};
 use mail::Message;
 use sale::mails::outbox::queue_mail;
 use sale::orders::recipient::recipient_of;
-use sale::tickets::words::{dated_name, order_name};
+use sale::tickets::words::{dated_name, event_name, order_name};
 
 use super::Returned;
 use crate::texts::LostOrderTexts;
@@ -61,7 +61,14 @@ impl LostOrder<'_> {
         let message = Message {
             to: profile.email,
             subject: fill(t.subject, &[&dated_name(&record, profile.language)]),
-            text: fill(t.text, &[&order_name(self.order), &record.name, &amount]),
+            text: fill(
+                t.text,
+                &[
+                    &order_name(self.order),
+                    event_name(&record, profile.language),
+                    &amount,
+                ],
+            ),
             sender,
             reply_to,
             ..Message::default()

@@ -9,7 +9,7 @@ use ledger::events::Sale;
 use locale::Language;
 use locale::format::fill;
 use mail::Message;
-use sale::tickets::words::dated_name;
+use sale::tickets::words::{dated_name, event_name};
 
 use crate::texts::WaitingListEndTexts;
 
@@ -42,7 +42,11 @@ pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -
         sender,
         reply_to,
         to: profile.email,
-        ..message(profile.language, [&record.name, &dated], is_cancelled)
+        ..message(
+            profile.language,
+            [event_name(record, profile.language), &dated],
+            is_cancelled,
+        )
     };
     message.seal(&context.config.people, context.random_bytes())
 }

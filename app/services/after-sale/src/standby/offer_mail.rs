@@ -13,7 +13,7 @@ use locale::format::{LocalTime, fill};
 use mail::Message;
 use people::StandbyEntry;
 use sale::orders::unknown_order;
-use sale::tickets::words::Words;
+use sale::tickets::words::{Words, event_name};
 
 use crate::texts::WaitingListOfferTexts;
 
@@ -101,7 +101,7 @@ pub(crate) fn sealed(
         to: profile.email,
         language: profile.language,
         count: entry.wish.count,
-        event: &record.name,
+        event: event_name(record, profile.language),
         dated: &dated,
         until: clock(context, record, offer.until, profile.language),
         link: shop

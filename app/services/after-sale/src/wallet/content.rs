@@ -17,7 +17,7 @@ use sale::orders::answers::stored::answers_of;
 use sale::orders::type_label;
 use sale::tickets::days::Schedule;
 use sale::tickets::show::{FoundTicket, describe};
-use sale::tickets::words::{Words, order_name};
+use sale::tickets::words::{Words, event_name, order_name, translated};
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
 
 use crate::texts::WalletTexts;
@@ -40,10 +40,12 @@ pub async fn content(
     let t = WalletTexts::of(profile.language);
     let shop = context.config.shop.url_of(record.organizer);
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    let language = profile.language;
+    let label = |name: String| translated(record, language, &name).to_owned();
     let place = match view.place {
         None if view.area.is_some() => Place::default(),
         None => Place {
-            section: view.section,
+            section: label(view.section),
             ..Place::default()
         },
         Some(place) => Place {
@@ -68,10 +70,10 @@ pub async fn content(
     }
     let kind = match record.plan.is_extra(ticket.section.section) {
         true => Some(t.extra.to_owned()),
-        false => type_label(profile.language, view.ticket_type, view.complimentary),
+        false => type_label(language, view.ticket_type.map(label), view.complimentary),
     };
-    let kind: Vec<String> = view.area.into_iter().chain(kind).collect();
-    let days: Vec<String> = view.days.into_iter().map(|day| day.name).collect();
+    let kind: Vec<String> = view.area.map(label).into_iter().chain(kind).collect();
+    let days: Vec<String> = view.days.into_iter().map(|day| label(day.name)).collect();
     let content = Ticket {
         id: text::id(ticket.id.0),
         event,
@@ -99,7 +101,8 @@ pub async fn content(
 fn rules(context: &Context, found: &FoundTicket, profile: &Profile) -> Result<String, Problem> {
     let id = found.ticket.order;
     let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())? else {
-        return Ok(found.record.details.refund_rules.clone());
+        let record = &found.record;
+        return Ok(translated(record, profile.language, &record.details.refund_rules).to_owned());
     };
     let words = Words {
         places: &Places::of(context, &found.record)?,
@@ -135,7 +138,7 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
         .collect();
     Event {
         id: text::id(record.plan.event.0),
-        name: record.name.clone(),
+        name: event_name(record, language).to_owned(),
         seller: context.seller(record),
         venue: record.venue.clone(),
         address: place_line([Some(&details.address), Some(&details.town), None]),

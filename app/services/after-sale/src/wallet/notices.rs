@@ -195,7 +195,11 @@ pub fn content_hash(context: &Context, ticket: TicketId) -> Result<Option<u64>, 
         profile.as_deref().unwrap_or_default(),
         answers.as_deref().unwrap_or_default(),
     ];
-    for text in texts {
+    let translations = details.translations.iter().flat_map(|it| &it.translations);
+    for text in texts
+        .into_iter()
+        .chain(translations.map(|it| it.text.as_bytes()))
+    {
         hash.update((text.len() as u64).to_be_bytes());
         hash.update(text);
     }

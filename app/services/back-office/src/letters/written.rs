@@ -36,7 +36,9 @@ impl Written {
         let (t, shop) = (AnnouncementTexts::of(language), &context.config.shop);
         let seller = record.map(|record| context.seller(record));
         let seller = seller.as_ref().unwrap_or(&shop.name);
-        let event = record.map_or("", |record| record.name.as_str());
+        let event = record.map_or("", |record| {
+            sale::tickets::words::event_name(record, language)
+        });
         let own = record.map_or(shop.public_url.as_deref(), |it| shop.url_of(it.organizer));
         let tickets = own.map(|url| (t.your_tickets, format!("{url}/my")));
         Self {

@@ -1,5 +1,6 @@
 //! The emails with the results of the ballots in one shard. The waiting room records which are finished, so a new leader continues.
 
+use sale::tickets::words::event_name;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -100,7 +101,7 @@ impl BallotMails {
         let language = profile.language;
         let why = fill(
             BallotMailTexts::of(language).why,
-            &[&context.seller(&night), &night.name],
+            &[&context.seller(&night), event_name(&night, language)],
         );
         let content = self.content(&phase, &night, result, language);
         Ok(Written::new(context, Some(&night), content, language)
@@ -127,16 +128,19 @@ impl BallotMails {
                 LocalTime::new(at, zone).date_and_clock(language)
             )
         };
-        let position = (result.position + 1).to_string();
+        let (name, position) = (
+            event_name(night, language),
+            (result.position + 1).to_string(),
+        );
         let (subject, mut paragraphs) = match result.has_won {
             true => (
                 t.won_subject,
-                vec![fill(t.won, &[&phase.name, &night.name, &position])],
+                vec![fill(t.won, &[&phase.name, name, &position])],
             ),
             false => (
                 t.lost_subject,
                 vec![
-                    fill(t.lost, &[&phase.name, &night.name, &position]),
+                    fill(t.lost, &[&phase.name, name, &position]),
                     t.lost_more.to_owned(),
                 ],
             ),
@@ -154,7 +158,7 @@ impl BallotMails {
             paragraphs.push(fill(t.page, &[&page]));
         }
         Content {
-            subject: fill(subject, &[&night.name]),
+            subject: fill(subject, &[name]),
             text: paragraphs.join("\n\n"),
             ..Content::default()
         }

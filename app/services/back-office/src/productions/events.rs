@@ -1,5 +1,6 @@
 //! Changes of texts, prices, ticket types and questions, for one date or for all.
 
+use api_types::translations::{Translations, to_map};
 use std::sync::Arc;
 
 use api_types::after_sale::AfterSaleRules;
@@ -109,6 +110,9 @@ fn shared_part(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord
     shared
         .ticket_types
         .retain(|it| it.retired != Some(true) || has_type(&it.name));
+    if let Some(about) = &mut shared.about {
+        drop_foreign_translations(about, shared.name.is_some(), origin, date);
+    }
     let own_rules = AfterSaleRules::of(&date.details);
     shared.about = shared.about.map(|about| About {
         starts_at: None,
@@ -144,4 +148,33 @@ fn set_own_times(area: &mut Area, origin: &EventRecord, date: &EventRecord) {
         let own = tiers.find(|it| Some(&*it.name) == tier.name.as_deref().map(str::trim));
         set(&mut tier.until, own.and_then(|it| it.until));
     }
+}
+
+/// A date that keeps its own name, description or refund policy would report the translations of the others as outdated.
+fn drop_foreign_translations(
+    about: &mut About,
+    has_name: bool,
+    origin: &EventRecord,
+    date: &EventRecord,
+) {
+    let mut translations = to_map(Translations::texts(&about.translations));
+    let (theirs, own) = (&origin.details, &date.details);
+    for (is_given, theirs, own) in [
+        (has_name, &origin.name, &date.name),
+        (
+            about.description.is_some(),
+            &theirs.description,
+            &own.description,
+        ),
+        (
+            about.refund_rules.is_some(),
+            &theirs.refund_rules,
+            &own.refund_rules,
+        ),
+    ] {
+        if !is_given && theirs != own {
+            translations.remove(theirs);
+        }
+    }
+    about.translations = (!translations.is_empty()).then(|| translations.into());
 }

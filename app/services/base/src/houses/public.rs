@@ -73,8 +73,17 @@ pub fn legal_texts(context: &Context, event_id: &str) -> Result<HouseTexts, Prob
         privacy: known(&house.privacy),
         terms: known(&house.terms),
         contact: known(&house.contact),
-        translations: Translations::of(&house.translations),
+        translations: legal_translations(&house),
     }))
+}
+
+/// The other translations of a house are not public.
+fn legal_translations(house: &House) -> Option<Translations> {
+    let legal = [&house.imprint, &house.privacy, &house.terms, &house.contact];
+    let all = house.translations.iter();
+    Translations::of(&Vec::from_iter(
+        all.filter(|it| legal.contains(&&it.original)).cloned(),
+    ))
 }
 
 pub fn public_house(house: &House, event: EventId) -> PublicHouse {

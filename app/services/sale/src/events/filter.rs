@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use api_types::events::ListQuery;
 use api_types::problem::{Code, Problem};
-use catalogue::{EventRecord, ProductionId, text};
+use catalogue::{EventRecord, ProductionId, TranslatedText, text};
 use ledger::{EventId, Timestamp};
 use people::HouseId;
 
@@ -150,7 +150,10 @@ impl Filter {
             &record.details.town,
             &record.details.seller,
         ];
-        let names = names.map(|name| name.to_lowercase());
+        let translated = TranslatedText::find(&record.details.translations, &record.name);
+        let translated = translated.into_iter().flat_map(|it| &it.translations);
+        let names = names.into_iter().chain(translated.map(|it| &it.text));
+        let names: Vec<String> = names.map(|name| name.to_lowercase()).collect();
         self.from.is_none_or(|from| at.is_none_or(|at| at >= from))
             && self
                 .until

@@ -1,5 +1,6 @@
 //! The nights and phases of a tour, and their public view.
 
+use api_types::translations::Translations;
 use std::sync::Arc;
 
 use api_types::events::CountsView;
@@ -120,6 +121,7 @@ fn night_view(night: &EventRecord, counts: &CountsView, now: Timestamp) -> Night
         event_id: text::id(night.plan.event.0),
         slug: details.slug().map(str::to_owned),
         name: night.name.clone(),
+        translations: Translations::of_text(&details.translations, &night.name),
         venue: night.venue.clone(),
         town: known(&details.town),
         starts_at: details.starts_at.map(text::time),

@@ -71,6 +71,6 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
     if !words.is_for_buyer() && returns.as_ref().is_some_and(is_refunded) {
         sentences.push(words.texts().money_to_payer.to_owned());
     }
-    sentences.extend(known(&details.refund_rules));
+    sentences.extend(known(&words.translated(&details.refund_rules)));
     Ok(sentences.join(" "))
 }

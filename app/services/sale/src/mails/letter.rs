@@ -168,7 +168,7 @@ impl Letter {
         opening: (String, String),
         closing: Vec<String>,
     ) -> Self {
-        let name = words.places.record().name.clone();
+        let name = words.name();
         let event = [name, words.when(), words.place()];
         Self::framed(context, words, opening, event, (Vec::new(), closing))
     }
@@ -309,10 +309,6 @@ fn event_lines(words: &Words<'_>, reason: MailReason, days: &Schedule<'_>) -> [S
             words.changed_when(days),
             words.changed_place(),
         ],
-        _ => [
-            words.places.record().name.clone(),
-            words.when_of(days),
-            words.place(),
-        ],
+        _ => [words.name(), words.when_of(days), words.place()],
     }
 }

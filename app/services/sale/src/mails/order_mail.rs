@@ -35,7 +35,7 @@ fn unwritten(why: String) -> Problem {
 fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Document<'a> {
     Document {
         logo: context.paper_logo(words.places.record()),
-        title: words.places.record().name.clone(),
+        title: words.name(),
         language: words.profile.language.code(),
         continued: fill(words.texts().continued, &[&(pages.len() + 1).to_string()]),
         pages,

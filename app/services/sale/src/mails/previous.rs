@@ -65,10 +65,8 @@ impl Words<'_> {
     }
 
     fn type_of(&self, place: u8) -> Option<String> {
-        type_name(
-            self.places.record(),
-            self.order.price_at(place)?.ticket_type,
-        )
+        let number = self.order.price_at(place)?.ticket_type;
+        Some(self.translated(&type_name(self.places.record(), number)?))
     }
 
     /// A seat or standing area as people call it.
@@ -76,7 +74,11 @@ impl Words<'_> {
         let (leg, ordinal) = self.order.seat_at(place)?;
         let held = self.order.legs.get(leg)?.held(leg as u8)?;
         let LegSeats::Numbered(seats) = held.seats else {
-            return Some(self.places.record().section_name(held.section).to_owned());
+            let record = self.places.record();
+            let area = record.product_name(held.section);
+            // The name of a later tier's section continues that of its area.
+            let tier = record.section_name(held.section).strip_prefix(area);
+            return Some(self.translated(area) + tier.unwrap_or_default());
         };
         let seat = seats.as_slice().get(usize::from(ordinal))?;
         let t = self.texts();
@@ -85,7 +87,7 @@ impl Words<'_> {
 
     pub fn changed_name(&self) -> String {
         let record = self.places.record();
-        self.instead_of(record.name.clone(), &record.details.previous_name)
+        self.instead_of(self.name(), &self.translated(&record.details.previous_name))
     }
 
     /// The event's earlier start says nothing about a ticket's days.

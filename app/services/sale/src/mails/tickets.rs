@@ -67,6 +67,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             let kind = type_name(record, cost.map_or(0, |cost| cost.ticket_type));
             let label = ticket_label(places, leg.section, seat, kind.as_deref());
             let is_free = cost.is_some_and(|cost| is_complimentary(record, cost));
+            let kind = kind.map(|it| words.translated(&it));
             let kind = type_label(words.profile.language, kind, is_free).filter(|_| !is_extra);
             let (holder, revision) = holder_and_revision(context, order, ticket)?;
             let is_theirs = holder == words.holder;
@@ -92,15 +93,16 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             let place = seat.map(|seat| places.seat(leg.section, seat));
             let section = record.section_name(leg.section);
             let written = match area {
-                Some(area) => WrittenPlace::of_area(area),
-                None => WrittenPlace::new(t, section, place.as_ref()),
+                Some(area) => WrittenPlace::of_area(words.translated(&area.name)),
+                None => WrittenPlace::new(t, &words.translated(section), place.as_ref()),
             };
-            let days = area.filter(|it| !it.days.is_empty());
+            let days = area.iter().flat_map(|it| &it.days);
+            let days: Vec<String> = days.map(|it| words.translated(it)).collect();
             let door = places.entrance(leg.section).map(|door| (t.enter_by, door));
             let others: Vec<_> = door
                 .into_iter()
                 .chain(is_extra.then(|| (t.extra, t.no_admission.to_owned())))
-                .chain(days.map(|area| (t.valid_on, list(&area.days))))
+                .chain((!days.is_empty()).then(|| (t.valid_on, list(&days))))
                 .chain(kind.map(|kind| (t.kind, kind)))
                 .collect();
             let line = others
@@ -205,10 +207,10 @@ pub fn seat_words(language: Language) -> [&'static str; 2] {
 }
 
 impl WrittenPlace {
-    fn of_area(area: &AreaDetails) -> Self {
+    fn of_area(name: String) -> Self {
         Self {
-            label: area.name.clone(),
-            name: area.name.clone(),
+            label: name.clone(),
+            name,
             facts: Vec::new(),
         }
     }

@@ -101,6 +101,14 @@ impl<'a> Product<'a> {
         }
     }
 
+    /// With another text for the name at its start, for an email.
+    pub(super) fn renamed(mut self, name: &str, label: &str) -> Self {
+        if self.name.starts_with(name) {
+            self.name.replace_range(..name.len(), label);
+        }
+        self
+    }
+
     /// The text of its line. Extras have no ticket types.
     pub(super) fn line(&self, ticket_type: &str) -> String {
         match self.is_extra {

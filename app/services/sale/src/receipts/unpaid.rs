@@ -43,7 +43,7 @@ impl Document {
         facts.seller.clone_from(&record.details.seller);
         let money = |value| amount(language, value, &currency);
         let today = LocalTime::new(context.backend.now(), &facts.time_zone).date(language);
-        let amounts = amounts(&tickets(words, t), &[]);
+        let amounts = amounts(&tickets(words, t, str::to_owned), &[]);
         let lines = amounts.lines.into_iter();
         let rows = lines.map(|it| {
             vec![
@@ -67,7 +67,7 @@ impl Document {
                 (t.issued.to_owned(), today),
                 (t.order.to_owned(), order_name(words.order.id)),
             ],
-            subject: words.dated_name(),
+            subject: words.original_dated_name(),
             place: facts.place,
             head: vec![t.description.to_owned(), t.count.to_owned(), each, sum],
             rows: rows.collect(),
@@ -111,7 +111,9 @@ impl Document {
 
 /// The same tickets for an email, as in `26 × Reduced, Stalls: €312`.
 pub fn lines(words: &Words<'_>) -> Vec<String> {
-    let sold = tickets(words, InvoiceTexts::of(words.profile.language));
+    let sold = tickets(words, InvoiceTexts::of(words.profile.language), |it| {
+        words.translated(it)
+    });
     let lines = amounts(&sold, &[]).lines.into_iter().map(|line| {
         let name = format!("{} × {}", line.count, line.name);
         fill(words.texts().labelled, &[&name, &words.amount(line.paid)])
@@ -119,14 +121,16 @@ pub fn lines(words: &Words<'_>) -> Vec<String> {
     lines.collect()
 }
 
-fn tickets(words: &Words<'_>, t: &InvoiceTexts) -> Vec<Sold> {
+/// `label` gives the text for the name of a ticket type or an area.
+fn tickets(words: &Words<'_>, t: &InvoiceTexts, label: impl Fn(&str) -> String) -> Vec<Sold> {
     let (record, mut sold) = (words.places.record(), Vec::new());
     let facts = facts::facts(&record.name, &record.venue, &record.details);
     for leg in words.order.held_legs() {
-        let product = Product::new(words.places, &facts, leg.section);
+        let name = record.product_name(leg.section);
+        let product = Product::new(words.places, &facts, leg.section).renamed(name, &label(name));
         let seats = 0..leg.seats.count() as u8;
         for seat in seats.filter_map(|at| words.order.seat_price(leg.leg.into(), at)) {
-            let name = type_name(record, seat.ticket_type);
+            let name = type_name(record, seat.ticket_type).map(|it| label(&it));
             let name = type_label(words.profile.language, name, is_waived(seat));
             sold.push(Sold {
                 name: product.line(name.as_deref().unwrap_or(t.ticket)),

@@ -1,6 +1,7 @@
 //! Names of an order and its event in the buyer's language, for emails, documents and passes.
 
 use api_types::orders::currency;
+use api_types::translations::translate;
 use base::Context;
 use base::halls::Places;
 use base::people::profile::Profile;
@@ -38,6 +39,15 @@ pub fn order_page(context: &Context, order: &Order) -> Option<String> {
     shop.map(|url| format!("{url}/o/{}", text::id(order.id.0)))
 }
 
+/// A text of the event's organizer in a reader's language.
+pub fn translated<'a>(record: &'a EventRecord, language: Language, original: &'a str) -> &'a str {
+    translate(&record.details.translations, language, original)
+}
+
+pub fn event_name(record: &EventRecord, language: Language) -> &str {
+    translated(record, language, &record.name)
+}
+
 /// An event's name with its start in venue time, or with its first and last day, for the subject of an email.
 pub fn dated_name(record: &EventRecord, language: Language) -> String {
     name_with_days(record, &Schedule::of(&record.details, &[]), language)
@@ -45,6 +55,10 @@ pub fn dated_name(record: &EventRecord, language: Language) -> String {
 
 /// [`dated_name`] for the tickets that have this schedule.
 pub fn name_with_days(record: &EventRecord, days: &Schedule<'_>, language: Language) -> String {
+    with_days(event_name(record, language), record, days, language)
+}
+
+fn with_days(name: &str, record: &EventRecord, days: &Schedule<'_>, language: Language) -> String {
     let start = record
         .details
         .starts_at
@@ -53,8 +67,8 @@ pub fn name_with_days(record: &EventRecord, days: &Schedule<'_>, language: Langu
         .dates(language)
         .or_else(|| Some(start?.short_with_year(language)))
     {
-        Some(date) => format!("{}, {date}", record.name),
-        None => record.name.clone(),
+        Some(date) => format!("{name}, {date}"),
+        None => name.to_owned(),
     }
 }
 
@@ -67,6 +81,27 @@ pub fn when(record: &EventRecord, days: &Schedule<'_>, language: Language) -> St
 }
 
 impl<'a> Words<'a> {
+    /// A text of the organizer in the holder's language.
+    pub fn translated(&self, original: &str) -> String {
+        translated(self.places.record(), self.profile.language, original).to_owned()
+    }
+
+    /// The event's name in the holder's language.
+    pub fn name(&self) -> String {
+        self.translated(&self.places.record().name)
+    }
+
+    /// [`Self::dated_name`] without translation, for invoices.
+    pub fn original_dated_name(&self) -> String {
+        let record = self.places.record();
+        with_days(
+            &record.name,
+            record,
+            &self.schedule(),
+            self.profile.language,
+        )
+    }
+
     /// [`dated_name`] with the days of the order's tickets.
     pub fn dated_name(&self) -> String {
         name_with_days(
@@ -179,10 +214,10 @@ impl<'a> Words<'a> {
 
     /// The event's name, which says so if it is cancelled.
     pub fn event(&self) -> String {
-        let name = &self.places.record().name;
+        let name = self.name();
         match self.is_cancelled() {
-            true => fill(self.texts().cancelled_subject, &[name]),
-            false => name.clone(),
+            true => fill(self.texts().cancelled_subject, &[&name]),
+            false => name,
         }
     }
 

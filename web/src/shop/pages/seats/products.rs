@@ -2,6 +2,8 @@
 //!
 //! A quantity's field names the tier whose price the page shows, so a buyer never gets another price without seeing it.
 
+use std::sync::Arc;
+
 use api_types::events::{
     Area, AreaKind, CountsView, Day, EventView, SalePeriod, SaleState, SectionView, TicketTypeView,
 };
@@ -17,6 +19,7 @@ use crate::shop::areas::{
     FEW_IN_CATEGORY, is_listed, is_to_come, period, product_name, shown_tier,
 };
 use crate::shop::format::{number, price, ticket_price};
+use crate::shop::markdown::Text;
 use crate::shop::places::joined;
 use crate::shop::texts::fill;
 use crate::shop::{Language, Refusal};
@@ -34,7 +37,7 @@ struct Product {
     /// `Sold out`, or how few are left; otherwise empty.
     state: String,
     is_gone: bool,
-    description: String,
+    description: Option<Arc<Text>>,
     /// Days, conditions, tiers and the start of the sale, as sentences.
     facts: Vec<String>,
     /// That the chosen quantity has another price than the buyer saw before.
@@ -159,7 +162,7 @@ impl<'a> Listing<'a> {
         let places = self.places(section);
         let opens_later = period(section) == SalePeriod::Scheduled;
         Product {
-            name: name.clone(),
+            name: self.event.label(name).to_owned(),
             state: match places {
                 _ if opens_later => String::new(),
                 0 if period(section) == SalePeriod::Ended => t.closed.to_owned(),
@@ -174,9 +177,7 @@ impl<'a> Listing<'a> {
                 _ => String::new(),
             },
             is_gone: places == 0 && !opens_later,
-            description: area
-                .and_then(|it| it.description.clone())
-                .unwrap_or_default(),
+            description: area.and_then(|it| Some(Text::of(it.description.as_ref()?, 3))),
             facts: area.map_or(Vec::new(), |area| {
                 let opens_at = area.opens_at.as_deref().filter(|_| opens_later);
                 let facts = [
@@ -241,7 +242,7 @@ impl<'a> Listing<'a> {
         let tiers = tiers.skip_while(|(_, it)| it.name != shown.name);
         let tiers = tiers.filter(|(_, it)| is_to_come(it));
         let parts = tiers.map(|(tier, section)| {
-            let name = tier.name.as_deref().unwrap_or_default();
+            let name = self.event.label(tier.name.as_deref().unwrap_or_default());
             let named = format!("{name} {}", self.price(section.price));
             let named = named.trim_start();
             match (tier.quantity, tier.until.as_deref().map(|at| self.time(at))) {
@@ -262,7 +263,7 @@ impl<'a> Listing<'a> {
         let seen = sections.find(|it| choice.standing.contains_key(&it.name))?;
         let (old, new) = (self.price(seen.price), self.price(shown.price));
         let p = ProductTexts::of(self.language);
-        (seen.name != shown.name).then(|| fill(p.new_price, &[name, &new, &old]))
+        (seen.name != shown.name).then(|| fill(p.new_price, &[self.event.label(name), &new, &old]))
     }
 
     fn fewer(self, area: &'a Area, shown: &SectionView) -> Option<(String, String)> {
@@ -299,7 +300,7 @@ impl<'a> Listing<'a> {
             let chosen = self.chosen(name, Some(number)).min(COUNT_MAX.into());
             let counts = (0..=most.max(chosen)).filter(|_| most > 0 && self.choice.is_some());
             Row {
-                ticket_type: known.map_or(String::new(), |it| it.name.clone()),
+                ticket_type: known.map_or(String::new(), |it| event.label(&it.name).to_owned()),
                 condition: match known.is_some_and(|it| it.needs_adult) {
                     true => p.needs_adult,
                     false => "",
