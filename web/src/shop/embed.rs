@@ -95,7 +95,9 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
     let id = shop.event_named(&id).map_or(id, |event| text::id(event.0));
     let language = language::read(shop.cookies(), request.headers(), Area::Shop);
-    let answer = shop.caller(&request).send(calls::event_show(&id)).await;
+    let mut caller = shop.caller(&request);
+    caller.reader = Some(language);
+    let answer = caller.send(calls::event_show(&id)).await;
     let events = answer.map(|event| {
         vec![line(
             language,
@@ -137,7 +139,9 @@ pub async fn events(
         organizer: organizer.map(|(_, value)| value.into_owned()),
         ..ListQuery::default()
     };
-    let answer = read_page(&shop.caller(&request), filter, PRODUCTIONS_MAX).await;
+    let mut caller = shop.caller(&request);
+    caller.reader = Some(language);
+    let answer = read_page(&caller, filter, PRODUCTIONS_MAX).await;
     let events = answer.map(|list| {
         let productions = by_production(list.events, |event| event).into_iter();
         productions
