@@ -2,11 +2,12 @@
 
 routes! {
     /// A report on your events, in JSON or as a spreadsheet: `attendees`, `orders`, `sales` (by day, category and ticket type), `journal`
-    /// (receipts by tax rate, filtered only by `from` and `to`) or `answers` to questions.
+    /// (receipts by tax rate, filtered only by `from` and `to`), `answers` to questions, or the sales by `sources` or `promo_codes`. These
+    /// two are filtered like `journal`, and need only the right `figures`, or `orders` for a file.
     lists(id): GET "/api/v1/organizer/lists/{id}" query lists::ListQuery -> 200 lists::ListView {
         access: ORGANIZERS "`people`", load: Browse, scope: Live, key: Unbound, body: SMALL,
         response: handlers::lists::lists(caller, audit, id, query),
-        openapi: [parameter("id", json!({"type": "string", "pattern": "^(attendees|orders|sales|journal|answers)$"}))],
+        openapi: [parameter("id", json!({"type": "string", "pattern": "^(attendees|orders|sales|journal|answers|sources|promo_codes)$"}))],
     }
     /// The monthly statement of your house by account, till and tax rate, in JSON or as a spreadsheet. The file also lists the debts that
     /// were open at the end of the month.

@@ -14,6 +14,7 @@ pub use crate::payments::RecordDispute;
 use crate::payments::{PaymentResult, PaymentStep};
 use crate::quotas::Claimant;
 pub use crate::repair_step::RepairStep;
+use crate::reports::SourceVisits;
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
 pub use crate::vouchers::VoucherCode;
@@ -351,6 +352,12 @@ pub enum Command {
     Repair(Box<RepairStep>),
     /// Records in the new order of an exchange what the old one has lost of the carried money. From cluster version 6 on.
     CarryLoss(Box<CarryLoss>),
+    /// Adds the visits that one node has counted. A repetition is recognized until other reports have changed all of its rows. From
+    /// cluster version 6 on.
+    CountVisits {
+        event: EventId,
+        sources: Vec<SourceVisits>,
+    },
 }
 
 /// The content of [`Command::ChangeBuyer`].

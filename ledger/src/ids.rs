@@ -1,6 +1,7 @@
 //! Identifiers, each with a type of its own.
 
 use std::fmt;
+use std::hash::{Hash, Hasher};
 
 /// Milliseconds since the Unix epoch, on the ledger's clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -35,6 +36,36 @@ pub struct IssuerId(pub u128);
 /// the same one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instrument(pub u64);
+
+/// The link or advertisement that has led to an order: a hash of its name. The default is no source.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SourceId(pub u32);
+
+impl SourceId {
+    pub const NONE: Self = Self(0);
+
+    /// FNV-1a. Orders store the result, so the function never changes.
+    pub fn of(name: &str) -> Self {
+        let add = |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+        Self(name.bytes().fold(0x811c_9dc5, add).max(1))
+    }
+
+    /// This source, or `other` if there is none.
+    #[must_use]
+    pub fn or(self, other: Self) -> Self {
+        if self == Self::NONE { other } else { self }
+    }
+}
+
+/// No source adds nothing, so that replicas of releases without sources have the same digest.
+impl Hash for SourceId {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self(hash) = self;
+        if *hash > 0 {
+            hash.hash(state);
+        }
+    }
+}
 
 /// A Raft group that runs a ledger. Number 0 is the `system` group with the event catalogue; ledgers are
 /// numbered from 1.

@@ -39,7 +39,7 @@
 //! | emails about orders | `mail/` |
 //! | box office, bank transfers, seats for the waiting list | `office/` |
 //! | repair of a lost shard | `repair/` |
-//! | sales figures and queries | `reports/` |
+//! | sales figures, visits and queries | `reports/` |
 //! | promo codes | `vouchers/` |
 //!
 //! # Wiring

@@ -150,6 +150,11 @@ pub const REFUND_REPORTS_PER_ORDER_MAX: usize = 128;
 pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
 /// Changes of an event's return terms that are remembered. Orders from before them have the oldest remembered terms.
 pub const EARLIER_TERMS_MAX: usize = 256;
+/// Sources of an event that are counted by name, without tracking links.
+pub const SOURCES_MAX: usize = 100;
+/// Tracking links of an event that are counted by name, deleted ones included.
+pub const LINK_SOURCES_MAX: usize = 500;
+pub const SOURCE_NAME_BYTES_MAX: usize = 128;
 
 /// How long a command waits for other shards before it is aborted.
 pub const TRANSACTION_TIMEOUT_MS: u64 = 10_000;

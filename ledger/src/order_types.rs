@@ -149,6 +149,8 @@ pub struct OpenOrder {
     pub voucher: Option<VoucherCode>,
     /// The box office serves this person. From cluster version 4 on.
     pub office: Option<OfficeOrder>,
+    /// A repetition can have another one, which is ignored. From cluster version 6 on.
+    pub source: SourceId,
 }
 
 impl OpenOrder {

@@ -14,6 +14,7 @@ use crate::outcome::Rejection;
 use crate::payments::{Attempt, Dispute, Paid, RefundReport};
 use crate::queue::{Claim, SavedWaitingRoom};
 use crate::quotas::{Claimant, Counter};
+use crate::reports::SourceVisits;
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
 use crate::transaction_records::{Decided, Pending, Prepared};
 
@@ -86,6 +87,8 @@ pub enum Part {
     Expired(Vec<SavedOrder>) = 34,
     /// By order.
     RefundReports(Vec<(OrderId, RefundReport)>) = 35,
+    /// By event.
+    SourceVisits(Vec<(EventId, SourceVisits)>) = 42,
 }
 
 /// The parts contradict each other: the snapshot is damaged.

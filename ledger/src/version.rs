@@ -139,3 +139,6 @@ pub const PAYMENT_ACCOUNTS: u16 = 6;
 
 /// A buyer can turn a hold into a reservation that is paid by bank transfer.
 pub const BANK_TRANSFERS: u16 = 6;
+
+/// Orders have a source, and visits are counted by source.
+pub const SOURCES: u16 = 6;

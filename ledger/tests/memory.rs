@@ -114,7 +114,7 @@ fn open(hall: Hall, n: u64) -> Command {
         }],
         instead_of: None,
         voucher: None,
-        office: None,
+        office: None, source: SourceId::NONE,
     }))
 }
 

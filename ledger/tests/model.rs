@@ -366,7 +366,7 @@ fn command(op: &Op) -> Command {
                 legs,
                 instead_of: None,
                 voucher: None,
-                office: None,
+                office: None, source: SourceId::NONE,
             }))
         }
         Op::Close { order, buyer } => {

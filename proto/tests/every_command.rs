@@ -32,7 +32,7 @@ commands! {
     InstallEvent, SetRules, RemoveEvent, JoinQueue, JoinUnverified, JoinWithCodes, RecordBallotMails, DrawQueue,
     SetVersion, Tick, ExtendHolds, ResetClock, Deliver, Acknowledge,
     OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer, ExtendOrder,
-    ShortenOrder, HandOverOrder, ChooseBankTransfer, ReportCorrection,
+    ShortenOrder, HandOverOrder, ChooseBankTransfer, ReportCorrection, CountVisits,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
     OfficeRefund, PayOut, AbandonRefund, RecordDispute, CarryLoss, ReissueInvoices,

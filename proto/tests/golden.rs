@@ -19,6 +19,7 @@ use crate::examples::exchanges::{parts_with_exchanges, parts_with_losses};
 use crate::examples::facts::changes;
 use crate::examples::journal::{parts_with_journal, parts_with_refund_reports};
 use crate::examples::snapshots::*;
+use crate::examples::sources;
 use crate::examples::tours::{self, parts_with_phase};
 use crate::examples::transactions::parts_with_transactions;
 
@@ -44,6 +45,7 @@ fn commands() -> Vec<(&'static str, Command)> {
         commands::commands(),
         tours::commands().into(),
         areas::commands().into(),
+        sources::commands().into(),
     ]
     .concat()
 }
@@ -75,6 +77,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_claims", parts_with_claims()),
         ("snapshot_phase", parts_with_phase()),
         ("snapshot_exits", areas::parts_with_exits()),
+        ("snapshot_sources", sources::parts_with_sources()),
     ]
 }
 

@@ -78,6 +78,7 @@ fn name(part: &Part) -> &'static str {
         Part::Disputes(_) => "disputes",
         Part::RefundReports(_) => "refund reports",
         Part::EarlierTerms(_) => "earlier terms",
+        Part::SourceVisits(_) => "source visits",
         Part::Outbox(_) => "outbox",
         Part::ArchiveMarks(_) => "archive marks",
         Part::Drops(_) => "drops",

@@ -85,6 +85,7 @@ mod tls;
 pub mod verification_view;
 pub mod version;
 #[cfg(not(madsim))]
+mod visit_reports;
 mod wallet_keys;
 #[cfg(not(madsim))]
 mod webhook_client;

@@ -46,6 +46,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::JoinQueue { .. }
         | Command::JoinWithCodes { .. }
         | Command::RecordBallotMails { .. }
+        | Command::CountVisits { .. }
         | Command::JoinUnverified { .. }
         | Command::ClaimHomes { .. }
         | Command::DrawQueue { .. }
@@ -156,7 +157,7 @@ mod tests {
             legs: vec![LegWant { shard: SHARD, want }],
             instead_of: None,
             voucher: None,
-            office: None,
+            office: None, source: ledger::SourceId::NONE,
         };
         apply(ledger, &Command::OpenOrder(Box::new(open)));
         Command::StartPayment {

@@ -83,6 +83,7 @@ impl Server {
                 noticed.await;
             }
             let (_threads, ()) = join(listeners.close(), self.forwarded.close()).await;
+            super::visit_reports::send_last(&self.state).await;
             self.node.shutdown().await;
             if let Some(read_model) = &self.read_model {
                 read_model.stop().await;

@@ -36,7 +36,7 @@ const FILTERED: &[&str] = &[
 const OF_HOUSE: &[&str] = &[
     "bank_entry", "bank_file", "bank_import", "bank_show",
     "chart_", "draft_", "event_create", "gate_old_codes", "house_change", "imported_tickets", "member", "review_rules_change",
-    "series_create", "subscription",
+    "series_create", "subscription", "tracking_links",
 ];
 
 fn is_in(list: &[&str], route: &Route) -> bool {

@@ -177,6 +177,9 @@ pub struct HouseView {
     /// The seller and the tax with which new events and drafts start. Absent if the house has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
+    /// Names of the tracking links, sorted. A link is the URL of a page of the shop with `src=NAME`. Absent if the house has none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tracking_links: Vec<String>,
     /// All houses of the caller. The first one is the default for requests without the header `Usher-House`.
     pub houses: Vec<HouseSummary>,
 }
@@ -199,6 +202,17 @@ pub struct HouseChange {
     /// The seller and one rate, without a fee. Empty `rates` remove them. Existing events do not change. From cluster version 5 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TrackingLinksChange {
+    /// Name of a new link. It is stored in lower case, with hyphens for spaces and punctuation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub add: Option<String>,
+    /// Name of a link. Its figures stay, and its URL still works.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub remove: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, IntoParams)]

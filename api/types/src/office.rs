@@ -352,6 +352,9 @@ pub struct OrderHistory {
     /// It is the order itself while its exchanges still bear a dispute that its own money has to cover.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disputed_origin: Option<String>,
+    /// Name of the source that has led to the order; `other` if the name is not kept. Absent without a source.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
 }
 
 /// The highest amounts for `POST /api/v1/orders/{id}/refund`. Credit is also limited by the buyer's balance.

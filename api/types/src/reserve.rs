@@ -41,6 +41,10 @@ pub struct ReserveRequest {
     #[schema(max_length = 100)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<String>,
+    /// The name of a tracking link, or `source/medium/campaign`, for the sales by source. No text is refused: one that is no valid
+    /// name is changed into one. The source of a replaced order is kept.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
 }
 
 impl ReserveRequest {

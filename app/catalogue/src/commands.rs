@@ -291,6 +291,9 @@ impl CatalogueCommand {
             Self::CorrectEvent(correction) if correction.rules.bank_transfer.is_some() => {
                 ledger::version::BANK_TRANSFERS
             }
+            Self::SaveHouse { content, .. } if !content.tracking_links.is_empty() => {
+                ledger::version::SOURCES
+            }
             Self::SaveHouse { content, .. } if content.bank_account.is_some() => {
                 ledger::version::BANK_TRANSFERS
             }

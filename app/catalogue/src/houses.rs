@@ -51,6 +51,8 @@ pub struct House {
     pub earlier_logos: Vec<EarlierLogo>,
     /// The account that receives bank transfers. Since cluster version 6.
     pub bank_account: Option<BankAccount>,
+    /// Names of the sources for which the house has made links, sorted. Since cluster version 6.
+    pub tracking_links: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,11 +101,12 @@ impl House {
             &self.bank_details,
         ];
         let translations: usize = self.translations.iter().map(|it| it.bytes()).sum();
+        let texts = texts.into_iter().chain(&self.tracking_links);
         let tax = self.tax.as_ref().map_or(0, Tax::bytes);
         let logos = self.earlier_logos.len() * EARLIER_LOGO_BYTES;
         let account = self.bank_account.as_ref();
         let account = account.map_or(0, |it| it.holder.len() + it.iban.len() + it.bic.len());
-        translations + tax + logos + account + texts.iter().map(|text| text.len()).sum::<usize>()
+        translations + tax + logos + account + texts.map(String::len).sum::<usize>()
     }
 }
 

@@ -261,7 +261,7 @@ mod tests {
             legs: vec![LegWant { shard: SHARD, want }],
             instead_of: None,
             voucher: None,
-            office: None,
+            office: None, source: ledger::SourceId::NONE,
         };
         apply(ledger, &Command::OpenOrder(Box::new(open)));
         let pay = Command::StartPayment {

@@ -27,6 +27,7 @@ impl Subject {
             | Command::JoinWithCodes { event, .. }
             | Command::RecordBallotMails { event, .. }
             | Command::ClaimHomes { event, .. }
+            | Command::CountVisits { event, .. }
             | Command::DrawQueue { event, .. }
             | Command::ImportTickets { event, .. } => vec![Self::Event(*event)],
             Command::RecordScans(scans) => vec![Self::Event(scans.event)],

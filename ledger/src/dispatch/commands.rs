@@ -80,6 +80,7 @@ impl Ledger {
             Command::MoveTickets(moved) => self.move_tickets(moved, now),
             Command::ExchangeTickets(exchange) => self.exchange_tickets(exchange, now),
             Command::ReturnTickets { order, tickets, refund, credit, holder } => self.return_tickets(*order, tickets, (*refund, *credit), *holder, now),
+            Command::CountVisits { event, sources } => self.count_visits(*event, sources),
 
             Command::Deliver { from, first, messages } => self.deliver(*from, *first, messages, now),
             Command::Acknowledge { to, through } => self.outboxes.acknowledge(*to, *through),

@@ -26,6 +26,9 @@ impl Ledger {
 
     /// `earlier` has ended, and has returned its credit. A changed reservation spends it again, as does an order with other extras.
     pub(crate) fn on_order_replaced(&mut self, earlier: &Order, open: &OpenOrder) {
+        if let Some(order) = self.orders.get_mut(&open.order) {
+            order.source = earlier.source.or(order.source);
+        }
         self.keep_bank_transfer(open.order, earlier);
         let is_continued = match open.office {
             Some(_) => open.has_tickets(),

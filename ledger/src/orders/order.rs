@@ -39,6 +39,7 @@ pub struct Order {
     pub mail: OrderMail,
     pub mail_number: MailNumber,
     pub(super) invoice_facts: FactsNumber,
+    pub source: SourceId,
     pub(super) rare: Option<Box<RareFields>>,
 }
 
@@ -124,6 +125,10 @@ impl Order {
             mail: OrderMail::None,
             mail_number: MailNumber::default(),
             invoice_facts: FactsNumber::default(),
+            source: match version >= crate::version::SOURCES {
+                true => open.source,
+                false => SourceId::NONE,
+            },
             rare: None,
         }
     }

@@ -53,6 +53,7 @@ pub struct SavedOrder {
     pub exchanges: Vec<ExchangeLink>,
     /// If the buyer has chosen a bank transfer: see [`Order::unpaid_transfer_seats`].
     pub transfer_seats: Option<u16>,
+    pub source: SourceId,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -110,6 +111,7 @@ impl Order {
             has_listed_seats: self.has_listed_seats(),
             exchanges: self.exchanges().to_vec(),
             transfer_seats: self.transfer_seats(),
+            source: self.source,
         }
     }
 
@@ -136,6 +138,7 @@ impl Order {
             mail: saved.mail,
             mail_number: saved.mail_number,
             invoice_facts: FactsNumber::default(),
+            source: saved.source,
             rare: None,
         };
         order.set_method(&saved.method);

@@ -4,5 +4,7 @@ mod count_sales;
 mod instruments;
 mod orders;
 mod takings;
+mod visits;
 
 pub use takings::{Sold, Takings};
+pub use visits::{OTHER_SOURCE, SourceVisits};

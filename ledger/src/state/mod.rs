@@ -49,7 +49,7 @@ use crate::part::{Content, Part, RestoreError};
 use crate::payments::{Dispute, Instruments, Payments, RefundReport};
 use crate::queue::WaitingRoom;
 use crate::quotas::{Quotas, VoucherUses};
-use crate::reports::Takings;
+use crate::reports::{SourceVisits, Takings};
 use crate::seats::{SeatTable, TicketTable};
 use crate::transactions::Transactions;
 use crate::version;
@@ -98,6 +98,7 @@ declare_tables! {
     earlier_terms: Lists<EventId, EarlierTerms> as EarlierTerms {
         name: "earlier terms", since: version::JOURNAL, rewind: Some(EarlierTerms::rewind),
     };
+    source_visits: Lists<EventId, SourceVisits> as SourceVisits { name: "source visits", since: version::SOURCES, rewind: None };
 
     archive: Archive => shard::ARCHIVE {
         ArchiveMarks => shard::restore_marks,

@@ -5,6 +5,7 @@ use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
 use ledger::payments::DisputeStatus;
 use ledger::payments::{PaymentResult, PaymentStep};
+use ledger::reports::SourceVisits;
 use ledger::scan::{Period, ScanAction};
 
 use crate::{messages, numbers, oneof, patterns};
@@ -18,7 +19,8 @@ oneof! { Want = want::Kind in Want {
 messages! {
     LegWant = LegWant { shard, want }
     Pass = Pass { index, until: until_ms, nobody_waits }
-    OpenOrder = OpenOrder { order, event, buyer, pass, legs, instead_of, voucher, office }
+    OpenOrder = OpenOrder { order, event, buyer, pass, legs, instead_of, voucher, office, source }
+    SourceVisits = SourceVisits { name, is_link, visits, report }
     OfficeOrder = OfficeOrder { until: until_ms, types, complimentary }
     HoldLeg = HoldLeg { leg, event, buyer, want, until: until_ms, phase }
     MailResult = MailResult { order, reason, number, is_sent }
@@ -144,6 +146,7 @@ oneof! { Command = command::Kind in Command {
     RestoreEvent(0),
     RecordLatePayment { order, step, attempt, opened_s, result, drops },
     ClaimHomes { event, claims },
+    CountVisits { event, sources },
     Repair(0),
 }}
 

@@ -7,5 +7,6 @@ pub mod exchanges;
 pub mod facts;
 pub mod journal;
 pub mod snapshots;
+pub mod sources;
 pub mod tours;
 pub mod transactions;

@@ -40,12 +40,14 @@ use self::backend::FrontBackend;
 use self::cores::Cores;
 use self::forward::Forwarder;
 use self::views::Views;
+use crate::background_task::BackgroundTask;
 use crate::config::Config;
 use crate::node_config::{Instruments, node_config};
 use crate::providers::Providers;
 use crate::public_api::{self, front_context};
 use crate::routes::Routes;
 use crate::run::RunError;
+use crate::visit_reports;
 
 /// What a front uses of its machine.
 pub struct FrontPlatform {
@@ -59,6 +61,7 @@ pub struct Front {
     state: AppState,
     backend: Arc<FrontBackend>,
     _tasks: RemoteHandle<((), ())>,
+    _visit_reports: BackgroundTask,
 }
 
 impl Front {
@@ -131,6 +134,7 @@ impl Front {
             admin::metrics(&measured, &forwarder, registry);
         });
         Ok(Self {
+            _visit_reports: visit_reports::spawn(base::SaleContext::clone(&state)),
             config,
             state,
             backend,
@@ -184,6 +188,7 @@ pub fn serve_front(
         front.backend.draining.publish(true);
         Listeners::notice_by_proxies(&front.config).await;
         listeners.close().await;
+        visit_reports::send_last(&front.state).await;
         Ok(())
     })
 }

@@ -142,7 +142,7 @@ mod tests {
             legs: Vec::new(),
             instead_of: None,
             voucher: None,
-            office: None,
+            office: None, source: ledger::SourceId::NONE,
         }));
         entry
     }

@@ -53,6 +53,14 @@ impl<D: Endpoint> BuyerClient<D> {
         self.get(&format!("/api/v1/events/{}/house", self.event.event_id))
             .await;
 
+        // Refused below cluster version 6.
+        let (path, link) = (format!("{HOUSE}/tracking-links"), json!({ "add": "Poster" }));
+        let linked = self.client.call("PATCH", &path, None, &link).await;
+        if let Reply::Answered(200, shown) = &linked {
+            let is_added = shown["tracking_links"] == json!(["poster"]);
+            self.must(is_added, "a tracking link is added once", linked.clone());
+        }
+
         let invitation = json!({ "email": format!("{key}@example.org"), "role": "gate" });
         let invited = self
             .client

@@ -25,9 +25,18 @@
 
   const state = (event, language) => event.state.replace("{0}", time(new Date(event.opens_at), language));
 
+  /** The parameters of an address that name the source of a visit. */
+  const source = (address) => [...new URL(address).searchParams].filter(([name]) => /^(src|utm_(source|medium|campaign))$/.test(name));
+
+  const withSource = (address, fields) => {
+    const url = new URL(address);
+    for (const [name, value] of fields) url.searchParams.set(name, value);
+    return url.href;
+  };
+
   const item = (event, label, details, { language, shop }) => {
     const link = element("a", "usher-event", label);
-    link.href = new URL(event.path, shop);
+    link.href = withSource(new URL(event.path, shop), source(shop));
     const facts = [details, state(event, language)].filter((text) => text !== "");
     return element("li", "", link, " ", element("small", "usher-facts", facts.join(". ")));
   };
@@ -45,8 +54,12 @@
     link.dataset.usher = "shown";
     // A site that has styles of its own gives the link a class.
     if (link.className === "") Object.assign(link.style, BUTTON);
+    // An advertisement can lead to the organizer's website first. There, `src` can mean something else.
+    const campaign = source(location.href).filter(([name]) => name !== "src");
+    if (campaign.length > 0 && source(link.href).length === 0) link.href = withSource(link.href, campaign);
+    const organizer = new URL(link.href).searchParams.get("organizer");
     const isEvent = link.pathname.startsWith("/e/");
-    const path = isEvent ? `/embed${link.pathname}` : `/embed/${link.search}`;
+    const path = isEvent ? `/embed${link.pathname}` : `/embed/${organizer ? `?${new URLSearchParams({ organizer })}` : ""}`;
     const answer = await fetch(new URL(path, link.href), { credentials: "omit" });
     if (!answer.ok) return;
     const { events, language, other_dates_title: title } = await answer.json();

@@ -506,6 +506,7 @@ impl Generator {
             terms: " ".repeat(self.mostly(bytes, &[HOUSE_BYTES_MAX + 1])),
             translations: Vec::from_iter(self.rarely().then(catalogue::TranslatedText::default)),
             refuses_old_codes: self.rarely(),
+            tracking_links: vec!["a".to_owned(); usize::from(bytes == 7)],
             bank_details: " ".repeat(usize::from(self.rarely())),
             tax: self.rarely().then(catalogue::Tax::default),
             earlier_logos: Vec::from_iter(self.rarely().then(|| catalogue::EarlierLogo {

@@ -496,6 +496,7 @@ fn save_house() -> CatalogueCommand {
             tax: None,
             earlier_logos: Vec::new(),
             bank_account: None,
+            tracking_links: Vec::new(),
         }),
     }
 }
@@ -556,6 +557,17 @@ fn for_issued_documents() -> [CatalogueCommand; 2] {
         }),
     };
     [event, house]
+}
+
+fn save_tracking_links() -> CatalogueCommand {
+    CatalogueCommand::SaveHouse {
+        house: HouseId(0xaf << 10),
+        content: Box::new(House {
+            revision: 1,
+            tracking_links: vec!["news/email".to_owned(), "poster".to_owned()],
+            ..House::default()
+        }),
+    }
 }
 
 fn save_bank_account() -> CatalogueCommand {
@@ -736,6 +748,7 @@ pub fn command_lines() -> Lines {
     commands.extend(super::areas::commands().map(|command| (None, command)));
     commands.push((None, save_bank_account()));
     commands.extend(super::translations::commands().map(|command| (None, command)));
+    commands.push((None, save_tracking_links()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -34,6 +34,7 @@ pub mod pools;
 pub mod read_model;
 pub mod rejections;
 pub mod short_cache;
+pub mod sources;
 mod tasks;
 pub mod text_fields;
 pub mod texts;

@@ -105,6 +105,7 @@ pub fn seats(event: &str, seat_ids: Vec<String>) -> ReserveRequest {
         queue_token: None,
         replaces: None,
         voucher: None,
+        source: None,
     }
 }
 

@@ -2,6 +2,7 @@ use ledger::after_sale::EarlierTerms;
 use ledger::journal::{Account, Posting, PostingKind};
 use ledger::office::Till;
 use ledger::payments::{Dispute, RefundReport};
+use ledger::reports::SourceVisits;
 use ledger::{EventId, OrderId};
 
 use crate::{messages, numbers, oneof, patterns};
@@ -45,6 +46,7 @@ patterns! {
     (OrderId, Posting): (order, posting) = SavedOrderPosting { order, posting }
     (OrderId, Dispute): (order, dispute) = SavedOrderDispute { order, dispute }
     (OrderId, RefundReport): (order, RefundReport(report)) = SavedRefundReport { order, report }
+    (EventId, SourceVisits): (event, source) = SavedSourceVisits { event, source }
     (EventId, EarlierTerms): (event, EarlierTerms { until: until_ms, returns }) = SavedEarlierTerms {
         event, until_ms, returns,
     }

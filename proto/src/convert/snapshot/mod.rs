@@ -44,6 +44,7 @@ oneof! { Part = snapshot_part::Kind {
     Disputes { 0: disputes },
     RefundReports { 0: reports },
     EarlierTerms { 0: terms },
+    SourceVisits { 0: sources },
     Outbox(0),
     ArchiveMarks { 0: marks },
     Drops(0),

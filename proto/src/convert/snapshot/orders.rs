@@ -19,7 +19,7 @@ messages! {
         id: order, event, buyer, pass_index, opened_at: opened_at_ms, opened_s, until: until_ms,
         legs, state, attempts, method, buyer_action, mail, mail_number, provider_time as unless_default,
     seat_prices, shown_prices, voucher, by_office, invoice as unless_default, moves, credit, has_listed_seats, exchanges,
-        transfer_seats,
+        transfer_seats, source,
     }
     Invoice = SavedInvoice { issued, facts, corrections, further, reissues }
     Reissue = SavedReissue { invoice, recipient, cancellation, replacement }

@@ -328,6 +328,6 @@ pub fn open(number: u16) -> OpenOrder {
         legs: vec![LegWant { shard: SHARD, want }],
         instead_of: None,
         voucher: None,
-        office: None,
+        office: None, source: SourceId::NONE,
     }
 }

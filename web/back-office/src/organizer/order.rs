@@ -86,6 +86,8 @@ struct OrderPage {
     wrong_choice: &'static str,
     /// The order's use of credit; empty for most.
     credit: String,
+    /// Its promo code and its source, as sentences.
+    origin: Vec<String>,
     /// Time zone of the event.
     zone: String,
     /// The seats of a refund that has just begun, and the button that reserves them again; empty otherwise.
@@ -129,6 +131,8 @@ impl OrderPage {
         };
         let exchange = history.history.iter().rfind(|it| it.kind == "exchanged_to");
         let has_questions = event.about.questions.iter().flatten().next().is_some();
+        let code = order.voucher.as_ref().map(|it| fill(f.with_promo_code, &[&it.code]));
+        let source = history.source.as_deref().map(|it| fill(f.from_source, &[it]));
         let mut input = FormState::default();
         for (at, ticket) in tickets.iter_mut().enumerate() {
             let holder = order_history::transferred_to(f, &history, &ticket.id);
@@ -186,6 +190,7 @@ impl OrderPage {
             message: "",
             wrong_choice: "",
             credit: credit::of_order(language, &order),
+            origin: code.into_iter().chain(source).collect(),
             freed: Default::default(),
         })
     }

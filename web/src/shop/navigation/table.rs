@@ -70,7 +70,10 @@ pub const MENU: &[Section] = &[
 /// Pages below `/organizer/events/{id}`.
 #[rustfmt::skip]
 pub const EVENT: &[Section] = &[
-    Section(|n| n.overview, &[page("/live", |n| n.overview, &[])]),
+    Section(|n| n.overview, &[
+        page("/live", |n| n.overview, &[]),
+        page("/sources", |n| n.sources, &[]),
+    ]),
     Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Counter), NotArchived])]),
     Section(|n| n.reservations, &[page("/reservations", |n| n.reservations, &[Right(Counter), NotArchived])]),
     Section(|n| n.seats, &[page("/seats", |n| n.seats, &[Right(Counter), Seats])]),

@@ -61,7 +61,7 @@ pub async fn begin(
     let provider = find(shop, &id)?;
     let pending = Pending {
         login: Login::new(&shop.state.random_bytes()),
-        return_to: own_path(query.return_to.as_deref().unwrap_or("/")).to_owned(),
+        return_to: visitor.return_path(own_path(query.return_to.as_deref().unwrap_or("/"))),
         until_ms: shop.now().plus_ms(LIFETIME_S * 1_000).0,
         provider: id,
     };

@@ -237,7 +237,8 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
 async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
     let shop = &visitor.shop;
     let email = form.get("email").trim();
-    let return_to = own_path(form.get("return_to"));
+    let return_to = visitor.return_path(own_path(form.get("return_to")));
+    let return_to = return_to.as_str();
     // A waiting room says whether the turn is `near` or `far`, and asks for the code on its own page.
     let turn = form.get("turn");
     let request = CodeRequest {

@@ -13,6 +13,7 @@ pub mod language;
 mod pending_form;
 pub(crate) mod same_origin;
 pub mod session;
+pub mod source;
 
 use std::panic::AssertUnwindSafe;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -29,13 +30,14 @@ use catalogue::text;
 use futures::FutureExt;
 use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
-use sale::accounts::codes::stays_at_shop;
+use sale::accounts::codes::{is_own_path, stays_at_shop};
 
 pub use self::failure::Failure;
 pub use self::form::Form;
 use self::form_memory::FormMemory;
 pub use self::pending_form::PendingForm;
 use self::session::{Area, Session};
+use self::source::Source;
 use super::Shop;
 use super::api_client::{Caller, Refusal};
 use super::frame::Frame;
@@ -86,6 +88,7 @@ pub struct Visitor {
     memory: FormMemory,
     /// See [`Self::add_header`].
     added_headers: Mutex<Vec<(http::HeaderName, HeaderValue)>>,
+    source: Option<Source>,
 }
 
 impl Visitor {
@@ -134,6 +137,19 @@ impl Visitor {
         for (name, value) in headers.drain(..) {
             response.headers_mut().append(name, value);
         }
+    }
+
+    /// Name of the tracking link or campaign that has led the visitor here.
+    pub fn source(&self) -> Option<&str> {
+        self.source.as_ref().map(|source| source.name.as_str())
+    }
+
+    /// The path to show after a sign-in that can leave the shop's pages, by an email's link or at an identity provider.
+    pub fn return_path(&self, path: &str) -> String {
+        // An order has stored its source.
+        let source = self.source.as_ref().filter(|_| !path.starts_with("/o/"));
+        let added = source.and_then(|source| source.added_to(path));
+        added.filter(|it| is_own_path(it)).unwrap_or_else(|| path.to_owned())
     }
 
     /// Whether an organizer has chosen a house in this browser.
@@ -239,6 +255,12 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         .unwrap_or("/")
         .to_owned();
     let area = Area::of(&path);
+    let source = (area == Area::Shop).then(|| Source::read(&shop, &path)).flatten();
+    let path = match &source {
+        Some(source) => source.own_link(&path),
+        None => path,
+    };
+    let is_get = request.method() == Method::GET;
     let headers = request.headers();
     let language = language::in_region(&shop, language::read(cookies, headers, area), headers);
     caller.reader = (area == Area::Shop).then_some(language);
@@ -266,6 +288,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         session,
         memory: FormMemory::default(),
         added_headers: Mutex::default(),
+        source,
     });
     let form = match *request.method() {
         Method::POST => Box::pin(read_form(&visitor, &mut request)).await,
@@ -288,6 +311,12 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         response = failure.render(&visitor, &form);
     } else {
         visitor.move_headers_to(&mut response);
+    }
+    if let Some(source) = &visitor.source {
+        if is_get && (response.status().is_success() || response.status().is_redirection()) {
+            source.count(&visitor.shop);
+        }
+        response = Box::pin(source.carry(response)).await;
     }
     let provider = response.extensions_mut().remove::<ProviderOrigins>();
     let data = response.extensions_mut().remove::<DataOrigins>();

@@ -19,6 +19,7 @@ halls = Säle
 tax = Steuer
 webhooks = Webhooks
 overview = Übersicht
+sources = Verkäufe nach Quelle
 counter = Kasse
 reservations = Reservierungen
 seats = Plätze

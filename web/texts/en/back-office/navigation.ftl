@@ -21,6 +21,7 @@ halls = Halls
 tax = Tax
 webhooks = Webhooks
 overview = Overview
+sources = Sales by source
 counter = Counter
 reservations = Reservations
 seats = Seats

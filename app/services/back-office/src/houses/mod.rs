@@ -6,6 +6,7 @@ mod member_view;
 pub mod members;
 pub mod own;
 pub(crate) mod profile;
+pub mod tracking_links;
 mod workspace;
 
 pub use workspace::{CurrentEvent, Workspace};

@@ -12,7 +12,7 @@ use ledger::EventId;
 /// Ids of events that fit into one line of the audit log.
 const EVENTS_PER_ENTRY: usize = 5;
 
-/// The events, live or archived, if the caller may read everything about the people who have tickets for them. All lists and announcements use this check.
+/// The events, live or archived, if the caller may read everything about the people who have tickets for them.
 ///
 /// # Errors
 /// `EVENT_UNKNOWN`, or as in [`Context::require`].
@@ -21,11 +21,21 @@ pub async fn events_to_read(
     caller: &Caller,
     ids: &[EventId],
 ) -> Result<Vec<Arc<EventRecord>>, Problem> {
+    events_with_right(context, caller, Task::People, ids).await
+}
+
+/// As [`events_to_read`], for a list without people.
+pub async fn events_with_right(
+    context: &Context,
+    caller: &Caller,
+    task: Task,
+    ids: &[EventId],
+) -> Result<Vec<Arc<EventRecord>>, Problem> {
     let mut records = Vec::with_capacity(ids.len());
     for id in ids {
         let event = context.acknowledged_event(*id).await?;
         let record = context.whole_record(&event).await?;
-        context.require(caller, Task::People, &record)?;
+        context.require(caller, task, &record)?;
         records.push(record);
     }
     Ok(records)

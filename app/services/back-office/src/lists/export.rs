@@ -6,7 +6,7 @@ use std::time::Duration;
 use api_types::lists::{ListQuery, ListView};
 use api_types::problem::{Code, Problem};
 use base::Context;
-use base::auth::AuditContext;
+use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::rejections::unknown_event;
 use bytes::Bytes;
@@ -15,7 +15,7 @@ use futures::stream::{BoxStream, unfold};
 use locale::format::LocalTime;
 use spreadsheets::Writer;
 
-use super::access::{events_to_read, record_access};
+use super::access::{events_with_right, record_access};
 use super::columns::{json, spreadsheet_column};
 use super::query::ListOptions;
 use super::reader::{Kind, Reader};
@@ -56,12 +56,19 @@ pub async fn read(
     let unknown = || {
         Problem::new(
             Code::NOT_FOUND,
-            "attendees, orders, sales, journal or answers",
+            "attendees, orders, sales, journal, answers, sources or promo_codes",
         )
     };
     let kind = Kind::parse(name).ok_or_else(unknown)?;
-    let options = ListOptions::parse(query)?;
-    let records = events_to_read(context, caller, &options.events).await?;
+    let mut options = ListOptions::parse(query)?;
+    let task = match (kind, options.kind) {
+        (Kind::Sources | Kind::PromoCodes, None) => Task::Figures,
+        (Kind::Sources | Kind::PromoCodes, Some(_)) => Task::Orders,
+        _ => Task::People,
+    };
+    let records = events_with_right(context, caller, task, &options.events).await?;
+    let rights = context.rights(caller);
+    options.filter.has_codes = records.iter().all(|it| rights.may(Task::Orders, it));
     for shard in context.router()?.shards() {
         context.ensure_current(shard).await?;
     }
@@ -76,7 +83,7 @@ pub async fn read(
     if options.is_by_name && kind == Kind::Attendees {
         while !step(context, &export, |it| it.reader.sort_by_name()).await? {}
     }
-    if options.kind.is_some() || options.limit > UNAUDITED_LINES_MAX {
+    if options.kind.is_some() || task == Task::People && options.limit > UNAUDITED_LINES_MAX {
         let form = options.kind.map_or("json", spreadsheets::Kind::extension);
         let what = format!("{} {form}", kind.name());
         record_access(context, audit, ("list.export", &what), &records).await?;

@@ -7,6 +7,7 @@
 //! | `source` | the orders and tickets of an event, one after the other |
 //! | `people` | buyers and holders, decrypted for a few lines at a time |
 //! | `attendees`, `orders`, `sales`, `journal` | the lines of each list |
+//! | `attribution` | the lines of the sales by source and by promo code |
 //! | `money` | the postings of an order, distributed over its seats |
 //! | `documents` | the documents of an order, and their amounts by tax rate |
 //! | `columns` | names of the columns |
@@ -15,6 +16,7 @@
 
 pub(crate) mod access;
 mod attendees;
+mod attribution;
 mod columns;
 pub(crate) mod documents;
 pub mod export;

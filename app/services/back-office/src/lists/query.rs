@@ -61,6 +61,8 @@ pub struct Filter {
     pub has_emails: bool,
     /// Whether one of the list's events has areas, which adds columns.
     pub has_areas: bool,
+    /// Whether the caller may read promo codes.
+    pub has_codes: bool,
     pub language: Language,
 }
 
@@ -134,6 +136,7 @@ impl ListOptions {
                 words: words(&text("text", &query.text)?.unwrap_or_default()),
                 has_emails: !query.without_email.unwrap_or(false),
                 has_areas: false,
+                has_codes: false,
                 language: language.unwrap_or_default(),
             },
             is_by_name,

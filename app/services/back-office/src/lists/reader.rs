@@ -20,7 +20,7 @@ use super::columns::{self, Questions};
 use super::orders::{self, Orders};
 use super::people::People;
 use super::query::Filter;
-use super::{journal, sales, source};
+use super::{attribution, journal, sales, source};
 use crate::texts::ColumnTexts;
 
 /// Tickets or orders of a slice. Reading them takes a few milliseconds.
@@ -36,15 +36,19 @@ pub enum Kind {
     Sales,
     Journal,
     Answers,
+    Sources,
+    PromoCodes,
 }
 
 impl Kind {
-    pub const NAMES: [(&str, Self); 5] = [
+    pub const NAMES: [(&str, Self); 7] = [
         ("attendees", Self::Attendees),
         ("orders", Self::Orders),
         ("sales", Self::Sales),
         ("journal", Self::Journal),
         ("answers", Self::Answers),
+        ("sources", Self::Sources),
+        ("promo_codes", Self::PromoCodes),
     ];
 
     pub fn parse(name: &str) -> Option<Self> {
@@ -81,6 +85,7 @@ pub struct Reader {
     orders: orders::Sums,
     sales: sales::Sums,
     journal: journal::Sums,
+    attributed: attribution::Sums,
 }
 
 /// The event whose lines are being read.
@@ -123,6 +128,7 @@ impl Reader {
             orders: orders::Sums::default(),
             sales: sales::Sums::default(),
             journal: journal::Sums::default(),
+            attributed: attribution::Sums::default(),
         }
     }
 
@@ -141,6 +147,8 @@ impl Reader {
             Kind::Sales => sales::columns(t, filter),
             Kind::Journal => journal::columns(t),
             Kind::Answers => attendees::answer_columns(t),
+            Kind::Sources => attribution::source_columns(t),
+            Kind::PromoCodes => attribution::promo_code_columns(t),
         });
         columns
     }
@@ -182,6 +190,7 @@ impl Reader {
             Kind::Orders => self.orders.lines(self.texts(), &self.filter, before),
             Kind::Sales => self.sales.lines(self.texts(), &self.filter, before),
             Kind::Journal => self.journal.lines(self.texts(), before),
+            Kind::Sources | Kind::PromoCodes => self.attributed.lines(self.texts(), before),
             Kind::Attendees | Kind::Answers => Vec::new(),
         }
     }
@@ -252,10 +261,12 @@ impl Reader {
                 Rest::Tickets(source::tickets(context, &record)?.into_iter())
             }
             Kind::Orders => Rest::Orders(source::orders(context, &record)?.into_iter()),
-            Kind::Sales | Kind::Journal => {
+            Kind::Sales | Kind::Journal | Kind::Sources | Kind::PromoCodes => {
                 let places = Places::of(context, &record)?;
                 let lines = match self.kind {
                     Kind::Sales => sales::lines(context, &self.filter, &places, &mut self.sales)?,
+                    Kind::Sources => attribution::by_source(context, &self.filter, &record, &mut self.attributed)?,
+                    Kind::PromoCodes => attribution::by_promo_code(context, &self.filter, &record, &mut self.attributed)?,
                     _ => journal::lines(context, &self.filter, &places, &mut self.journal)?,
                 };
                 let lines = lines.into_iter().map(|line| self.with_event(&record, line));

@@ -6,10 +6,12 @@ pub mod replicas;
 
 use std::collections::BTreeMap;
 use std::ops::Deref;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use catalogue::backend::{Backend, NoReplica, SYSTEM, SaleBackend};
 use catalogue::{KeyId, SCANNERS_MAX};
+use ledger::EventId;
+use ledger::reports::SourceVisits;
 use payments::Accounts;
 use tokio::time::Instant;
 
@@ -93,6 +95,7 @@ pub struct Resources {
     pub(crate) claims: Claims,
     /// Scanners whose contact this node has proposed within [`CONTACT_PAUSE_MS`].
     pub proposed_contacts: ShortCache<KeyId, ()>,
+    pub(crate) unreported_visits: Mutex<BTreeMap<EventId, Vec<SourceVisits>>>,
     pub pools: Pools,
     pub tasks: Tasks,
 }
@@ -137,6 +140,7 @@ impl Resources {
             halls: Halls::default(),
             claims: Claims::default(),
             proposed_contacts: ShortCache::new(CONTACT_PAUSE_MS, SCANNERS_MAX),
+            unreported_visits: Mutex::default(),
             pools: Pools::new(&config.limits, &metrics),
             tasks: Tasks::new(config.limits.tasks_max),
             started: Instant::now(),

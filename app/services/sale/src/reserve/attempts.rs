@@ -4,7 +4,7 @@ use api_types::problem::Problem;
 use base::SaleContext;
 use catalogue::EventRecord;
 use ledger::command::{CloseReason, OfficeOrder, Pass, VoucherCode};
-use ledger::{BuyerId, OrderId, Rejection};
+use ledger::{BuyerId, OrderId, Rejection, SourceId};
 use tokio::time::Instant;
 
 use super::open_order::{self, Failure, HeldOrder, NewOrder};
@@ -23,6 +23,7 @@ pub struct Attempts<'a> {
     pub instead_of: Option<OrderId>,
     pub voucher: Option<VoucherCode>,
     pub office: Option<OfficeOrder>,
+    pub source: SourceId,
     pub deadline: Instant,
 }
 
@@ -52,6 +53,7 @@ impl Attempts<'_> {
                 instead_of: self.instead_of,
                 voucher: self.voucher,
                 office: self.office.as_ref(),
+source: self.source,
             };
             let mut opened =
                 open_order::open_order(self.context, &order, self.seed.keyed, self.deadline).await;

@@ -187,6 +187,7 @@ async fn reserve_again(
         instead_of: None,
         voucher: order.voucher().map(|used| used.code),
         office: None,
+        source: order.source,
         deadline: Instant::now() + context.config.limits.deadline,
     };
     replace::end(&attempts, order).await?;

@@ -76,6 +76,7 @@ pub async fn reserve_at_office(
         queue_token: None,
         replaces: None,
         voucher: None,
+        source: None,
     };
     let plan_for = |seed: &Seed| match &earlier {
         Some(earlier) if !names_seats => Ok(replace::same_seats(earlier)),
@@ -120,6 +121,7 @@ pub async fn reserve_at_office(
         instead_of: None,
         voucher: None,
         office: Some(wish.office),
+        source: earlier.as_ref().map(|it| it.source).unwrap_or_default(),
         deadline: Instant::now() + context.config.limits.deadline,
     };
     if let Some(earlier) = &earlier {

@@ -7,6 +7,7 @@ use api_types::problem::{Code, Problem};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
 use base::halls::Places;
 use base::identity::Caller;
+use base::sources::SourceName;
 use base::{SaleContext, idempotency};
 use catalogue::{EventRecord, text};
 use cluster::route::registrar;
@@ -15,7 +16,7 @@ use ledger::events::ALL_PERCENT;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::quotas::Claimant;
-use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
+use ledger::{BuyerId, OrderId, SeatNo, SectionNo, SourceId};
 use probes::planted;
 use tokio::time::Instant;
 
@@ -227,6 +228,14 @@ impl HoldRequest<'_> {
         queue::check_pass(self.context, self.record, self.buyer, token)
     }
 
+    /// That of the replaced order, or else that of the request.
+    fn source(&self) -> SourceId {
+        let named = self.request.source.as_deref().and_then(SourceName::parse);
+        let named = named.map(|name| self.context.source_of_order(self.record, &name));
+        let earlier = self.replaced.map(|it| it.source).unwrap_or_default();
+        earlier.or(named.unwrap_or_default())
+    }
+
     /// Opens the order and holds its seats.
     async fn hold(&self, plan: &Plan, admitted: Option<Admitted>) -> Result<Opened, Problem> {
         let attempts = Attempts {
@@ -239,6 +248,7 @@ impl HoldRequest<'_> {
             instead_of: None,
             voucher: self.voucher,
             office: None,
+            source: self.source(),
             deadline: Instant::now() + self.context.config.limits.deadline,
         };
         let opened = match self.replaced {

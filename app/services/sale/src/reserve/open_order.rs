@@ -11,7 +11,7 @@ use ledger::command::{
 };
 use ledger::orders::Order;
 use ledger::outcome::{Acceptance, HeldLeg};
-use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, Timestamp};
+use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, SourceId, Timestamp};
 use tokio::time::Instant;
 
 pub struct NewOrder<'a> {
@@ -26,6 +26,7 @@ pub struct NewOrder<'a> {
     pub voucher: Option<VoucherCode>,
     /// The box office opens it.
     pub office: Option<&'a OfficeOrder>,
+    pub source: SourceId,
 }
 
 pub struct HeldOrder {
@@ -67,7 +68,7 @@ pub(crate) async fn open_order(
         legs: order.legs.to_vec(),
         instead_of: order.instead_of,
         voucher: order.voucher,
-        office: order.office.cloned(),
+        office: order.office.cloned(), source: order.source,
     }));
     let left = deadline.saturating_duration_since(Instant::now());
     let opened = context

@@ -286,7 +286,7 @@ mod tests {
             legs: vec![LegWant { shard: SHARD, want }],
             instead_of: None,
             voucher: None,
-            office: None,
+            office: None, source: ledger::SourceId::NONE,
         })
     }
 

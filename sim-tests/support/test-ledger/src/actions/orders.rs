@@ -4,6 +4,7 @@ use ledger::command::*;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::quotas::Claimant;
+use ledger::reports::SourceVisits;
 use ledger::*;
 
 use super::{payments, reservations, tours};
@@ -27,6 +28,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (2, reservations::choose_bank_transfer),
     (2, change_buyer),
     (2, claim_homes),
+    (1, count_visits),
 ];
 
 /// Opens an order and pays it.
@@ -79,6 +81,7 @@ pub fn open_for(world: &mut dyn Scenario, event: EventId) -> Option<OrderId> {
         instead_of,
         voucher: (has_codes && world.rng.one_in(3)).then(|| code(world)),
         office: is_by_office.then(|| OfficeOrder::until(world.deadline())),
+        source: SourceId(buyer.0 as u32 % 3),
         ..new_order(world.new_order_id(home), plan.event, buyer, legs)
     };
     open_order(world, open)
@@ -256,4 +259,16 @@ pub fn change_buyer(world: &mut dyn Scenario) -> Option<()> {
     world.focus.set(None);
     world.prefer(change.new_order);
     Some(())
+}
+
+fn count_visits(world: &mut dyn Scenario) -> Option<()> {
+    let (plan, rng) = (world.plan()?, &world.rng);
+    let source = SourceVisits {
+        name: rng.one_of(&["poster", "news/email", ""]).to_owned(),
+        is_link: rng.one_in(2),
+        visits: rng.one_of(&[0, 1, u64::MAX]),
+        report: rng.one_of(&[1, 2, 3]),
+    };
+    let (event, sources) = (plan.event, vec![source]);
+    world.attempt(plan.first_shard(), Command::CountVisits { event, sources })
 }

@@ -6,6 +6,7 @@
 //! | `filter` | filter fields, and the cookie that keeps them |
 //! | `choices` | options of the filter |
 //! | `file` | lists for spreadsheets |
+//! | `sources` | sales by source and by promo code, and tracking links |
 //! | `door` | the list for the door, to print |
 //! | `letters` | announcements to ticket holders |
 
@@ -15,6 +16,7 @@ mod file;
 pub(crate) mod filter;
 mod letters;
 mod page;
+mod sources;
 
 use api_types::problem::Code;
 use web::shop::{Failure, Pages, Refusal};
@@ -23,6 +25,8 @@ pub fn routes() -> Pages {
     Pages::default()
         .page("/organizer/events/{id}/lists", page::show)
         .page("/organizer/events/{id}/lists/file", file::send)
+        .page("/organizer/events/{id}/sources", sources::show)
+        .form(sources::act)
         .page("/organizer/events/{id}/door-list", door::show)
         .page("/organizer/events/{id}/letters", letters::show)
         .form(letters::act)

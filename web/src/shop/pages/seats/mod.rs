@@ -288,6 +288,7 @@ impl<'a> SeatsRequest<'a> {
             event_id: self.event.to_owned(),
             queue_token: self.queue_token(event).await?.map(str::to_owned),
             replaces: earlier.map(|order| order.order_id.clone()),
+            source: self.visitor.source().map(str::to_owned),
             ..wanted.clone()
         };
         // Orders list their extras after their tickets.

@@ -26,11 +26,12 @@ use base::Context;
 use base::auth::Task;
 use base::halls::Places;
 use base::identity::Caller;
+use base::sources::name_of;
 use catalogue::{EventRecord, text};
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{Ledger, OrderId, version};
+use ledger::{Ledger, OrderId, SourceId, version};
 use sale::orders::contact::{Contact, order_contact};
 use sale::orders::origin::disputed_origin;
 use sale::orders::recipient::{is_walk_in, order_file_of};
@@ -130,6 +131,12 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
     let open = context.read(id.home(), |ledger, _| open_money(ledger, &record, id))?;
     let (debts, refund_limits) = open.unzip();
     Ok(OrderHistory {
+        source: match &found {
+            FoundOrder::Open(order) if order.source != SourceId::NONE => {
+                Some(name_of(&context.sources(&record)?, order.source).to_owned())
+            }
+            _ => None,
+        },
         debts: debts.unwrap_or_default(),
         refund_limits,
         disputed_origin: disputed_origin(context, id).await?.map(|it| text::id(it.0)),

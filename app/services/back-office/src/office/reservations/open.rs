@@ -209,7 +209,7 @@ impl Opening<'_> {
             legs,
             instead_of: self.instead_of(),
             voucher,
-            office: Some(office),
+            office: Some(office), source: ledger::SourceId::NONE,
         })
     }
 

@@ -1,0 +1,7 @@
+//! Sales by source (ADR 0142): names of sources, and the visits that a node counts and reports to the ledger.
+
+mod name;
+mod visits;
+
+pub use name::{NAME_PART_BYTES_MAX, SourceName};
+pub use visits::{REPORT_INTERVAL, name_of};

@@ -1,0 +1,15 @@
+title = Verkäufe nach Quelle
+explanation = Die Quelle eines Besuchs ist sein Tracking-Link oder utm_source, utm_medium und utm_campaign. Bei Tickets und Umsatz sind Erstattungen abgezogen. Besuche erscheinen nach bis zu einer halben Minute.
+by-source = Quellen
+by-promo-code = Aktionscodes
+nothing = Bisher wurde nichts gezählt.
+links = Tracking-Links
+links-more = Verwenden Sie für jede Anzeige, jeden Beitrag und jeden Newsletter einen eigenen Link. Ein Link gilt für alle Ihre Veranstaltungen. Wenn Sie ihn entfernen, bleiben seine Zahlen erhalten.
+name = Name des neuen Links
+name-more = Käufer sehen ihn in der Adresse, zum Beispiel plakat oder instagram/story.
+add = Link erstellen
+remove = Link entfernen
+to-event = Link zu dieser Veranstaltung
+to-events = Link zu allen Ihren Veranstaltungen
+name-invalid = Geben Sie einen Namen mit bis zu 40 Zeichen ein, mit höchstens 8 Ziffern und ohne @. Der Name „other“ ist reserviert.
+links-max = Sie können { $max } Tracking-Links haben. Entfernen Sie zuerst einen.
