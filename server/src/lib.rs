@@ -84,8 +84,8 @@ pub mod texts;
 mod tls;
 pub mod verification_view;
 pub mod version;
-#[cfg(not(madsim))]
 mod visit_reports;
+#[cfg(not(madsim))]
 mod wallet_keys;
 #[cfg(not(madsim))]
 mod webhook_client;

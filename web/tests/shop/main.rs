@@ -53,6 +53,7 @@ mod review;
 mod seating;
 mod sharing;
 mod signin;
+mod sources;
 mod standby;
 mod tours;
 mod transfer_link;

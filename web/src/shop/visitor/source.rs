@@ -156,7 +156,7 @@ fn is_source(field: &str) -> bool {
 fn in_tag(tag: &str, before: &str, field: &str) -> Option<String> {
     let (start, rest) = tag.split_at(tag.find(before)? + before.len());
     let (address, end) = rest.split_at(rest.find('"')?);
-    Some([start, &with_field(address, "&amp;", field)?, end].concat())
+    Some([start, &with_field(address, "&#38;", field)?, end].concat())
 }
 
 /// `and` separates the fields of a query.

@@ -37,20 +37,20 @@ struct ListsPage {
 }
 
 /// The first lines of a list.
-struct Table {
-    columns: Vec<Heading>,
-    lines: Vec<Vec<String>>,
-    sums: Vec<Vec<String>>,
+pub(super) struct Table {
+    pub columns: Vec<Heading>,
+    pub lines: Vec<Vec<String>>,
+    pub sums: Vec<Vec<String>>,
     count: String,
     /// If there are more lines than these.
     more: String,
 }
 
-struct Heading {
-    name: String,
-    is_number: bool,
+pub(super) struct Heading {
+    pub name: String,
+    pub is_number: bool,
     /// Whether its cells are numbers of orders.
-    is_order: bool,
+    pub is_order: bool,
 }
 
 const LISTS: [&str; 5] = ["attendees", "orders", "sales", "journal", "answers"];
@@ -163,7 +163,7 @@ fn states(l: &'static ListTexts, list: &str, input: &mut FormState) -> Option<Se
 }
 
 impl Table {
-    fn new(language: Language, list: ListView) -> Self {
+    pub fn new(language: Language, list: ListView) -> Self {
         let l = ListTexts::of(language);
         let format_lines = |lines: &[Vec<Value>]| {
             let line = |line: &Vec<Value>| {

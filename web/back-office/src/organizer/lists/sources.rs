@@ -5,7 +5,6 @@ use api_types::houses::TrackingLinksChange;
 use api_types::lists::ListQuery;
 use askama::Template;
 use back_office::houses::tracking_links::TRACKING_LINKS_MAX;
-use catalogue::text;
 use web::shop::own_path::encode;
 use web::shop::texts::fill;
 use web::shop::visitor::source::PARAMETER;
@@ -17,7 +16,7 @@ use super::failure;
 use super::page::Table;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses::{caller_at, may, of_event};
-use crate::texts::{ListTexts, SnippetTexts, SourceTexts};
+use crate::texts::{ListTexts, OrganizerTexts, SnippetTexts, SourceTexts};
 
 /// More than an event can have.
 const LINES: usize = 10_000;
@@ -26,22 +25,18 @@ const LINES: usize = 10_000;
 #[template(path = "organizer/sources.html")]
 struct SourcesPage {
     frame: Frame,
+    o: &'static OrganizerTexts,
     s: &'static SourceTexts,
     l: &'static ListTexts,
     c: &'static SnippetTexts,
     id: String,
-    reports: Vec<Report>,
+    /// Name of the list, title and lines.
+    reports: Vec<(&'static str, &'static str, Table)>,
     /// The format of CSV files; `None` if the visitor may not download any.
     csv: Option<&'static str>,
     links: Vec<Link>,
     may_change: bool,
     input: FormState,
-}
-
-struct Report {
-    list: &'static str,
-    title: &'static str,
-    table: Table,
 }
 
 struct Link {
@@ -64,21 +59,22 @@ impl SourcesPage {
         let mut reports = Vec::new();
         for (list, title) in [("sources", s.by_source), ("promo_codes", s.by_promo_code)] {
             let view = caller.send(calls::lists(list).query(&query)).await?;
-            let table = Table::new(language, view);
-            reports.push(Report { list, title, table });
+            reports.push((list, title, Table::new(language, view)));
         }
-        let address = visitor.shop.address();
+        let event = caller.send(calls::event_show(id)).await?;
+        let (address, path) = (visitor.shop.address_of(id), event.public_path());
         let link = |name: &String| {
             let field = format!("{PARAMETER}={}", encode(name));
-            let list = format!("{address}/?organizer={}&{field}", house.house_id);
+            let list = format!("{address}/?organizer={}&{field}", event.organizer);
             Link {
                 name: name.clone(),
-                targets: [(s.to_event, format!("{address}/e/{id}?{field}")), (s.to_events, list)],
+                targets: [(s.to_event, format!("{address}{path}?{field}")), (s.to_events, list)],
             }
         };
         Ok(Self {
             frame: visitor.frame(s.title).with_script("copy.js"),
             s,
+            o: OrganizerTexts::of(language),
             l: ListTexts::of(language),
             c: SnippetTexts::of(language),
             id: id.to_owned(),
