@@ -107,7 +107,8 @@ fn open(n: u64) -> (OrderId, BuyerId, Command) {
         legs,
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     };
     (order, buyer, Command::OpenOrder(Box::new(open)))
 }

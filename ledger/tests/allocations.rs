@@ -56,7 +56,8 @@ fn no_command_copies_all_closed_orders() {
             legs: vec![leg],
             instead_of: None,
             voucher: None,
-            office: None, source: SourceId::NONE,
+            office: None,
+            source: SourceId::NONE,
         }));
         let close = Command::CloseOrder {
             order,

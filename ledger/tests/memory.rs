@@ -114,7 +114,8 @@ fn open(hall: Hall, n: u64) -> Command {
         }],
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     }))
 }
 

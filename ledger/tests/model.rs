@@ -366,7 +366,8 @@ fn command(op: &Op) -> Command {
                 legs,
                 instead_of: None,
                 voucher: None,
-                office: None, source: SourceId::NONE,
+                office: None,
+                source: SourceId::NONE,
             }))
         }
         Op::Close { order, buyer } => {

@@ -345,7 +345,8 @@ fn beginning() -> History {
         }],
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     };
     world
         .apply(ShardId(1), &Command::OpenOrder(Box::new(open)))

@@ -85,7 +85,8 @@ fn open_with_a_pass(run: &mut Run) {
         legs: vec![LegWant { shard, want }],
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     };
     let _ = run.world.apply(shard, &Command::OpenOrder(Box::new(open)));
 }

@@ -350,7 +350,8 @@ fn command() -> impl Strategy<Value = Command> {
                     until: Timestamp(until.into()),
                     types: until.to_be_bytes().into(),
                     complimentary: until.into(),
-                }), source: SourceId(code.map_or(0, |(_, single)| single)),
+                }),
+                source: SourceId(code.map_or(0, |(_, single)| single)),
             },
         );
     let step = prop::sample::select(vec![

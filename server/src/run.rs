@@ -347,7 +347,9 @@ async fn start(
     let fronts: Arc<dyn FrontService> = Arc::new(ServiceForFronts { core });
     node.serve_fronts(Arc::downgrade(&fronts));
 
-    tasks.push(super::visit_reports::spawn(base::SaleContext::clone(&context)));
+    tasks.push(super::visit_reports::spawn(base::SaleContext::clone(
+        &context,
+    )));
     let state = AppState::new(context.clone());
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {

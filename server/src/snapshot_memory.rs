@@ -54,7 +54,8 @@ fn sale(shard: ShardId, number: u64) -> Vec<Command> {
         legs: vec![LegWant { shard, want }],
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     })));
     commands.push(Command::StartPayment {
         order,

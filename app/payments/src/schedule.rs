@@ -261,7 +261,8 @@ mod tests {
             legs: vec![LegWant { shard: SHARD, want }],
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         };
         apply(ledger, &Command::OpenOrder(Box::new(open)));
         let pay = Command::StartPayment {

@@ -181,7 +181,8 @@ mod tests {
             legs: vec![LegWant { shard, want }],
             instead_of: None,
             voucher: None,
-            office: None, source: SourceId::NONE,
+            office: None,
+            source: SourceId::NONE,
         };
         let legs = open.legs.iter().map(|leg| (leg.shard, &leg.want));
         let closed = ClosedOrder {

@@ -116,7 +116,8 @@ impl Ledger {
             legs: given.wants(),
             instead_of: None,
             voucher: None,
-            office: None, source: before.source,
+            office: None,
+            source: before.source,
         };
         let mut part = Order::new(&open, legs, OrderState::Held, now, until, self.version);
         part.set_by_office(before.is_by_office());

@@ -24,7 +24,8 @@ impl Order {
             legs: wants.to_vec(),
             instead_of: None,
             voucher: None,
-            office: None, source: crate::SourceId::NONE,
+            office: None,
+            source: crate::SourceId::NONE,
         };
         let leg = |at: usize| Ok::<_, Infallible>(OrderLeg::held_at_once(&wants[at], &held[at]));
         let Ok(legs) = LegList::make(wants.len(), leg);

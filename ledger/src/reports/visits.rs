@@ -87,7 +87,13 @@ mod tests {
         let mut totals = Vec::new();
         let mut visit = |name: String, is_link| {
             let (visits, report) = (1, 0);
-            SourceVisits { name, is_link, visits, report }.add_to(&mut totals);
+            SourceVisits {
+                name,
+                is_link,
+                visits,
+                report,
+            }
+            .add_to(&mut totals);
         };
         (0..10_000).for_each(|number| visit(format!("junk-{number}"), false));
         visit("junk-0".to_owned(), false);

@@ -132,7 +132,8 @@ impl Story {
             legs,
             instead_of,
             voucher,
-            office, source: ledger::SourceId::NONE,
+            office,
+            source: ledger::SourceId::NONE,
         };
         self.apply_at_home(words[0], Command::OpenOrder(Box::new(open)))
     }

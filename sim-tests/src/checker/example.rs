@@ -67,7 +67,8 @@ pub fn opening(order: OrderRef, phase: u8, count: u16) -> AppliedCommand {
         }],
         instead_of: None,
         voucher: None,
-        office: None, source: ledger::SourceId::NONE,
+        office: None,
+        source: ledger::SourceId::NONE,
     };
     caused(
         Command::OpenOrder(Box::new(open)),

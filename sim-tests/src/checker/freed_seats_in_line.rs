@@ -281,7 +281,8 @@ mod tests {
             legs: Vec::new(),
             instead_of: None,
             voucher: None,
-            office: is_offer.then_some(OfficeOrder::until(until)), source: ledger::SourceId::NONE,
+            office: is_offer.then_some(OfficeOrder::until(until)),
+            source: ledger::SourceId::NONE,
         }));
         opened
     }

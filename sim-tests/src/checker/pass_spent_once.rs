@@ -142,7 +142,8 @@ mod tests {
             legs: Vec::new(),
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         }));
         entry
     }

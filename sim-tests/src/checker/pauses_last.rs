@@ -57,7 +57,8 @@ mod tests {
             legs: Vec::new(),
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         }));
         let mut refused = entry(1, 1, 1_000, Vec::new());
         refused.commands[0].outcome = Err(Rejection::UnpaidOrdersMax {

@@ -116,7 +116,8 @@ mod tests {
             }],
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         }));
         let changes = (2..).zip(changes);
         let rest = changes

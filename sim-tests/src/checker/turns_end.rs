@@ -125,7 +125,8 @@ mod tests {
             legs: Vec::new(),
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         }));
         let mut record = with(vec![
             entry(2, 1, 1_000, vec![joined, admitted(1)]),

@@ -247,7 +247,8 @@ impl OrderInProgress<'_> {
             legs: seats.iter().map(leg).collect(),
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         }));
         for _ in 0..20 {
             if let Some(outcome) = propose(self.client, home, &open).await {

@@ -54,7 +54,10 @@ impl<D: Endpoint> BuyerClient<D> {
             .await;
 
         // Refused below cluster version 6.
-        let (path, link) = (format!("{HOUSE}/tracking-links"), json!({ "add": "Poster" }));
+        let (path, link) = (
+            format!("{HOUSE}/tracking-links"),
+            json!({ "add": "Poster" }),
+        );
         let linked = self.client.call("PATCH", &path, None, &link).await;
         if let Reply::Answered(200, shown) = &linked {
             let is_added = shown["tracking_links"] == json!(["poster"]);

@@ -30,10 +30,17 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     refused.has("Enter a name of up to 40 characters");
     assert_eq!(refused.values("add"), ["ann@example.org"]);
     let page = olga.enter(&page, &[("add", "Poster A1")]).await;
-    let (_, link) = page.html.rsplit_once("/?organizer=").expect("a link to the list");
-    let link = link.split('"').next().expect("a value").replace("&#38;", "&");
+    let (_, link) = page
+        .html
+        .rsplit_once("/?organizer=")
+        .expect("a link to the list");
+    let link = link
+        .split('"')
+        .next()
+        .expect("a value")
+        .replace("&#38;", "&");
     assert!(link.ends_with("&src=poster-a1"), "{link}");
-    let voucher = json!({"name": "Friends", "code": "FRIENDS", "discount": {"amount": 800}});
+    let voucher = json!({"name": "Friends", "code": "FRIENDS", "tickets_each": 2, "discount": {"amount": 800}});
     let vouchers = format!("/api/v1/events/{event}/vouchers");
     server.post(&vouchers, &token, voucher).await.expect(201);
 
@@ -42,7 +49,9 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     robot.open(&formula).await;
     assert!(robot.cookies.is_empty());
     server.context.report_visits().await;
-    let record = server.context.event(catalogue::text::parse_event(&event).expect("an id"));
+    let record = server
+        .context
+        .event(catalogue::text::parse_event(&event).expect("an id"));
     let record = record.expect("it is live");
     for number in 0..10_000 {
         let junk = base::sources::SourceName::parse(&format!("junk-{number}"));
@@ -58,18 +67,31 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     let signin = ann.press(&seats, "Find best seats", &[]).await;
     sign_in(&server, &mut ann, &signin, "ann@example.org").await;
     let checkout = ann.find(&seats, &[]).await;
-    let (_, then) = checkout.html.split_once("data-then=\"").expect("a page that follows");
-    let then = then.split('"').next().expect("a value").replace("&#38;", "&");
+    let (_, then) = checkout
+        .html
+        .split_once("data-then=\"")
+        .expect("a page that follows");
+    let then = then
+        .split('"')
+        .next()
+        .expect("a value")
+        .replace("&#38;", "&");
     server.backend.advance(601_000);
-    ann.press(&checkout, "Pay €136", &[]).await.has("Your reservation has expired");
+    ann.press(&checkout, "Pay €136", &[])
+        .await
+        .has("Your reservation has expired");
     let over = ann.open(&then).await;
-    ann.press(&over, "Try the same seats", &[]).await.has("Reserved until");
+    ann.press(&over, "Try the same seats", &[])
+        .await
+        .has("Reserved until");
     // The order that replaces hers comes from a page without a source.
     ann.open(&format!("/e/{event}/code?code=FRIENDS")).await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let wanted = [("seat", "Stalls-3-4"), ("seat", "Stalls-3-5")];
     let checkout = ann.press(&seats, "Reserve seats", &wanted).await;
-    ann.press(&checkout, "Pay €120", &[]).await.has("Your tickets are confirmed");
+    ann.press(&checkout, "Pay €120", &[])
+        .await
+        .has("Your tickets are confirmed");
     let order = order_of(&checkout);
     let page = olga.open(&format!("/organizer/orders/{order}")).await;
     page.has("Promo code: FRIENDS. Source: poster-a1.");
@@ -77,11 +99,19 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     let mut ben = signed_in(&server, "ben").await;
     let seats = ben.open(&format!("/e/{event}/seats")).await;
     let checkout = ben.find(&seats, &[]).await;
-    ben.press(&checkout, "Pay €136", &[]).await.has("Your tickets are confirmed");
+    ben.press(&checkout, "Pay €136", &[])
+        .await
+        .has("Your tickets are confirmed");
     let shown = server.get(&format!("/api/v1/orders/{order}"), &token).await;
     let ticket = json!({"ticket_ids": [shown.expect(200)["ticket_ids"][0]]});
     let refund = format!("/api/v1/orders/{order}/refund");
-    assert!(server.post(&refund, &token, ticket).await.status.is_success());
+    assert!(
+        server
+            .post(&refund, &token, ticket)
+            .await
+            .status
+            .is_success()
+    );
 
     let unreported = lines(&server, "sources", &event).await;
     server.context.report_visits().await;
@@ -91,7 +121,10 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     assert_eq!(sources[0], json!(["poster-a1", 1, 1, 1, "60.00", "EUR"]));
     assert_eq!(sources[100], json!(["sum-a1", 1, 0, 0, "0.00", "EUR"]));
     assert_eq!(sources[101], json!(["other", 9_901, 0, 0, "0.00", "EUR"]));
-    assert_eq!(sources[102], json!(["No source", "", 1, 2, "136.00", "EUR"]));
+    assert_eq!(
+        sources[102],
+        json!(["No source", "", 1, 2, "136.00", "EUR"])
+    );
     assert_eq!(unreported[101], sources[101]);
     let codes = json!([
         ["Friends", "FRIENDS", 1, 1, "60.00", "EUR"],
@@ -101,7 +134,12 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     let page = olga.open(&figures).await;
     page.has("Sum 2 3 196.00 EUR");
     let file = format!("/organizer/events/{event}/lists/file?list=sources&format=en");
-    assert!(olga.open(&file).await.html.contains("poster-a1,1,1,1,60.00,EUR"));
+    assert!(
+        olga.open(&file)
+            .await
+            .html
+            .contains("poster-a1,1,1,1,60.00,EUR")
+    );
 }
 
 #[tokio::test]
@@ -111,7 +149,10 @@ async fn a_campaign_passes_the_sign_in_and_the_waiting_room_as_one_visit() {
     event["queue"] = json!({"admit_per_minute": 600_000});
     event["opens_at"] = json!("2027-01-15T08:01:00Z");
     let token = server.token("olga", "organizer").await;
-    let created = server.post("/api/v1/events", &token, event).await.expect(201);
+    let created = server
+        .post("/api/v1/events", &token, event)
+        .await
+        .expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let mut ann = Browser::new(shop(&server, None));
     let campaign = "utm_source=News&utm_medium=email&utm_content=ann&fbclid=x";
@@ -130,7 +171,10 @@ async fn a_campaign_passes_the_sign_in_and_the_waiting_room_as_one_visit() {
     }
     let checkout = ann.find(&page, &[]).await;
     let history = format!("/api/v1/organizer/orders/{}/history", order_of(&checkout));
-    assert_eq!(server.get(&history, &token).await.expect(200)["source"], "news/email");
+    assert_eq!(
+        server.get(&history, &token).await.expect(200)["source"],
+        "news/email"
+    );
     let unpaid = json!([["news/email", 1, 0, 0, "0.00", "EUR"]]);
     assert_eq!(lines(&server, "sources", event).await, unpaid);
 }

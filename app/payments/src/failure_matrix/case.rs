@@ -81,7 +81,8 @@ fn beginning(version: u16, at: Timestamp) -> Ledger {
         legs: vec![LegWant { shard: SHARD, want }],
         instead_of: None,
         voucher: None,
-        office: None, source: ledger::SourceId::NONE,
+        office: None,
+        source: ledger::SourceId::NONE,
     };
     let raise = (version >= version::FIRST_SET).then_some(Command::SetVersion { version });
     let commands = [

@@ -328,6 +328,7 @@ pub fn open(number: u16) -> OpenOrder {
         legs: vec![LegWant { shard: SHARD, want }],
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     }
 }

@@ -170,7 +170,8 @@ impl Shared {
             legs: legs.clone(),
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         };
         if let Acceptance::OrderOpened { until } = self
             .propose(home, Command::OpenOrder(Box::new(open)))

@@ -34,7 +34,8 @@ pub fn new_order(order: OrderId, event: EventId, buyer: BuyerId, legs: Vec<LegWa
         legs,
         instead_of: None,
         voucher: None,
-        office: None, source: SourceId::NONE,
+        office: None,
+        source: SourceId::NONE,
     }
 }
 

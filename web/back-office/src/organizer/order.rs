@@ -131,8 +131,14 @@ impl OrderPage {
         };
         let exchange = history.history.iter().rfind(|it| it.kind == "exchanged_to");
         let has_questions = event.about.questions.iter().flatten().next().is_some();
-        let code = order.voucher.as_ref().map(|it| fill(f.with_promo_code, &[&it.code]));
-        let source = history.source.as_deref().map(|it| fill(f.from_source, &[it]));
+        let code = order
+            .voucher
+            .as_ref()
+            .map(|it| fill(f.with_promo_code, &[&it.code]));
+        let source = history
+            .source
+            .as_deref()
+            .map(|it| fill(f.from_source, &[it]));
         let mut input = FormState::default();
         for (at, ticket) in tickets.iter_mut().enumerate() {
             let holder = order_history::transferred_to(f, &history, &ticket.id);

@@ -149,7 +149,9 @@ impl Visitor {
         // An order has stored its source.
         let source = self.source.as_ref().filter(|_| !path.starts_with("/o/"));
         let added = source.and_then(|source| source.added_to(path));
-        added.filter(|it| is_own_path(it)).unwrap_or_else(|| path.to_owned())
+        added
+            .filter(|it| is_own_path(it))
+            .unwrap_or_else(|| path.to_owned())
     }
 
     /// Whether an organizer has chosen a house in this browser.
@@ -255,7 +257,9 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         .unwrap_or("/")
         .to_owned();
     let area = Area::of(&path);
-    let source = (area == Area::Shop).then(|| Source::read(&shop, &path)).flatten();
+    let source = (area == Area::Shop)
+        .then(|| Source::read(&shop, &path))
+        .flatten();
     let path = match &source {
         Some(source) => source.own_link(&path),
         None => path,

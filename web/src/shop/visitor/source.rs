@@ -5,7 +5,6 @@
 use axum::body::to_bytes;
 use axum::response::{IntoResponse, Response};
 use base::sources::SourceName;
-use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
 use ledger::EventId;
 
@@ -65,7 +64,10 @@ impl Source {
 
     /// Counts the visit of an event's page, unless the visitor comes from another page of the same event.
     pub(super) fn count(&self, shop: &Shop) {
-        if let Some(record) = self.visited.and_then(|event| shop.state.backend.event(event)) {
+        if let Some(record) = self
+            .visited
+            .and_then(|event| shop.state.backend.event(event))
+        {
             shop.state.count_visit(&record, &self.name);
         }
     }
@@ -73,7 +75,9 @@ impl Source {
     /// The path that has named this source, as the shop's own link. Opening it again is no new visit.
     pub(super) fn own_link(&self, path: &str) -> String {
         let (page, query) = path.split_once('?').unwrap_or((path, ""));
-        let others = query.split('&').filter(|it| !is_source(it) && !it.starts_with("utm_"));
+        let others = query
+            .split('&')
+            .filter(|it| !is_source(it) && !it.starts_with("utm_"));
         let fields: String = others.flat_map(|it| [it, "&"]).collect();
         format!("{page}?{fields}{}", self.field())
     }
@@ -91,7 +95,9 @@ impl Source {
     /// Adds the source to a redirect, or to the links and forms of a page.
     pub(super) async fn carry(&self, mut response: Response) -> Response {
         let headers = response.headers_mut();
-        let location = headers.get(header::LOCATION).and_then(|it| it.to_str().ok());
+        let location = headers
+            .get(header::LOCATION)
+            .and_then(|it| it.to_str().ok());
         let location = location.and_then(|it| HeaderValue::try_from(self.added_to(it)?).ok());
         if let Some(location) = location {
             headers.insert(header::LOCATION, location);
@@ -117,7 +123,10 @@ impl Source {
         let (field, mut page) = (self.field(), String::with_capacity(html.len() + 1_024));
         for piece in html.split_inclusive('<') {
             let is_form = piece.starts_with("form ") || piece.starts_with("form>");
-            let mut kinds = ADDRESSES.iter().filter(|it| piece.starts_with(it.0)).peekable();
+            let mut kinds = ADDRESSES
+                .iter()
+                .filter(|it| piece.starts_with(it.0))
+                .peekable();
             if (is_form || kinds.peek().is_some())
                 && let Some(end) = piece.find('>')
             {
@@ -126,7 +135,13 @@ impl Source {
                 page.push_str(changed.as_deref().unwrap_or(tag));
                 // Such a form replaces the query of its address.
                 if is_form && !tag.contains(" method=\"post\"") {
-                    page.extend(["<input type=\"hidden\" name=\"", PARAMETER, "\" value=\"", &self.value, "\">"]);
+                    page.extend([
+                        "<input type=\"hidden\" name=\"",
+                        PARAMETER,
+                        "\" value=\"",
+                        &self.value,
+                        "\">",
+                    ]);
                 }
                 page.push_str(rest);
                 continue;
@@ -139,8 +154,8 @@ impl Source {
 
 /// The event of a page. The waiting room of a phase has none.
 fn event_at(shop: &Shop, page: &str) -> Option<EventId> {
-    let id = page.strip_prefix("/e/")?.split('/').next()?;
-    let record = shop.state.event(text::parse_event(id)?).ok()?;
+    let name = page.strip_prefix("/e/")?.split('/').next()?;
+    let record = shop.state.event(shop.event_named(name)?).ok()?;
     Some(record.plan.event)
 }
 
@@ -167,7 +182,10 @@ fn with_field(address: &str, and: &str, field: &str) -> Option<String> {
     let (target, fragment) = address.split_at(end.unwrap_or(address.len()));
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
     let is_page = path.starts_with('/') && !path.contains('.');
-    if !is_page || ENDS.iter().any(|it| path.starts_with(it)) || query.split(['&', ';']).any(is_source) {
+    if !is_page
+        || ENDS.iter().any(|it| path.starts_with(it))
+        || query.split(['&', ';']).any(is_source)
+    {
         return None;
     }
     let and = if query.is_empty() { "" } else { and };

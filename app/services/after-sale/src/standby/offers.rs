@@ -357,7 +357,8 @@ impl List<'_> {
             legs: legs.unwrap_or_else(|| fitting::any_legs(self.context, record, wish)),
             instead_of: None,
             voucher: None,
-            office: Some(OfficeOrder::until(offer.until)), source: ledger::SourceId::NONE,
+            office: Some(OfficeOrder::until(offer.until)),
+            source: ledger::SourceId::NONE,
         };
         let command = Command::OpenOrder(Box::new(open));
         let deadline = self.context.config.limits.deadline;

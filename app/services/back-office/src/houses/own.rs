@@ -123,7 +123,10 @@ pub(super) fn house_view(context: &Context, rights: &Rights, house: HouseId) -> 
             .as_ref()
             .and_then(|known| known.tax.as_ref())
             .map(Tax::of),
-        tracking_links: known.as_ref().map(|known| known.tracking_links.clone()).unwrap_or_default(),
+        tracking_links: known
+            .as_ref()
+            .map(|known| known.tracking_links.clone())
+            .unwrap_or_default(),
         face: known.map_or(Face::default(), |known| Face::of(&known)),
         houses: rights
             .houses()

@@ -72,7 +72,10 @@ pub fn by_source(
     }
     let mut named = Vec::from_iter(named);
     named.sort_by_key(|(name, (visits, sold))| {
-        (*name == OTHER_SOURCE, std::cmp::Reverse((sold.revenue, *visits)))
+        (
+            *name == OTHER_SOURCE,
+            std::cmp::Reverse((sold.revenue, *visits)),
+        )
     });
     // Visits have no date.
     let has_visits = filter.from.is_none() && filter.to.is_none();
@@ -126,7 +129,9 @@ fn sold_by<Key: Ord>(
         let entries = money::entries(&paid.order, &paid.postings);
         for (index, entry) in entries.iter().enumerate() {
             if filter.has_day(entry.at, &record.details.time_zone) {
-                let is_extra = entry.seat.is_some_and(|it| record.plan.is_extra(it.section));
+                let is_extra = entry
+                    .seat
+                    .is_some_and(|it| record.plan.is_extra(it.section));
                 sold.entry(key(&paid.order)).or_default().add(Sold {
                     orders: i64::from(index == 0),
                     tickets: if is_extra { 0 } else { entry.tickets },

@@ -265,8 +265,18 @@ impl Reader {
                 let places = Places::of(context, &record)?;
                 let lines = match self.kind {
                     Kind::Sales => sales::lines(context, &self.filter, &places, &mut self.sales)?,
-                    Kind::Sources => attribution::by_source(context, &self.filter, &record, &mut self.attributed)?,
-                    Kind::PromoCodes => attribution::by_promo_code(context, &self.filter, &record, &mut self.attributed)?,
+                    Kind::Sources => attribution::by_source(
+                        context,
+                        &self.filter,
+                        &record,
+                        &mut self.attributed,
+                    )?,
+                    Kind::PromoCodes => attribution::by_promo_code(
+                        context,
+                        &self.filter,
+                        &record,
+                        &mut self.attributed,
+                    )?,
                     _ => journal::lines(context, &self.filter, &places, &mut self.journal)?,
                 };
                 let lines = lines.into_iter().map(|line| self.with_event(&record, line));

@@ -53,7 +53,7 @@ impl Attempts<'_> {
                 instead_of: self.instead_of,
                 voucher: self.voucher,
                 office: self.office.as_ref(),
-source: self.source,
+                source: self.source,
             };
             let mut opened =
                 open_order::open_order(self.context, &order, self.seed.keyed, self.deadline).await;

@@ -68,7 +68,8 @@ pub(crate) async fn open_order(
         legs: order.legs.to_vec(),
         instead_of: order.instead_of,
         voucher: order.voucher,
-        office: order.office.cloned(), source: order.source,
+        office: order.office.cloned(),
+        source: order.source,
     }));
     let left = deadline.saturating_duration_since(Instant::now());
     let opened = context

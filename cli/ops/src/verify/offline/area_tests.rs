@@ -64,7 +64,8 @@ fn order(section: u16, count: u8) -> Command {
         legs: vec![LegWant { shard: SHARD, want }],
         instead_of: None,
         voucher: None,
-        office: None, source: ledger::SourceId::NONE,
+        office: None,
+        source: ledger::SourceId::NONE,
     }))
 }
 

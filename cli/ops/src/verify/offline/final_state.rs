@@ -286,7 +286,8 @@ mod tests {
             legs: vec![LegWant { shard: SHARD, want }],
             instead_of: None,
             voucher: None,
-            office: None, source: ledger::SourceId::NONE,
+            office: None,
+            source: ledger::SourceId::NONE,
         })
     }
 

@@ -28,7 +28,8 @@ pub fn open(order: OrderId, key: SectionKey, first: u16) -> Command {
         legs: vec![LegWant { shard, want }],
         instead_of: None,
         voucher: None,
-        office: None, source: ledger::SourceId::NONE,
+        office: None,
+        source: ledger::SourceId::NONE,
     }))
 }
 

@@ -68,7 +68,10 @@ impl SourcesPage {
             let list = format!("{address}/?organizer={}&{field}", event.organizer);
             Link {
                 name: name.clone(),
-                targets: [(s.to_event, format!("{address}{path}?{field}")), (s.to_events, list)],
+                targets: [
+                    (s.to_event, format!("{address}{path}?{field}")),
+                    (s.to_events, list),
+                ],
             }
         };
         Ok(Self {
@@ -81,7 +84,9 @@ impl SourcesPage {
             reports,
             csv: may(&house, "orders").then(|| language.compatible().code()),
             links: house.tracking_links.iter().map(link).collect(),
-            may_change: may(&house, "sale") && !house.limited && visitor.shop.state.counts_sources(),
+            may_change: may(&house, "sale")
+                && !house.limited
+                && visitor.shop.state.counts_sources(),
             input,
         })
     }
@@ -110,5 +115,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         None => input.refuse("add", s.name_invalid),
     }
     let status = input.status();
-    Ok(private_html_with(status, &SourcesPage::read(visitor, &id, input).await?))
+    Ok(private_html_with(
+        status,
+        &SourcesPage::read(visitor, &id, input).await?,
+    ))
 }

@@ -209,7 +209,8 @@ impl Opening<'_> {
             legs,
             instead_of: self.instead_of(),
             voucher,
-            office: Some(office), source: ledger::SourceId::NONE,
+            office: Some(office),
+            source: ledger::SourceId::NONE,
         })
     }
 
