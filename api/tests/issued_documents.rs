@@ -51,7 +51,7 @@ fn event_change(picture: &str, other_date: &str) -> Value {
     let everywhere = json!({"de": "Anders", "en": "Otherwise", "fr": "Autrement"});
     json!({
         "name": "Summer Dream", "venue": "Barn", "opens_at": "2027-06-02T10:00:00Z", "max_per_order": 5, "max_per_buyer": 15,
-        "sections": [{"name": "A", "price": 7000}], "held_back": [], "date_of": other_date,
+        "sections": [{"name": "A", "price": 7000}], "held_back": [], "date_of": other_date, "slug": "summer-dream",
         "ticket_types": [{"name": "Adults", "ordinary": true}],
         "days": [{"name": "Monday", "starts_at": "2028-02-21T19:00:00Z", "ends_at": "2028-02-22T01:00:00Z"}],
         "areas": [{"name": "Parking", "kind": "extra", "tax_rate": {"rate": 700}, "tiers": [{"price": 500}]}],
@@ -59,7 +59,7 @@ fn event_change(picture: &str, other_date: &str) -> Value {
             "starts_at": "2028-02-21T19:00:00Z", "doors_at": "2028-02-20T17:00:00Z", "ends_at": "2028-02-23T00:00:00Z",
             "sale_ends_at": "2028-02-19T00:00:00Z", "time_zone": "Pacific/Auckland", "town": "Bern", "address": "Lake Road 1",
             "description": "A play", "picture": picture, "seller": "New Stage", "age_min": 12, "refund_rules": "No returns",
-            "re_entry": true, "no_single_seats": true, "changing_codes": true, "doors": [{"name": "North", "sections": ["A"]}],
+            "unlisted": true, "re_entry": true, "no_single_seats": true, "changing_codes": true, "doors": [{"name": "North", "sections": ["A"]}],
             "questions": [{"kind": "text", "text": "Phone", "optional": true}], "tax": other_tax(),
             "after_sale": {"pass_on": true, "returns": {"kept": 1000}},
             "translations": {"Gala": everywhere, "Summer Dream": everywhere, "Adults": everywhere, "A": everywhere},

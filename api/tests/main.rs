@@ -71,6 +71,7 @@ mod review;
 mod routes;
 mod sale_end;
 mod scanners;
+mod season;
 mod seating;
 mod shares;
 mod splitting;

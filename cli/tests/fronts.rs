@@ -198,6 +198,8 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         format!("/e/{event}"),
         format!("/poster/{event}.svg"),
         format!("/embed/e/{event}"),
+        "/e/gala".to_owned(),
+        "/embed/e/gala".to_owned(),
         calls::house_of_event(&event).target().to_owned(),
         calls::standby_show(&event).target().to_owned(),
         "/api/v1/events".to_owned(),
@@ -219,6 +221,17 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         let answers = (lasting_answer(front.http, path), lasting_answer(core, path));
         assert_eq!(answers.0.await, answers.1.await, "{path}");
     }
+
+    // The front learns a slug from the first answer of a core node.
+    let matinee = requests::event("Matinee", "Hall", 600, (4, 4), vec![section("A")]);
+    open_event::submit(&[core], &matinee).await.unwrap();
+    eventually(async || {
+        let before = forwarded(&front).await;
+        let (status, _) = call(front.http, &Request::get("/embed/e/matinee")).await;
+        let is_own = status == 200 && forwarded(&front).await == before;
+        is_own.then_some(()).ok_or(format!("status {status}"))
+    })
+    .await;
 
     // Of an arrival, only the sign-in is forwarded. The join goes to the shard's leader.
     let (play, mut visitors) = (event_in_hall(core, &gala).await, 0);

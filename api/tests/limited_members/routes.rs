@@ -28,7 +28,7 @@ const PERSONAL: &[&str] = &[
 #[rustfmt::skip] // a list of names
 const FILTERED: &[&str] = &[
     "archived_events", "charts_list", "closings_list", "drafts_list", "list_debts", "orders_find", "own_events", "show_statement",
-    "takings",
+    "season_show", "takings",
 ];
 
 /// Routes that need the whole house or an admin.

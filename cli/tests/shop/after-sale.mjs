@@ -364,9 +364,10 @@ export const checks = {
     await look(page, "credit");
     assert.match(await mail("finn.holm@example.org", /^Returned/), /€45(\.00)? of credit/);
 
+    const { slug } = await (await page.request.get(`/api/v1/events/${second}`)).json();
     // The list of events is a second old at most.
     do await page.goto(`/e/${first}`);
-    while (!(await page.locator(`main a[href="/e/${second}"]`).count()));
+    while (!(await page.locator(`main a[href="/e/${slug}"]`).count()));
     await take(page, second, [1]);
     await press(page, "Use my credit of €45");
     await page.getByText("Your credit covers €45.").waitFor();

@@ -64,6 +64,7 @@ impl<D: Endpoint> BuyerClient<D> {
         for path in [
             DRAFTS,
             "/api/v1/organizer/events",
+            "/api/v1/organizer/season?period=all",
             "/api/v1/organizer/orders?text=buyer",
         ] {
             self.get(path).await;

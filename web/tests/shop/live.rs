@@ -148,7 +148,7 @@ async fn other_websites_say_what_is_on_sale_and_get_no_cookies() {
         (&line["name"], &line["state"]),
         (&json!("Antigone <live>"), &json!(""))
     );
-    assert_eq!(line["path"], format!("/e/{event}"));
+    assert_eq!(line["path"], "/e/antigone-live");
 
     let close = json!({"action": "close"});
     let sale = format!("/api/v1/events/{event}/sale");
@@ -157,7 +157,7 @@ async fn other_websites_say_what_is_on_sale_and_get_no_cookies() {
     assert_eq!(shown["events"][0]["state"], "Verkauf beendet");
     let mut later = crate::support::server::example();
     later["opens_at"] = json!("2040-01-01T18:00:00Z");
-    let later = server
+    server
         .post("/api/v1/events", &olga, later)
         .await
         .expect(201);
@@ -167,9 +167,7 @@ async fn other_websites_say_what_is_on_sale_and_get_no_cookies() {
     let path = format!("/embed/?organizer={organizer}");
     let (_, shown) = embedded(&server, &path, "en").await;
     let lines = shown["events"].as_array().expect("a list");
-    let of_later = lines
-        .iter()
-        .find(|line| line["path"] == format!("/e/{}", later["event_id"].as_str().expect("an id")));
+    let of_later = lines.iter().find(|line| line["path"] == "/e/gala");
     let of_later = of_later.expect("it is in the list");
     assert_eq!(of_later["state"], "from {0}");
     assert_eq!(of_later["opens_at"], "2040-01-01T18:00:00.000Z");
@@ -201,7 +199,7 @@ async fn organizers_copy_a_line_for_their_own_website() {
         .await;
     let script = "<script async src=\"https://tickets.example/embed.js\"></script>";
     page.has(&format!(
-        "<a href=\"https://tickets.example/e/{event}\" data-usher>Tickets</a>{script}"
+        "<a href=\"https://tickets.example/e/the-night-ferry\" data-usher>Tickets</a>{script}"
     ));
     let events = olga.open("/organizer").await;
     events.has("<a href=\"https://tickets.example/?organizer=");

@@ -50,6 +50,7 @@ mod queue_address;
 mod receipts;
 mod reservations;
 mod review;
+mod season;
 mod seating;
 mod sharing;
 mod signin;
@@ -99,4 +100,11 @@ pub async fn theatre(server: &TestServer) -> String {
         ]);
     };
     server.event(change).await
+}
+
+/// The path with the event's slug.
+pub async fn readable_path(server: &TestServer, event: &str) -> String {
+    let call = api_types::client::calls::event_show(event);
+    let slug = server.call(call, 200).await.slug;
+    format!("/e/{}", slug.expect("a slug"))
 }

@@ -47,7 +47,7 @@ async fn dates_are_combined_changed_together_and_listed_once() {
     assert_eq!(embedded["events"].as_array().map(Vec::len), Some(1));
     assert_eq!(
         embedded["events"][0]["other_dates"][1]["path"],
-        format!("/e/{tour}")
+        crate::readable_path(&server, &tour).await
     );
 
     let gala_details = olga.open(&format!("/organizer/events/{gala}")).await;

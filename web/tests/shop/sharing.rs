@@ -90,7 +90,8 @@ async fn a_shared_link_has_a_picture_that_every_messenger_shows() {
             ("1200", "630")
         );
         assert_eq!(meta["og:image:alt"], "Gala");
-        assert_eq!(meta["og:url"], format!("{SITE}/e/{event}"));
+        let readable = crate::readable_path(&server, event).await;
+        assert_eq!(meta["og:url"], format!("{SITE}{readable}"));
         assert_eq!(meta["twitter:card"], "summary_large_image");
         let mut reader = Browser::new(shop(&server, Some(SITE)));
         let path = url.strip_prefix(SITE).expect("on this site");

@@ -63,6 +63,30 @@ async fn wait(server: &TestServer, browser: &mut Browser, path: &str, fits: &str
 }
 
 #[tokio::test]
+async fn a_phase_offers_an_unlisted_night_only_to_visitors_who_have_its_link() {
+    let server = server().await;
+    let first = night(&server, 1, None).await;
+    let secret = night(&server, 2, Some(&first)).await;
+    let olga = server.token("olga", "organizer").await;
+    let (path, change) = (
+        format!("/api/v1/events/{secret}"),
+        json!({"about": {"unlisted": true}}),
+    );
+    server.patch(&path, &olga, change).await.expect(200);
+    let general =
+        json!({"name": "General", "access": "everybody", "opens_at": in_minutes(&server, 1)});
+    let room = phase(&server, &first, general).await;
+    let mut ann = signed_in(&server, "ann").await;
+    for path in [&format!("/e/{first}"), &room] {
+        let page = ann.open(path).await;
+        page.has_not("2 Jul");
+        assert!(!page.html.contains(&secret));
+    }
+    ann.open(&format!("/e/{secret}")).await;
+    ann.open(&room).await.has("2 Jul");
+}
+
+#[tokio::test]
 async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_limit() {
     let server = server().await;
     let first = night(&server, 1, None).await;

@@ -6,6 +6,7 @@
 mod archive;
 mod areas;
 mod generator;
+mod slugs;
 mod subscriptions;
 mod tours;
 
@@ -188,6 +189,9 @@ fn play(seed: u64, coverage: &mut Coverage) {
         }
         if seed % 5 == 1 && !is_full && generator.below(4) == 0 {
             command = areas::command(&mut generator, &catalogue).unwrap_or(command);
+        }
+        if seed % 5 == 3 && !is_full && generator.below(8) == 0 {
+            command = slugs::command(&mut generator, &catalogue).unwrap_or(command);
         }
         if !earlier.is_empty() && generator.below(10) == 0 {
             // A proposal is repeated, or arrives late.

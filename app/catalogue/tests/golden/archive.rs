@@ -11,7 +11,7 @@ use ledger::{
     BuyerId, Command, EventId, Ledger, OrderId, ShardId, Stamp, TicketId, Timestamp, examples,
 };
 
-fn record(event: u128) -> EventRecord {
+pub fn record(event: u128) -> EventRecord {
     let section = examples::section(ShardId(1), examples::seated(2, 3), 501);
     EventRecord {
         plan: examples::event(EventId(event), vec![section]),
@@ -31,7 +31,7 @@ fn record(event: u128) -> EventRecord {
 }
 
 /// The way of an event into the archive and back.
-fn steps(event: u128, seal: u64) -> [CatalogueCommand; 4] {
+pub fn steps(event: u128, seal: u64) -> [CatalogueCommand; 4] {
     let contents = Box::new(Contents {
         file: BlobId(507),
         archived_at: Timestamp(508),

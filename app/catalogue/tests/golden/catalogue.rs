@@ -749,6 +749,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, save_bank_account()));
     commands.extend(super::translations::commands().map(|command| (None, command)));
     commands.push((None, save_tracking_links()));
+    commands.extend(super::slugs::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -834,6 +835,7 @@ pub fn outcome_lines() -> Lines {
         Err(CatalogueRejection::SealStale),
         Err(CatalogueRejection::RoleDiffers),
         Err(CatalogueRejection::ShardsBeingAdded),
+        Err(CatalogueRejection::SlugTaken),
     ];
     lines(
         "catalogue_outcomes",
@@ -863,6 +865,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(document_files::parts());
     parts.extend(roles::parts());
     parts.extend(super::repairs::parts());
+    parts.extend(super::slugs::parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -11,6 +11,7 @@ mod document_files;
 mod people;
 mod repairs;
 mod roles;
+mod slugs;
 mod subscriptions;
 mod tours;
 mod translations;
