@@ -6,9 +6,9 @@ routes! {
         access: DevelopmentOnly, load: Join, scope: NoEvent, key: Unbound, body: SMALL,
         answer: services::base::auth::issue::dev_token(json),
     }
-    /// The emails in the outbox. Development only.
+    /// The emails that wait to be sent. Development only.
     dev_mails(): GET "/dev/mails" -> 200 accounts::MailList {
         access: DevelopmentOnly, load: Browse, scope: NoEvent, key: Unbound, body: SMALL,
-        response: handlers::development::dev_mails(),
+        answer: services::back_office::mail_sources::development_mailbox(),
     }
 }

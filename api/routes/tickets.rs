@@ -2,9 +2,9 @@
 
 routes! {
     /// The caller's valid tickets of a paid order as a PDF, one on each page. The recipient of a transfer gets the transferred tickets.
-    order_tickets_pdf(id): GET "/api/v1/orders/{id}/tickets.pdf" -> 200 Bytes {
+    order_tickets_pdf(id): GET "/api/v1/orders/{id}/tickets.pdf" query tickets::TicketsFileQuery -> 200 Bytes {
         access: ORDER_FILES "`customers`, or own sale", load: Browse, scope: Order, key: Unbound, body: SMALL,
-        response: handlers::mails::order_tickets_pdf(caller, id),
+        response: handlers::mails::order_tickets_pdf(caller, id, query),
         openapi: [file("application/pdf")],
     }
     /// The event of a paid order as a calendar file, for holders of its tickets. The file of a cancelled event cancels the entry, also

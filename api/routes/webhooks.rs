@@ -41,7 +41,7 @@ routes! {
         access: ORGANIZERS "`house`", load: Reserve, scope: NoEvent, key: Bound, body: SMALL,
         answer: services::after_sale::subscriptions::replay::test(caller, audit, bound_key, id),
     }
-    /// Continues delivery from a time or a cursor: an earlier one repeats facts, a later one skips them.
+    /// Continues delivery from a time or a cursor: an earlier one repeats facts, a later one skips them. Or skips the one message that fails.
     subscription_replay(id): POST "/api/v1/organizer/webhooks/{id}/replay", json subscriptions::ReplayRequest -> 200 subscriptions::SubscriptionView {
         access: ORGANIZERS "`house`", load: Reserve, scope: NoEvent, key: Bound, body: SMALL,
         answer: services::after_sale::subscriptions::replay::replay(caller, audit, bound_key, id, json),

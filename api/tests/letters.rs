@@ -111,6 +111,11 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     assert!(english.contains("sent this announcement to all ticket holders for Gala"));
     assert!(german.contains("sendet diese Mitteilung an alle, die Tickets für Gala haben"));
     assert!(html.contains("It is &lt;cold&gt;."));
+    let mailbox = server.get("/dev/mails", "").await.expect(200);
+    let shown = mailbox["mails"].as_array().expect("a list");
+    for text in [english, german] {
+        assert!(shown.iter().any(|mail| mail["text"] == *text), "{text}");
+    }
     assert!(html.contains(">https://example.org/way</a>."));
 
     source

@@ -24,7 +24,11 @@ struct Sale {
 
 impl Sale {
     async fn new(change: impl FnOnce(&mut Value)) -> Self {
-        let server = TestServer::start().await;
+        Self::with_mail_server(true, change).await
+    }
+
+    async fn with_mail_server(has_one: bool, change: impl FnOnce(&mut Value)) -> Self {
+        let server = TestServer::with_config(|config| config.archive.delivers_mail = has_one).await;
         let event = server.event(change).await;
         let olga = server.token("olga", "organizer").await;
         Self {
@@ -169,6 +173,14 @@ async fn the_end_of_the_sale_is_a_span_of_time() {
     };
     assert!(time("from") < time("to"));
     assert!(time("from") > sale.server.backend.now());
+}
+
+#[tokio::test]
+async fn a_node_without_a_mail_server_does_not_warn_about_it() {
+    let sale = Sale::with_mail_server(false, |_| ()).await;
+    sale.buy("ann", "A", 2).await;
+    sale.server.backend.advance(11 * 60_000);
+    assert_eq!(kinds(&sale.live().await), [""; 0]);
 }
 
 #[tokio::test]

@@ -58,6 +58,8 @@ async fn kept_seats_have_one_reminder_on_the_day_before(placement: Placement) {
         [&**to, &**subject],
         ["ann@example.org", "Zahlungserinnerung: Gala"]
     );
+    let mailbox = server.get("/dev/mails", "").await.expect(200);
+    assert!(mailbox.to_string().contains("Zahlungserinnerung: Gala"));
     assert!(
         text.contains("A, Reihe 1, Platz 2. Preis: 50\u{a0}€"),
         "{text}"

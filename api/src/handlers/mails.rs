@@ -2,6 +2,7 @@
 
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::Problem;
+use api_types::tickets::TicketsFileQuery;
 use axum::response::Response;
 use base::auth::AuditContext;
 use base::identity::Caller;
@@ -13,8 +14,9 @@ pub async fn order_tickets_pdf(
     state: &CoreState,
     caller: Caller,
     id: &str,
+    query: TicketsFileQuery,
 ) -> Result<Response, Problem> {
-    let file = downloads::tickets(state, &caller, id).await?;
+    let file = downloads::tickets(state, &caller, id, &query).await?;
     Ok(download::inline("application/pdf", "tickets.pdf", file))
 }
 

@@ -7,7 +7,6 @@ pub mod archive;
 pub mod bank;
 pub mod batches;
 pub mod debts;
-pub mod development;
 pub mod events;
 pub mod feed;
 pub mod gate;

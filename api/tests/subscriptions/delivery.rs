@@ -18,6 +18,7 @@ use super::{
     Behavior, Leader, Receivers, WEBHOOKS, body, buy, get, hurry, olga, post, settle, subscribe,
     text, until, url,
 };
+use crate::houses;
 use crate::support::TestServer;
 use crate::support::server::SHARDS;
 
@@ -246,6 +247,71 @@ async fn three_days_of_failures_disable_a_webhook_and_lose_nothing() {
     settle().await;
     assert_eq!(receivers.take_types("down"), ["order_paid"; 2]);
     assert_eq!(get(&server, &path).await["status"], "active");
+}
+
+#[tokio::test]
+async fn admins_get_one_email_about_a_disabled_webhook_and_skip_one_message() {
+    let (server, receivers, leader, event) = start().await;
+    let token = olga(&server).await;
+    houses::name(&server, &token, "Old Theatre").await;
+    for (email, role) in [
+        ("eve@example.org", "everything"),
+        ("sam@example.org", "sale"),
+    ] {
+        houses::invite(&server, &token, email, role).await;
+        houses::organizer(&server, email).await;
+    }
+    receivers.set("crm", Behavior::Status(410));
+    let path = subscribe(&server, "crm", paid_only()).await;
+    for _ in 0..3 {
+        buy(&server, &event).await;
+    }
+    let reports = async || -> Vec<Value> {
+        let mails = get(&server, "/dev/mails").await;
+        let mails = mails["mails"].as_array().expect("a list").iter();
+        let is_report = |it: &&Value| it["subject"] == "Your webhook to crm.example was disabled";
+        mails.filter(is_report).cloned().collect()
+    };
+    until(async || !reports().await.is_empty()).await;
+    let first = text(&get(&server, &path).await, "failing_message_id");
+    let replay = format!("{path}/replay");
+    let skip = async |id: &str| post(&server, &replay, json!({ "skip": id })).await;
+    skip("nonsense").await.refused(422, "FIELD_INVALID");
+    assert_eq!(skip(&first).await.expect(200)["enabled"], false);
+
+    // Neither the change of a disabled webhook nor a new leader repeats the email.
+    drop(leader);
+    let _leader = Leader::start(&server, &receivers);
+    settle().await;
+    let mails = reports().await;
+    let [mail] = &mails[..] else {
+        panic!("one email: {mails:?}");
+    };
+    assert_eq!(mail["to"], "eve@example.org");
+    let secret = text(&get(&server, &format!("{path}/secret")).await, "key");
+    let words = text(mail, "text");
+    assert!(words.contains("410 Gone"), "{words}");
+    assert!(!words.contains("hunter2") && !words.contains(&secret));
+
+    let enable = async || server.patch(&path, &token, json!({"enabled": true})).await;
+    enable().await.expect(200);
+    until(async || reports().await.len() == 2).await;
+    let second = text(&get(&server, &path).await, "failing_message_id");
+    assert_ne!(second, first);
+    // A second click does not skip the message that fails now.
+    assert_eq!(skip(&first).await.expect(200)["failing_message_id"], second);
+    receivers.set("crm", Behavior::Status(204));
+    enable().await.expect(200);
+    until(async || receivers.with("crm", |it| it.accepted.len()) >= 2).await;
+    let ids: Vec<String> = receivers.take("crm").into_iter().map(|it| it.id).collect();
+    assert!(
+        ids.len() == 2 && ids.contains(&second) && !ids.contains(&first),
+        "{ids:?}"
+    );
+    skip(&second).await.refused(409, "WEBHOOK_CHANGED");
+    let records = format!("{:?}", server.backend.audit_records(""));
+    assert_eq!(records.matches("webhook.skip").count(), 1);
+    assert!(records.contains(&format!("message {first}")));
 }
 
 #[tokio::test]

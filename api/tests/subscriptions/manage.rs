@@ -193,6 +193,8 @@ async fn a_webhook_stops_with_its_admin_until_another_one_takes_it_over() {
     server.delete(&member, &olga).await.expect(204);
     buy(&server, &event).await;
     until(async || receivers.attempts("kept") == 1).await;
+    let stored = server.backend.subscriptions();
+    assert_eq!(stored.values().filter(|it| it.is_reported).count(), 2);
     for (path, name) in [(&own, "own"), (&redirected, "redirected")] {
         assert_eq!(receivers.attempts(name), 0, "{name}");
         let shown = get(&server, path).await;

@@ -56,7 +56,7 @@ pub struct MailView {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MailList {
-    /// Sign-in codes, newest first, followed by emails about orders.
+    /// Sign-in codes and other queued emails, newest first, followed by emails about orders and ballots, announcements and reminders.
     pub mails: Vec<MailView>,
 }
 

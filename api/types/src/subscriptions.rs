@@ -114,6 +114,9 @@ pub struct SubscriptionView {
     pub cursor: String,
     /// Time of the first failure of the message that is next; null if it has not failed.
     pub failing_since: Option<String>,
+    /// Id of that message, with which it can be skipped. Absent unless it is a fact.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failing_message_id: Option<String>,
     /// Null unless `status` is `failing`.
     pub next_attempt_at: Option<String>,
     /// Until when an earlier secret signs too; null if none does.
@@ -148,6 +151,9 @@ pub struct ReplayRequest {
     /// Continues at this cursor of the feed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
+    /// Skips only the message with this id, which must be the webhook's `failing_message_id`. Repeating it changes nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub skip: Option<String>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -8,7 +8,25 @@ use serde::{Deserialize, Serialize};
 use crate::events::{AreaKind, Day};
 use crate::halls::PlaceView;
 use crate::orders::Price;
-use crate::schema::ToSchema;
+use crate::schema::{IntoParams, ToSchema};
+
+/// Orders whose tickets are in one file.
+pub const ORDERS_PER_FILE_MAX: usize = 24;
+
+// Unknown parameters are ignored, because the route had none in earlier releases.
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
+pub struct TicketsFileQuery {
+    /// For staff: up to 23 further orders of the same house, separated by commas. Their tickets follow in the same file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+}
+
+impl TicketsFileQuery {
+    pub fn further_orders(&self) -> impl Iterator<Item = &str> {
+        let ids = self.with.as_deref().unwrap_or_default().split(',');
+        ids.filter(|id| !id.is_empty())
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PublishedKey {

@@ -110,6 +110,11 @@ pub enum CatalogueCommand {
     RecordDeliveries {
         reports: Vec<Report>,
     },
+    /// Records that the admins have an email about a subscription that has stopped. It has no effect on another revision.
+    RecordWebhookReported {
+        subscription: SubscriptionId,
+        revision: u64,
+    },
     /// Confirms that a shard has this version of an event.
     RecordInstalled {
         event: EventId,
@@ -379,6 +384,7 @@ impl CatalogueCommand {
             | Self::ReplayFeed { .. }
             | Self::QueueMessage { .. }
             | Self::RecordDeliveries { .. } => version::WEBHOOKS,
+            Self::RecordWebhookReported { .. } => version::WEBHOOKS_REPORTED,
             Self::RegisterDocument { .. } | Self::MoveDocument { .. } => version::DOCUMENT_FILES,
             Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
             Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {

@@ -130,6 +130,20 @@ pub struct Report {
 }
 
 impl Subscription {
+    /// The latest attempt at the message that holds up all others. `None` unless one has failed.
+    pub fn failed_attempt(&self) -> Option<&Attempt> {
+        let retry = self.retry?;
+        let mut attempts = self
+            .log
+            .iter()
+            .filter(|it| it.number == retry.failures && it.outcome != AttemptOutcome::Delivered);
+        // Tests and resends have the number 1 too.
+        match retry.failures {
+            1 => attempts.find(|it| it.at == retry.since),
+            _ => attempts.next_back(),
+        }
+    }
+
     pub(crate) fn has_bounded_log(&self) -> bool {
         let lines = |class| self.log.iter().filter(|line| line.class() == class).count();
         (0..CLASSES).all(|class| lines(class) <= LOG_LINES_PER_CLASS)
@@ -148,6 +162,8 @@ impl Subscription {
         }
         self.position.advance(&report.position);
         self.retry = report.retry;
+        // It had stopped for lack of its admin, who has the role again.
+        self.is_reported = false;
         if report.state != State::Enabled {
             self.settings.state = report.state;
             self.start_revision();

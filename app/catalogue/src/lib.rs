@@ -264,6 +264,10 @@ impl Catalogue {
                 message,
             } => self.queue_message(*subscription, *message),
             CatalogueCommand::RecordDeliveries { reports } => self.record_deliveries(reports),
+            CatalogueCommand::RecordWebhookReported {
+                subscription,
+                revision,
+            } => self.record_reported(*subscription, *revision),
             CatalogueCommand::RecordInstalled {
                 event,
                 shard,

@@ -140,6 +140,8 @@ pub struct Subscription {
     pub queued: Vec<Message>,
     /// Oldest first.
     pub log: Vec<Attempt>,
+    /// Whether the admins have an email about its having stopped. False again once it runs. From cluster version 6 on.
+    pub is_reported: bool,
 }
 
 impl Subscription {
@@ -208,6 +210,7 @@ impl Catalogue {
             replay: None,
             queued: Vec::new(),
             log: Vec::new(),
+            is_reported: false,
         };
         self.subscriptions.insert(new.id, Arc::new(subscription));
         UPDATED
@@ -230,8 +233,19 @@ impl Catalogue {
             return Err(CatalogueRejection::SubscriptionInvalid);
         }
         known.settings = settings.clone();
+        known.is_reported &= !known.is_enabled();
         known.retry = None;
         known.start_revision();
+        UPDATED
+    }
+
+    pub(crate) fn record_reported(
+        &mut self,
+        id: SubscriptionId,
+        revision: u64,
+    ) -> CatalogueOutcome {
+        let known = self.subscription_mut(id)?;
+        known.is_reported |= known.revision == revision;
         UPDATED
     }
 

@@ -111,6 +111,8 @@ pub const BANK_STATEMENTS: u16 = people::BANK_RECORDS_VERSION;
 pub const WEBHOOKS: u16 = 5;
 /// The version from which on the URLs of webhooks are encrypted, and a webhook names the admin who has set it up.
 pub const WEBHOOK_ADMINS: u16 = 6;
+/// The version from which on admins get an email about a disabled webhook.
+pub const WEBHOOKS_REPORTED: u16 = 6;
 /// The version from which on every node accepts a region in the `language` of a request.
 pub const LANGUAGE_REGIONS: u16 = 6;
 /// The version from which on sign-in codes have their own queues, and the system group's leader sends all emails (ADR 0134).

@@ -8,6 +8,7 @@
 //! A mail that the server does not accept stays due, unless its recipient certainly does not exist. All sources share a [`Gate`],
 //! which keeps to the provider's [`MailLimits`], and lets only one try at a time pass while the server accepts no mail at all.
 
+mod any_source;
 mod gate;
 mod limits;
 mod message;
@@ -20,6 +21,7 @@ mod source;
 mod turns;
 mod worker;
 
+pub use any_source::AnySource;
 pub use gate::Gate;
 pub use limits::MailLimits;
 pub use message::{Attachment, Message};

@@ -4,6 +4,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 use catalogue::backend::BackendError;
+use futures::FutureExt;
 use futures::future::BoxFuture;
 
 use crate::{Lane, Message};
@@ -35,6 +36,26 @@ pub trait MailSource: Send + Sync + 'static {
 
     /// Resolves when the group has applied an entry after `applied`.
     fn changed(&self, applied: u64) -> BoxFuture<'_, ()>;
+
+    /// At most `max` of the mails that are due, for the mailbox of a development node. They stay due.
+    fn preview(&self, max: usize) -> BoxFuture<'_, Vec<Message>> {
+        self.messages(self.due(max, &|_| true).ids)
+    }
+
+    /// Those of these mails that can be written now.
+    fn messages(&self, ids: Vec<Self::Id>) -> BoxFuture<'_, Vec<Message>> {
+        async move {
+            let mut messages = Vec::new();
+            for id in ids {
+                match self.message(id).await {
+                    Ok(message) => messages.push(message),
+                    Err(why) => tracing::debug!(mail = ?id, ?why, "a mail is not shown"),
+                }
+            }
+            messages
+        }
+        .boxed()
+    }
 }
 
 /// Why a mail that is due has no content. The texts are logged, and contain no personal data.

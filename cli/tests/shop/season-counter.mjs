@@ -118,7 +118,19 @@ export async function undoSaleInGerman({ clerk, premiere }) {
   await shows(page, "Bar zurückgeben");
   assert.equal(await amountOn(page), total);
 
+  // Leaving the counter for another date keeps the seats.
   await follow(page, "Nächster Verkauf");
+  await chooseCategory(page, "Back");
+  await tap(page, "Weiterer Termin");
+  await page.locator("[name=event]").selectOption(premiere);
+  await tap(page, "Tickets wählen");
+  await chooseCategory(page, "Back");
+  await assertOneScreen(page);
+  await tap(page, "Zum Verkauf hinzufügen");
+  assert.equal(await page.getByText("Nicht bezahlt.").count(), 2);
+  await check(page, "a sale with several dates");
+  await tap(page, "Neu beginnen");
+
   await chooseCategory(page, "Back");
   const order = await page.locator("[name=order]").inputValue();
   await page.goto("/organizer");

@@ -16,8 +16,11 @@ export async function writeToHolders({ manager: page, premiere }) {
     await press(page, "Next: preview");
     await press(page, "Send now");
     await heading(page, /^Your announcement/);
-    // Ann, Clara, Noor, and Finn with a ticket of Ann's order. The development mailbox shows no letters, so only their number is known.
+    // Ann, Clara, Noor, and Finn with a ticket of Ann's order.
     assert.match(await page.getByRole("status").innerText(), /\bof 4 sent/);
+    await page.getByRole("link", { name: /dev\/mail/ }).click();
+    await page.getByRole("heading", { name: /^Bring a coat/ }).nth(3).waitFor();
+    await page.goBack();
   });
 }
 

@@ -7,15 +7,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use back_office::letters::LetterMails;
-use back_office::office::ReminderMails;
-use back_office::phases::BallotMails;
+use back_office::mail_sources;
 use base::Context;
 use catalogue::backend::{read_catalogue, read_people};
 use catalogue::version::MAIL_QUEUES;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, join_all};
 use ledger::ShardId;
-use mail::{Gate, MailSource, MailTransport, PeopleMails, serve_mails};
+use mail::{AnySource, Gate, MailSource, MailTransport, PeopleMails};
 use people::PeopleCommand;
 use raft_node::{Client, LeaderTask, Leadership};
 use sale::accounts::code_queue::CodeMails;
@@ -61,12 +59,7 @@ impl LeaderTask for MailTask {
                     context: context.clone(),
                 }),
             };
-            let letters = LetterMails {
-                context: context.clone(),
-            };
-            let reminders = ReminderMails {
-                context: context.clone(),
-            };
+            let others = mail_sources::of_system_group(context).map(|it| task.serve_any(it));
             tokio::join!(
                 task.serve(CodeMails::<false> {
                     context: context.clone()
@@ -75,8 +68,7 @@ impl LeaderTask for MailTask {
                     context: context.clone()
                 }),
                 task.serve(outbox),
-                task.serve(letters),
-                task.serve(reminders),
+                join_all(others),
                 task.serve_shards(&lead.client),
                 task.record_mail_time()
             );
@@ -86,10 +78,14 @@ impl LeaderTask for MailTask {
 
 impl MailTask {
     async fn serve(&self, source: impl MailSource) {
+        self.serve_any(Box::new(source)).await;
+    }
+
+    fn serve_any(&self, source: Box<dyn AnySource>) -> BoxFuture<'static, ()> {
         let (transport, gate) = (self.transport.clone(), self.gate.clone());
         let origin = self.context.config.cluster.clone();
         let metrics = self.context.metrics.mails.clone();
-        serve_mails(source, transport, gate, origin, metrics).await;
+        source.serve(transport, gate, origin, metrics)
     }
 
     /// Records the time per email whenever it has changed by more than a fifth.
@@ -145,11 +141,8 @@ impl MailTask {
                 tracing::debug!(%shard, %error, "its emails are sent later");
                 tokio::time::sleep(RETRY_PAUSE).await;
             }
-            let context = task.context.clone();
-            tokio::join!(
-                task.serve(OrderMails::new(context.clone(), shard)),
-                task.serve(BallotMails { context, shard })
-            );
+            let workers = mail_sources::of_shard(&task.context, shard).map(|it| task.serve_any(it));
+            join_all(workers).await;
         })
     }
 }

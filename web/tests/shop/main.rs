@@ -16,6 +16,7 @@ mod checkout;
 mod choice;
 mod corrections;
 mod counter;
+mod counter_basket;
 mod counter_proposal;
 mod doors;
 mod events;

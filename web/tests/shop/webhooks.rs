@@ -230,6 +230,16 @@ async fn a_failing_receiver_is_diagnosed_and_gets_its_messages_again() {
     page.has("Delivery continues from the time that you chose.");
     await_text(&mut olga, &path, "event_created Delivered", 3).await;
     assert_eq!(receiver.accepted()[1..], [fact.as_str(); 3]);
+
+    receiver.status.store(422, Ordering::SeqCst);
+    theatre(&server).await;
+    let failing = await_text(&mut olga, &path, "All other messages wait", 1).await;
+    let other = [("failing", fact.as_str())];
+    let refused = olga.press(&failing, "Skip this message", &other).await;
+    refused.has("Nothing was skipped");
+    let skipped = olga.press(&failing, "Skip this message", &[]).await;
+    skipped.has("The message was skipped.");
+    skipped.has_not("Failing since");
     sender.abort();
 }
 

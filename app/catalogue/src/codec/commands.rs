@@ -32,6 +32,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     ReplayFeed { subscription, request, position },
     QueueMessage { subscription, message },
     RecordDeliveries { reports },
+    RecordWebhookReported { subscription, revision },
     RecordInstalled { event, shard, version },
     DeleteEvent { event, expected },
     Archive(0),

@@ -31,6 +31,6 @@ messages! {
     NewSubscription = NewSubscription { id, house, at: at_ms, scheme, generation, settings, position }
     Subscription = Subscription {
         id, house, created_at: created_at_ms, revision, settings, scheme, generation, previous_secrets, position, retry, replay,
-        queued, log,
+        queued, log, is_reported,
     }
 }

@@ -38,6 +38,7 @@ kinds! {
     StorePiece, RegisterDocument, MoveDocument, DeleteDocument, ReleaseDocument,
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
     CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
+    RecordWebhookReported,
     BindIdempotencyKey, ReleaseIdempotencyKey,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
     ClaimNode, SetNodeAddress, SetOriginCluster, RecordRestore,
@@ -179,6 +180,7 @@ impl Generator {
             | Kind::RotateSecret
             | Kind::ReplayFeed
             | Kind::QueueMessage
+            | Kind::RecordWebhookReported
             | Kind::RecordDeliveries => super::subscriptions::command(self, kind, catalogue),
             Kind::BindIdempotencyKey => Command::BindIdempotencyKey(self.new_binding()),
             Kind::ReleaseIdempotencyKey => {

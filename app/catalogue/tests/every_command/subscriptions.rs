@@ -80,6 +80,10 @@ pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> 
             settings: Box::new(settings),
         },
         Kind::DeleteSubscription => Command::DeleteSubscription { subscription },
+        Kind::RecordWebhookReported => Command::RecordWebhookReported {
+            subscription,
+            revision,
+        },
         Kind::RotateSecret => Command::RotateSecret {
             subscription,
             generation: id,

@@ -750,6 +750,7 @@ pub fn command_lines() -> Lines {
     commands.extend(super::translations::commands().map(|command| (None, command)));
     commands.push((None, save_tracking_links()));
     commands.extend(super::slugs::commands().map(|command| (None, command)));
+    commands.push((None, subscriptions::reported()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -866,6 +867,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(roles::parts());
     parts.extend(super::repairs::parts());
     parts.extend(super::slugs::parts());
+    parts.extend(subscriptions::reported_parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -120,16 +120,31 @@ pub fn with_admin() -> CatalogueCommand {
     }
 }
 
+/// From cluster version 6 on.
+pub fn reported() -> CatalogueCommand {
+    CatalogueCommand::RecordWebhookReported {
+        subscription: SubscriptionId(0xc1 << 70),
+        revision: 4,
+    }
+}
+
 /// The part of a subscription, after those for the shards and the version.
 pub fn parts() -> Vec<Bytes> {
+    parts_after(version::WEBHOOKS, &[])
+}
+
+pub fn reported_parts() -> Vec<Bytes> {
+    parts_after(version::WEBHOOKS_REPORTED, &[reported()])
+}
+
+fn parts_after(to: u16, further: &[CatalogueCommand]) -> Vec<Bytes> {
     let mut catalogue = Catalogue::default();
-    let to = version::WEBHOOKS;
     let start = [
         CatalogueCommand::FixShards { shards: 1 },
         CatalogueCommand::RaiseVersion { to },
     ];
     let [commands @ .., _delete] = commands();
-    for command in start.iter().chain(&commands) {
+    for command in start.iter().chain(&commands).chain(further) {
         catalogue.apply(command).expect("a valid command");
     }
     let mut parts = save(&catalogue);

@@ -13,6 +13,7 @@ pub mod letters;
 mod list_import;
 pub mod lists;
 pub mod live;
+pub mod mail_sources;
 pub mod office;
 pub mod phases;
 pub mod productions;

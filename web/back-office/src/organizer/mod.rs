@@ -203,6 +203,8 @@ pub fn routes() -> Pages {
         .form(order::act)
         .page("/organizer/events/{id}/counter", counter::show)
         .form(counter::act)
+        .page("/organizer/counter", counter::basket::page::show)
+        .form(counter::basket::payment::act)
         .page("/organizer/orders/{id}/tickets.pdf", print::pdf)
         .page("/organizer/orders/{id}/roll", print::roll)
         .page("/organizer/orders/{id}/move", move_seats::show)

@@ -1,15 +1,15 @@
 //! `/organizer/orders/{id}/tickets.pdf` and `/organizer/orders/{id}/roll`: tickets that the box office prints, on paper and on rolls of
-//! 80 mm.
+//! 80 mm. `with` names further orders of the same sale.
 
 use api_types::client::calls;
 use api_types::orders::SeatView;
-use api_types::tickets::TicketView;
+use api_types::tickets::{ORDERS_PER_FILE_MAX, TicketView, TicketsFileQuery};
 use askama::Template;
 use catalogue::text;
 use sale::tickets::words::order_name;
 use web::shop::event_facts::{EventFacts, ticket_kind, ticket_times};
 use web::shop::format::ticket_price;
-use web::shop::{Failure, Frame, Id, PageResult, Visitor, download, private_html};
+use web::shop::{Failure, Frame, Id, PageResult, Params, Visitor, download, private_html};
 
 use crate::texts::{CounterTexts, OfficeTexts, PageTexts};
 
@@ -18,9 +18,13 @@ use crate::texts::{CounterTexts, OfficeTexts, PageTexts};
 struct RollPage {
     frame: Frame,
     k: &'static CounterTexts,
+    orders: Vec<PrintedOrder>,
+}
+
+struct PrintedOrder {
     facts: EventFacts,
     /// `Order 4F2A9C`.
-    order: String,
+    name: String,
     tickets: Vec<Printed>,
 }
 
@@ -34,10 +38,14 @@ struct Printed {
     short_code: String,
 }
 
-pub async fn pdf(visitor: &Visitor, Id(id): Id) -> PageResult {
+pub async fn pdf(
+    visitor: &Visitor,
+    Id(id): Id,
+    Params(query): Params<TicketsFileQuery>,
+) -> PageResult {
     let file = visitor
         .person()?
-        .send(calls::order_tickets_pdf(&id))
+        .send(calls::order_tickets_pdf(&id).query(&query))
         .await?;
     Ok(download(
         "application/pdf",
@@ -46,13 +54,36 @@ pub async fn pdf(visitor: &Visitor, Id(id): Id) -> PageResult {
     ))
 }
 
-pub async fn roll(visitor: &Visitor, Id(id): Id) -> PageResult {
+pub async fn roll(
+    visitor: &Visitor,
+    Id(id): Id,
+    Params(query): Params<TicketsFileQuery>,
+) -> PageResult {
+    let ids: Vec<&str> = std::iter::once(id.as_str())
+        .chain(query.further_orders())
+        .collect();
+    if ids.len() > ORDERS_PER_FILE_MAX {
+        return Err(Failure::BadForm);
+    }
+    let mut orders = Vec::new();
+    for id in ids {
+        orders.push(read_order(visitor, id).await?);
+    }
+    let k = CounterTexts::of(visitor.language);
+    Ok(private_html(&RollPage {
+        frame: visitor.frame(k.print_roll).with_script("print.js"),
+        k,
+        orders,
+    }))
+}
+
+async fn read_order(visitor: &Visitor, id: &str) -> Result<PrintedOrder, Failure> {
+    let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
     let caller = visitor.person()?;
-    let order = caller.send(calls::order_show(&id)).await?;
+    let order = caller.send(calls::order_show(id)).await?;
     let event = caller.send(calls::event_show(&order.event_id)).await?;
     let t = PageTexts::of(visitor.language);
     let f = OfficeTexts::of(visitor.language);
-    let number = order_name(text::parse_order(&id).ok_or(Failure::NotFound)?);
     let price = |seat: &SeatView| ticket_price(visitor.language, seat.price(), &event.currency);
     let mut seats: Vec<&SeatView> = order.seat_of_each_ticket().collect();
     let mut tickets = Vec::new();
@@ -84,14 +115,11 @@ pub async fn roll(visitor: &Visitor, Id(id): Id) -> PageResult {
             },
         });
     }
-    let k = CounterTexts::of(visitor.language);
-    Ok(private_html(&RollPage {
-        frame: visitor.frame(k.print_roll).with_script("print.js"),
-        k,
+    Ok(PrintedOrder {
         facts: EventFacts::of(visitor.language, &event),
-        order: format!("{} {number}", f.order),
+        name: format!("{} {number}", f.order),
         tickets,
-    }))
+    })
 }
 
 /// Removes the seat of a ticket from `seats`. Standing places are grouped by price there, so they are not in the order of the tickets.

@@ -104,3 +104,9 @@ timeout = Failed: your server did not answer in time
 connection-failed = Failed: no connection. Check the host name, the firewall and the TLS certificate
 destination-refused = Not sent: the shop’s operator does not allow this destination
 fact-unavailable = Not sent: the message is no longer available
+# Followed by the id of a message.
+failing-message = All other messages wait for this one:
+skip = Skip this message
+skip-question = Skip this message? Your server will not get it, unless you resend it from the delivery log.
+skipped = The message was skipped. Later ones are sent while the webhook is enabled.
+not-skipped = Nothing was skipped: that message is no longer the one that fails.

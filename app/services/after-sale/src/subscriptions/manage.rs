@@ -239,7 +239,7 @@ pub(super) fn request_id(context: &Context, label: &str, owner: u128, key: Optio
     key.map_or_else(|| context.random_id(), |key| id_of_key(label, owner, &key))
 }
 
-async fn commit(
+pub(super) async fn commit(
     context: &Context,
     entry: catalogue::AuditEntry,
     command: CatalogueCommand,
@@ -258,7 +258,7 @@ async fn catch_up(context: &Context) -> Result<(), Problem> {
     Ok(context.backend.catch_up(SYSTEM, deadline).await?)
 }
 
-fn about(id: SubscriptionId, house: u128) -> String {
+pub(super) fn about(id: SubscriptionId, house: u128) -> String {
     format!("{} of house {}", text::id(id.0), text::id(house))
 }
 

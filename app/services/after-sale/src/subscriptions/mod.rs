@@ -2,6 +2,7 @@
 //!
 //! URLs can contain tokens, so they are stored encrypted, and appear in no audit record, log message or metric.
 
+mod disabled_mail;
 mod inbox;
 pub mod manage;
 mod message;

@@ -1,10 +1,11 @@
-//! Messages on request: a replay of the feed, one fact again, and a test message.
+//! Messages on request: a replay of the feed, skipping a fact, one fact again, and a test message.
 
 use api_types::problem::{Code, Problem};
 use api_types::subscriptions::{QueuedMessage, ReplayRequest, ResendRequest, SubscriptionView};
 use base::Context;
 use base::auth::AuditContext;
 use base::identity::Caller;
+use base::input::id_of_key;
 use catalogue::backend::SYSTEM;
 use catalogue::deliveries::{FactNumber, Message};
 use catalogue::feed::{FeedError, FeedLine};
@@ -12,9 +13,9 @@ use catalogue::subscriptions::Subscription;
 use catalogue::{CatalogueCommand, text};
 use ledger::{ShardId, Timestamp};
 
-use super::manage::{current, find, request_id, update};
+use super::manage::{about, commit, current, find, request_id, update};
 use super::message::test_id;
-use super::view::{position_of, subscription_view};
+use super::view::{cursor_of, position_of, subscription_view};
 use crate::feed::{self, ClusterMark, Cursor, ReadError, ReadLimits, Scope, fact_type};
 
 /// Moves the subscription's cursor. A disabled subscription stays disabled.
@@ -27,16 +28,17 @@ pub async fn replay(
     request: ReplayRequest,
 ) -> Result<SubscriptionView, Problem> {
     let known = find(context, &caller, id).await?;
-    let cursor = match (request.since, request.cursor) {
-        (Some(since), None) => {
+    let cursor = match (request.since, request.cursor, request.skip) {
+        (None, None, Some(message_id)) => return skip(context, &audit, &known, &message_id).await,
+        (Some(since), None, None) => {
             let malformed = || Problem::field("since", "a time as in 2030-05-17T19:30:00+02:00");
             cursor_at(context, text::parse_time(&since).ok_or_else(malformed)?).await?
         }
-        (None, Some(cursor)) => checked_cursor(context, &cursor).await?,
+        (None, Some(cursor), None) => checked_cursor(context, &cursor).await?,
         _ => {
             return Err(Problem::field(
                 "since",
-                "either since or cursor is required",
+                "exactly one of since, cursor and skip is required",
             ));
         }
     };
@@ -46,6 +48,43 @@ pub async fn replay(
         position: position_of(&cursor),
     };
     update(context, &audit, "webhook.replay", &known, command).await?;
+    subscription_view(context, &*current(context, known.id).await?)
+}
+
+/// Moves the cursor behind the fact that has failed, if that is `message_id`. The earlier facts of its group have been delivered.
+async fn skip(
+    context: &Context,
+    audit: &AuditContext,
+    known: &Subscription,
+    message_id: &str,
+) -> Result<SubscriptionView, Problem> {
+    let malformed = || Problem::field("skip", "the failing_message_id of the webhook");
+    let fact = parse_fact_id(context, message_id).ok_or_else(malformed)?;
+    let request = id_of_key("webhook skip", known.id.0, message_id);
+    if known.replay == Some(request) {
+        return subscription_view(context, known);
+    }
+    let mut cursor = cursor_of(&known.position);
+    let has_failed = known
+        .failed_attempt()
+        .is_some_and(|it| it.message_id == message_id);
+    if !has_failed || cursor.next_of(fact.group) > fact.number {
+        let detail = "nothing was skipped: this is not the message that is failing now";
+        return Err(Problem::new(Code::WEBHOOK_CHANGED, detail).at("skip"));
+    }
+    cursor.pass(fact.group, fact.number);
+    let command = CatalogueCommand::ReplayFeed {
+        subscription: known.id,
+        request,
+        position: position_of(&cursor),
+    };
+    let about = format!("{}, message {message_id}", about(known.id, known.house.0));
+    commit(
+        context,
+        audit.entry(context, "webhook.skip", about),
+        command,
+    )
+    .await?;
     subscription_view(context, &*current(context, known.id).await?)
 }
 

@@ -16,6 +16,7 @@ use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
 
+use super::disabled_mail::Reporter;
 use super::inbox::Channel;
 use super::receiver;
 use super::scanner::Scanner;
@@ -53,7 +54,14 @@ pub async fn send_webhooks(context: Context, transport: Arc<dyn WebhookTransport
             sleep(scan_pause).await;
         }
     };
-    futures::future::join(scanning, commit_progress(&context, channels_rx)).await;
+    let reporting = async {
+        let mut reporter = Reporter::default();
+        loop {
+            sleep(scan_pause * SCAN_PAUSES_PER_COMMIT).await;
+            reporter.report_all(&context).await;
+        }
+    };
+    futures::future::join3(scanning, commit_progress(&context, channels_rx), reporting).await;
 }
 
 struct Workers {

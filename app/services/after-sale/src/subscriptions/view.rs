@@ -61,6 +61,10 @@ pub(super) fn subscription_view(
         created_at: text::time(subscription.created_at),
         cursor: cursor_of(&subscription.position).to_string(),
         failing_since: retry.map(|retry| text::time(retry.since)),
+        failing_message_id: subscription
+            .failed_attempt()
+            .filter(|it| it.is_fact)
+            .map(|it| it.message_id.clone()),
         next_attempt_at: next_attempt.map(|retry| text::time(retry.next_at)),
         previous_secret_expires_at: overlap_end(context, subscription),
         last_delivery: subscription.log.last().map(attempt_view),

@@ -1,5 +1,6 @@
 //! The queue of announcement emails that are due, read from the people's store.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use api_types::problem::Problem;
@@ -165,5 +166,19 @@ impl MailSource for LetterMails {
 
     fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
         self.context.backend.changed(SYSTEM, applied)
+    }
+
+    /// Without a mail server no announcement is ever finished, so a large one must not hide the others.
+    fn preview(&self, max: usize) -> BoxFuture<'_, Vec<Message>> {
+        let mut by_letter = BTreeMap::<LetterId, Vec<Self::Id>>::new();
+        for id in self.due(usize::MAX, &|_| true).ids {
+            by_letter.entry(id.0).or_default().push(id);
+        }
+        let queues = by_letter.into_values().map(Vec::into_iter);
+        let mut ids: Vec<_> = take_turns(&*self.context.backend, queues)
+            .take(max)
+            .collect();
+        ids.sort_unstable();
+        self.messages(ids)
     }
 }

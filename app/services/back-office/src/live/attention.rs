@@ -123,6 +123,10 @@ impl Attention {
             let wanted = of_kind.filter(|(_, buyer, id)| !lacks_address(context, *buyer, *id));
             self.orders(kind, wanted.map(|(.., id)| *id));
         }
+        // Without a mail server, as on a development node, emails stay due and nothing is wrong.
+        if !context.config.archive.delivers_mail {
+            self.found.retain(|it| it.kind != AttentionKind::MailsWait);
+        }
         let missing = context.backend.ready().err().unwrap_or_default();
         let is_unhealthy = missing.iter().any(|it| UNHEALTHY.contains(&it.what));
         if is_unhealthy || !context.backend.has_disk_space() {

@@ -35,22 +35,6 @@ pub struct BallotResult {
 }
 
 impl BallotMails {
-    /// Up to `max` due emails of each shard that can be written now: what a development node shows.
-    pub fn due_messages(context: &Context, max: usize) -> Result<Vec<Message>, Problem> {
-        let mut messages = Vec::new();
-        for shard in context.router()?.shards() {
-            let context = context.clone();
-            let source = Self { context, shard };
-            for result in source.due_in_turns(max, &|_| true)?.ids {
-                match source.write(result) {
-                    Ok(message) => messages.push(message),
-                    Err(why) => tracing::debug!(?why, "cannot write the result of a ballot"),
-                }
-            }
-        }
-        Ok(messages)
-    }
-
     fn due_in_turns(
         &self,
         max: usize,

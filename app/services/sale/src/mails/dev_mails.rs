@@ -1,20 +1,18 @@
 //! The outbox of a development node. Without a mail server, emails stay there until they expire.
 
 use api_types::accounts::{MailList, MailView};
-use api_types::problem::Problem;
 use base::Context;
 use catalogue::backend::read_people;
 use mail::{Message, Queued};
 
-use super::due::due_messages;
 use super::passed_on::message as holder_message;
 use crate::accounts::code_mail;
 
 /// Of each kind.
 pub const MAILS_MAX: usize = 200;
 
-/// The mails in the outbox, followed by those of other services.
-pub fn list(context: &Context, others: Vec<Message>) -> Result<MailList, Problem> {
+/// The mails in the outbox, the newest first, followed by those of other sources.
+pub fn list(context: &Context, others: Vec<Message>) -> MailList {
     let now = context.backend.now();
     let sealed = read_people(&*context.backend, |people, _| {
         let mails = people.mails().filter(|(_, mail)| mail.until > now);
@@ -33,7 +31,7 @@ pub fn list(context: &Context, others: Vec<Message>) -> Result<MailList, Problem
             }
         }
     });
-    let mails = mails.chain(due_messages(context, MAILS_MAX)?).chain(others);
+    let mails = mails.chain(others);
     let view = |message: Message| MailView {
         files: message
             .attachments
@@ -46,7 +44,7 @@ pub fn list(context: &Context, others: Vec<Message>) -> Result<MailList, Problem
         html: message.html,
     };
     let mails = mails.map(view);
-    Ok(MailList {
+    MailList {
         mails: mails.collect(),
-    })
+    }
 }

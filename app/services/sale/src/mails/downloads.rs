@@ -1,6 +1,7 @@
 //! Downloads for an order: its tickets as a PDF, and its event as a calendar file.
 
 use api_types::problem::{Code, Problem};
+use api_types::tickets::{ORDERS_PER_FILE_MAX, TicketsFileQuery};
 use base::halls::Places;
 use base::identity::{Caller, Role};
 use base::people::profile::Profile;
@@ -19,9 +20,39 @@ use crate::orders::recipient::recipient_of;
 use crate::tickets::delivery::check_delivered;
 use crate::tickets::words::{Words, order_page};
 
-/// The caller's valid tickets of a paid order as a PDF.
-pub async fn tickets(context: &Context, caller: &Caller, id: &str) -> Result<Vec<u8>, Problem> {
-    let written = file(context, caller, id, is_paid, tickets_pdf).await?;
+/// The caller's valid tickets of a paid order as a PDF. Staff can add those of further orders.
+pub async fn tickets(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+    query: &TicketsFileQuery,
+) -> Result<Vec<u8>, Problem> {
+    let invalid = |detail: &'static str| Problem::new(Code::QUERY_INVALID, detail).at("with");
+    let others: Vec<&str> = query.further_orders().collect();
+    if !others.is_empty() && caller.role == Role::Buyer {
+        return Err(invalid("only staff can combine orders"));
+    }
+    if others.len() >= ORDERS_PER_FILE_MAX {
+        return Err(invalid("at most 23 further orders"));
+    }
+    let (mut further, mut houses) = (Vec::new(), Vec::new());
+    for other in others {
+        let read = |context: &Context, words: &Words<'_>| {
+            Ok((words.places.record().organizer, pages(context, words)?))
+        };
+        let (house, tickets) = file(context, caller, other, is_paid, read).await?;
+        houses.push(house);
+        further.extend(tickets);
+    }
+    let write = move |context: &Context, words: &Words<'_>| {
+        // A file has one logo.
+        let own = words.places.record().organizer;
+        match houses.iter().all(|house| *house == own) {
+            true => tickets_pdf(context, words, further),
+            false => Err(invalid("orders of the same house")),
+        }
+    };
+    let written = file(context, caller, id, is_paid, write).await?;
     written.ok_or_else(no_tickets)
 }
 

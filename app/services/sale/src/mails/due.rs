@@ -103,33 +103,6 @@ pub(super) fn with_words<T>(
     Ok(write(&words))
 }
 
-/// The mails that are due in all shards, at most `max`: what a development node shows.
-pub(crate) fn due_messages(context: &Context, max: usize) -> Result<Vec<Message>, Problem> {
-    let mut messages = Vec::new();
-    for shard in context
-        .backend
-        .router()
-        .into_iter()
-        .flat_map(|it| it.shards())
-    {
-        let due: Vec<_> = context.read(shard, |ledger, _| {
-            let due = ledger.mails_due().take(max);
-            due.map(|(order, reason)| (order.clone(), reason)).collect()
-        })?;
-        for (order, reason) in due {
-            if messages.len() >= max {
-                break;
-            }
-            let others = holders::concerned(context, &order, reason)?.into_iter();
-            let others = others.map(|(holder, news)| news.message(context, &order, holder, reason));
-            let all = std::iter::once(message(context, &order, reason)).chain(others);
-            messages.extend(all.filter_map(Result::ok));
-        }
-    }
-    messages.truncate(max);
-    Ok(messages)
-}
-
 impl OrderMails {
     pub fn new(context: Context, shard: ShardId) -> Self {
         Self {
@@ -190,6 +163,24 @@ impl OrderMails {
             waiting,
             applied,
         })
+    }
+
+    /// The mails about the orders that are due, each followed by those to the other holders of its tickets.
+    fn due_with_holders(&self, max: usize) -> Result<Vec<Message>, Problem> {
+        let context = &self.context;
+        let due: Vec<_> = context.read(self.shard, |ledger, _| {
+            let due = ledger.mails_due().take(max);
+            due.map(|(order, reason)| (order.clone(), reason)).collect()
+        })?;
+        let mut messages = Vec::new();
+        for (order, reason) in due {
+            let others = holders::concerned(context, &order, reason)?.into_iter();
+            let others = others.map(|(holder, news)| news.message(context, &order, holder, reason));
+            let all = std::iter::once(message(context, &order, reason)).chain(others);
+            messages.extend(all.filter_map(Result::ok));
+        }
+        messages.truncate(max);
+        Ok(messages)
     }
 
     fn order(&self, id: OrderId) -> Result<Option<Order>, Problem> {
@@ -391,5 +382,14 @@ impl MailSource for OrderMails {
 
     fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
         self.context.backend.changed(self.shard, applied)
+    }
+
+    /// Includes the mails to other holders, which enter the outbox only when the buyer's was sent.
+    fn preview(&self, max: usize) -> BoxFuture<'_, Vec<Message>> {
+        let messages = self.due_with_holders(max).unwrap_or_else(|problem| {
+            tracing::warn!(why = problem.detail(), "the mails of a shard are not shown");
+            Vec::new()
+        });
+        std::future::ready(messages).boxed()
     }
 }

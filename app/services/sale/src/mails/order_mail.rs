@@ -14,12 +14,17 @@ use crate::orders::held_tickets::held_tickets;
 use crate::tickets::days::Schedule;
 use crate::tickets::words::Words;
 
-/// The tickets of an order as a PDF; `None` without valid tickets.
+/// The tickets of an order as a PDF, followed by the `further` ones of other orders; `None` without valid tickets.
 ///
 /// # Errors
 /// A shard cannot be read, or the file could not be written.
-pub fn tickets_pdf(context: &Context, words: &Words<'_>) -> Result<Option<Vec<u8>>, Problem> {
-    let pages = pages(context, words)?;
+pub fn tickets_pdf(
+    context: &Context,
+    words: &Words<'_>,
+    further: Vec<Page>,
+) -> Result<Option<Vec<u8>>, Problem> {
+    let mut pages = pages(context, words)?;
+    pages.extend(further);
     if pages.is_empty() {
         return Ok(None);
     }

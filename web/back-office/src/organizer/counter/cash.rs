@@ -3,12 +3,41 @@
 use locale::format::{decimals, price};
 use web::shop::Language;
 
+use crate::texts::CounterTexts;
+
 /// Buttons for cash, including the one for the exact amount.
 const TENDERS_MAX: usize = 4;
 /// Notes in units of the currency, the most common first.
 const NOTES: [u64; 5] = [10, 50, 20, 5, 100];
 /// The notes and coins with which change is given in euros and pounds.
 const PIECES: [u64; 12] = [5_000, 2_000, 1_000, 500, 200, 100, 50, 20, 10, 5, 2, 1];
+
+/// A button that records a payment.
+pub struct PaymentKey {
+    pub field: &'static str,
+    pub value: String,
+    pub label: String,
+}
+
+/// The likely amounts in cash, and the card terminal.
+pub fn payment_keys(language: Language, total: u64, currency: &str) -> Vec<PaymentKey> {
+    let k = CounterTexts::of(language);
+    let cash = |amount: u64| PaymentKey {
+        field: "tender",
+        value: amount.to_string(),
+        label: match amount {
+            0 => k.nothing_to_pay.to_owned(),
+            _ => price(language, amount, currency),
+        },
+    };
+    let card = (total > 0).then(|| PaymentKey {
+        field: "pay",
+        value: "card".to_owned(),
+        label: k.card_key.to_owned(),
+    });
+    let tenders = tenders(total, currency).into_iter();
+    tenders.map(cash).chain(card).collect()
+}
 
 /// The total, and the next round amounts in ascending order.
 pub fn tenders(total: u64, currency: &str) -> Vec<u64> {

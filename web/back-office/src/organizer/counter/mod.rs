@@ -10,10 +10,12 @@
 //! | `proposal` | holding and releasing the seats |
 //! | `pricing` | ticket types, promo code and credit |
 //! | `sale` | the payment, and undoing it |
+//! | `basket` | a sale with several dates |
 //! | `cash` | likely amounts, and the change |
 //! | `page`, `summary` | the screen |
 
 mod areas;
+pub(crate) mod basket;
 pub(crate) mod cash;
 mod page;
 mod pricing;
@@ -29,6 +31,7 @@ use api_types::problem::Code;
 use serde::Deserialize;
 use web::shop::{Caller, Failure, Form, Id, Language, PageResult, Params, Shop, Visitor, redirect};
 
+use self::basket::OrderIds;
 use self::selection::ChosenSeats;
 use self::summary::Outcome;
 use super::event::require_own;
@@ -48,6 +51,8 @@ struct Counter<'a> {
     input: FormState,
     /// Instead of the best seats of a category.
     chosen: Option<ChosenSeats>,
+    /// The customer's orders for other dates, with which this one is paid.
+    basket: OrderIds,
 }
 
 #[derive(Default, Deserialize)]
@@ -61,6 +66,7 @@ pub struct PageQuery {
     given: u64,
     /// Seats that were chosen on the map.
     rows: String,
+    basket: String,
 }
 
 impl<'a> Counter<'a> {
@@ -79,6 +85,7 @@ impl<'a> Counter<'a> {
             language: visitor.language,
             k: CounterTexts::of(visitor.language),
             chosen: ChosenSeats::read(shop, caller, &event, input.get("rows")).await?,
+            basket: OrderIds::parse(input.get("basket"))?,
             event,
             input,
         })
@@ -108,8 +115,15 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
     let mut input = FormState::default();
     input.set("count", DEFAULT_COUNT);
     input.set("rows", query.rows);
+    input.set("basket", query.basket);
     let mut counter = Counter::load(&visitor.shop, visitor, &id, input).await?;
     if query.sold.is_empty() {
+        if let Some(earlier) = counter.basket.latest(counter.caller).await? {
+            counter.input.set("name", earlier.name.unwrap_or_default());
+            counter
+                .input
+                .set("email", earlier.email.unwrap_or_default());
+        }
         return Ok(counter.render(visitor, None, None));
     }
     let order = counter.order(&query.sold).await?.ok_or(Failure::NotFound)?;
@@ -124,7 +138,9 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
         "clear" => {
             counter.release(shown).await?;
-            return Ok(redirect(&counter.path()));
+            return Ok(redirect(
+                &counter.basket.counter_path(&counter.event.event_id),
+            ));
         }
         "undo" => return counter.undo(&shown.ok_or(Failure::NotFound)?).await,
         _ => {}

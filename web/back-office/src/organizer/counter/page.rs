@@ -6,18 +6,21 @@ use api_types::orders::OrderView;
 use askama::Template;
 use axum::response::Response;
 use ledger::limits::SEATS_PER_LEG_MAX;
-use locale::format::{fill, price};
+use locale::format::fill;
 use web::shop::categories::Category;
 use web::shop::format::{number, ticket_price};
 use web::shop::{Frame, Visitor, private_html_with};
 
 use super::areas::AreaRow;
+use super::basket::OrderIds;
+use super::cash::PaymentKey;
 use super::selection::{outside_areas, type_field};
 use super::summary::{Outcome, Summary};
 use super::{Counter, cash};
 use crate::organizer::answer_fields::AnswerFields;
 use crate::organizer::form_state::FormState;
 use crate::organizer::offers::categories;
+use crate::organizer::reservations;
 use crate::texts::{CodeTexts, CounterTexts, OrganizerTexts};
 
 /// Numbers of tickets that have a key. Larger ones are in a menu.
@@ -45,6 +48,11 @@ struct CounterPage {
     types: Vec<(String, String)>,
     type_counts: Vec<String>,
     payments: Vec<PaymentKey>,
+    /// Value of the key with which the sale was paid.
+    used_key: String,
+    basket: OrderIds,
+    /// Whether the proposal can become part of a sale with several dates.
+    can_add: bool,
     answers: Option<AnswerFields>,
     needs_answers: bool,
     summary: Option<Summary>,
@@ -59,13 +67,6 @@ struct Zone {
     name: String,
     price: String,
     left: String,
-}
-
-struct PaymentKey {
-    field: &'static str,
-    value: String,
-    label: String,
-    was_used: bool,
 }
 
 fn numbers(range: RangeInclusive<usize>) -> Vec<String> {
@@ -95,7 +96,7 @@ impl Counter<'_> {
             k: self.k,
             c: CodeTexts::of(language),
             id: event.event_id.clone(),
-            path: self.path(),
+            path: self.basket.counter_path(&event.event_id),
             key: self.shop.new_key(),
             counts: numbers(1..=COUNT_KEYS),
             more_counts: numbers(COUNT_KEYS + 1..=SEATS_PER_LEG_MAX),
@@ -108,6 +109,13 @@ impl Counter<'_> {
             answers: answers.filter(|answers| !answers.is_empty()),
             needs_answers: questions.any(|question| !question.optional),
             summary: order.map(|order| Summary::new(language, event, order)),
+            used_key: match &outcome {
+                Some(outcome) if outcome.method == "cash" => outcome.given.to_string(),
+                Some(outcome) => outcome.method.clone(),
+                None => String::new(),
+            },
+            can_add: order.is_some() && outcome.is_none() && reservations::are_ready(self.shop),
+            basket: self.basket,
             outcome,
             rows: self.chosen.map(|chosen| chosen.rows),
             input: self.input,
@@ -132,26 +140,9 @@ impl Counter<'_> {
     }
 
     fn payments(&self, order: &OrderView, outcome: Option<&Outcome>) -> Vec<PaymentKey> {
-        if outcome.is_some_and(|outcome| !outcome.is_paid) {
+        if !self.basket.is_empty() || outcome.is_some_and(|outcome| !outcome.is_paid) {
             return Vec::new();
         }
-        let (total, currency) = (order.price.amount, &order.price.currency);
-        let cash = |amount: u64| PaymentKey {
-            field: "tender",
-            value: amount.to_string(),
-            label: match amount {
-                0 => self.k.nothing_to_pay.to_owned(),
-                _ => price(self.language, amount, currency),
-            },
-            was_used: outcome.is_some_and(|it| it.method == "cash" && it.given == amount),
-        };
-        let card = (total > 0).then(|| PaymentKey {
-            field: "pay",
-            value: "card".to_owned(),
-            label: self.k.card_key.to_owned(),
-            was_used: outcome.is_some_and(|it| it.method == "card"),
-        });
-        let tenders = cash::tenders(total, currency).into_iter();
-        tenders.map(cash).chain(card).collect()
+        cash::payment_keys(self.language, order.price.amount, &order.price.currency)
     }
 }

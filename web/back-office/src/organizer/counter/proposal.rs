@@ -11,7 +11,7 @@ use catalogue::text;
 use locale::format::known;
 use sha2::{Digest, Sha256};
 use web::shop::texts::problem_text;
-use web::shop::{Failure, Refusal};
+use web::shop::{Caller, Failure, Refusal};
 
 use super::Counter;
 use super::sale::Step;
@@ -38,6 +38,17 @@ fn is_usable(order: &OrderView, step: &Step) -> bool {
 
 fn has_ended(refusal: &Refusal) -> bool {
     refusal.is(Code::ORDER_OVER) || refusal.is(Code::HOLD_EXPIRED)
+}
+
+/// Releases the seats of an order if they are held.
+pub async fn release(caller: &Caller, order: &OrderView) -> Result<(), Failure> {
+    if !is_held(order) {
+        return Ok(());
+    }
+    match caller.send(calls::office_release(&order.order_id)).await {
+        Err(refusal) if !has_ended(&refusal) => Err(refusal.into()),
+        _ => Ok(()),
+    }
 }
 
 impl Counter<'_> {
@@ -81,13 +92,9 @@ impl Counter<'_> {
     }
 
     pub(super) async fn release(&self, shown: Option<OrderView>) -> Result<(), Failure> {
-        let Some(order) = shown.filter(is_held) else {
-            return Ok(());
-        };
-        let call = calls::office_release(&order.order_id);
-        match self.caller.send(call).await {
-            Err(refusal) if !has_ended(&refusal) => Err(refusal.into()),
-            _ => Ok(()),
+        match shown {
+            Some(order) => release(self.caller, &order).await,
+            None => Ok(()),
         }
     }
 
@@ -160,7 +167,7 @@ impl Counter<'_> {
             name: known(self.input.text("name")),
             until: match step {
                 Step::Reserve { until } => Some(until.clone()),
-                Step::Propose | Step::Pay { .. } => None,
+                Step::Propose | Step::AddToBasket | Step::Pay { .. } => None,
             },
             ..OfficeRequest::default()
         }

@@ -24,6 +24,8 @@ pub enum Step {
     Propose,
     /// Keeps them until this time, RFC 3339.
     Reserve { until: String },
+    /// Keeps them for a payment together with other dates.
+    AddToBasket,
     Pay {
         method: &'static str,
         /// The cash that was handed over, in minor units; `None` for the exact amount.
@@ -44,6 +46,7 @@ impl Counter<'_> {
         }
         let (day, given) = (self.input.text("until"), self.input.text("given"));
         let step = match self.input.get("pay") {
+            "add" => Ok(Step::AddToBasket),
             "enter" if day.is_empty() => Ok(Step::Propose),
             "enter" | "later" => self.reserve_until(day).ok_or(("until", self.k.no_day)),
             "cash" if !given.is_empty() => match amounts::read(given, &self.event.currency) {
@@ -91,17 +94,26 @@ impl Counter<'_> {
     ) -> Result<Option<String>, Failure> {
         let fields = self.answer_fields(order);
         let answers = fields.read(&mut self.input);
-        if let Step::Pay { given, .. } = step
+        let checked = match step {
+            Step::Pay { given, .. } => Some(*given),
+            Step::AddToBasket => Some(None),
+            Step::Propose | Step::Reserve { .. } => None,
+        };
+        if let Some(given) = checked
             && is_held(order)
         {
             fields.require(&mut self.input);
-            self.check_amounts(order, *given);
+            self.check_amounts(order, given);
         }
         if *step == Step::Propose || self.input.faults() > 0 {
             return Ok(None);
         }
         self.save_answers(order, answers).await?;
         let id = &order.order_id;
+        if *step == Step::AddToBasket {
+            let basket = self.basket.add(self.shop, self.caller, id).await?;
+            return Ok(Some(basket.path()));
+        }
         let Step::Pay { method, given } = step else {
             return Ok(Some(format!("/organizer/orders/{id}?done=reserved")));
         };

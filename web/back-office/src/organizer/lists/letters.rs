@@ -16,7 +16,7 @@ use web::shop::{
 use super::choices::{self, Dates, Select};
 use super::{failure, filter};
 use crate::organizer::form_state::FormState;
-use crate::texts::{LetterTexts, ListTexts, OrganizerTexts};
+use crate::texts::{LetterTexts, ListTexts, OfficeTexts, OrganizerTexts};
 
 const REFRESH_S: u32 = 5;
 
@@ -29,6 +29,8 @@ struct LettersPage {
     t: &'static LetterTexts,
     id: String,
     can_send: bool,
+    /// On a development node: where the emails are instead. Otherwise empty.
+    mailbox: &'static str,
     input: FormState,
     selects: Vec<Select>,
     dates: Dates,
@@ -113,7 +115,8 @@ impl LettersPage {
             .next()
             .map(|letter| Sent::new(language, letter));
         let mut frame = visitor.frame(t.letters);
-        if latest.as_ref().is_some_and(|letter| !letter.is_over) {
+        let has_mailbox = visitor.shop.config.dev_mailbox;
+        if !has_mailbox && latest.as_ref().is_some_and(|letter| !letter.is_over) {
             frame.refresh = Some(Refresh {
                 after_s: REFRESH_S,
                 also_with_scripts: true,
@@ -126,6 +129,10 @@ impl LettersPage {
             t,
             id: event.event_id.clone(),
             can_send: visitor.shop.state.config.shop.sends_mail,
+            mailbox: match has_mailbox {
+                true => OfficeTexts::of(language).mail_not_sent,
+                false => "",
+            },
             selects: choices::places(l, &event, &mut input),
             dates: choices::dates(caller, language, &event, &chosen).await?,
             key: match form.get("key") {

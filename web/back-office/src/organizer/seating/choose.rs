@@ -77,6 +77,8 @@ pub struct SeatsQuery {
     block: String,
     /// The completed action.
     done: String,
+    /// The orders of a sale with several dates, which the counter gets back with the seats.
+    basket: String,
 }
 
 /// An event of the organizer's with its seats.
@@ -117,6 +119,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuer
     let mut input = FormState::default();
     input.set("rows", query.rows.clone());
     input.set("block", query.block);
+    input.set("basket", query.basket);
     if query.rows.is_empty() {
         return Ok(choose(visitor, event, input));
     }
@@ -173,12 +176,12 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             };
             caller.send(calls::seats_change(&id, &request)).await?;
         }
-        _ if input.is("block", "") => return Ok(redirect(&own)),
         _ => {
-            return Ok(redirect(&format!(
-                "{own}&block={}",
-                encode(input.get("block"))
-            )));
+            let kept = ["block", "basket"]
+                .into_iter()
+                .filter(|name| !input.is(name, ""));
+            let kept = kept.map(|name| format!("&{name}={}", encode(input.get(name))));
+            return Ok(redirect(&format!("{own}{}", kept.collect::<String>())));
         }
     }
     Ok(redirect(&format!("{own}&done={action}")))

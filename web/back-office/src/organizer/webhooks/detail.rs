@@ -39,6 +39,8 @@ struct DetailPage {
     w: &'static WebhookTexts,
     summary: Summary,
     is_enabled: bool,
+    /// Id of the message that holds up the others.
+    failing: Option<String>,
     /// Name of the event in the filter.
     event: String,
     types: String,
@@ -95,6 +97,7 @@ impl DetailQuery {
             "enable" => w.was_enabled,
             "disable" => w.was_disabled,
             "replay" => w.replay_started,
+            "skip" => w.skipped,
             _ => return None,
         };
         Some(Notice::Done(words.to_owned()))
@@ -132,6 +135,7 @@ impl DetailPage {
             w,
             summary: Summary::read(caller, language, &zone, &webhook).await,
             is_enabled: webhook.enabled,
+            failing: webhook.failing_message_id.clone(),
             event,
             types: fact_types::effective(&webhook.types).join(", "),
             scheme,
@@ -172,6 +176,14 @@ pub async fn act(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageR
             let call = calls::subscription_change(&id, &change);
             caller.send(call).await.map(|_| done)
         }
+        "skip" => {
+            let request = ReplayRequest {
+                skip: Some(form.get("failing").to_owned()),
+                ..ReplayRequest::default()
+            };
+            let call = calls::subscription_replay(&id, &request);
+            caller.send(call).await.map(|_| done)
+        }
         "test" => send_test(caller, &id, &form).await,
         "resend" => resend(caller, &id, &form).await,
         "replay" => replay(&visitor.shop, caller, &id, &form)
@@ -190,6 +202,9 @@ pub async fn act(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageR
         ("replay", Some(Code::FIELD_INVALID)) => page.input.refuse("since", w.since_invalid),
         ("resend", Some(Code::FIELD_INVALID)) => {
             page.notice = Some(Notice::Failed(w.fact_unavailable.to_owned()));
+        }
+        ("skip", Some(Code::WEBHOOK_CHANGED | Code::FIELD_INVALID)) => {
+            page.notice = Some(Notice::Failed(w.not_skipped.to_owned()));
         }
         (_, Some(Code::WEBHOOK_MESSAGES_MAX)) => {
             page.notice = Some(Notice::Failed(w.queue_full.to_owned()));
@@ -265,7 +280,7 @@ async fn replay(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<(
     let since = since.ok_or(Code::FIELD_INVALID)?;
     let request = ReplayRequest {
         since: Some(text::time(since)),
-        cursor: None,
+        ..ReplayRequest::default()
     };
     // The back button shows the form with its key again, and another time is another replay.
     let key = format!("{}-{}", form.get("key"), since.0);

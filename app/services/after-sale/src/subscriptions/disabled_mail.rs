@@ -1,0 +1,145 @@
+//! The email to a house's admins about a webhook that has stopped without their decision.
+//!
+//! The catalogue records the report after the emails are in the outbox, so only a change of the leader in between repeats them.
+
+use std::collections::BTreeSet;
+
+use api_types::problem::Problem;
+use base::auth::rights::is_admin;
+use base::{Context, rejections};
+use catalogue::backend::read_people;
+use catalogue::subscriptions::{State, Subscription, SubscriptionId};
+use catalogue::{CatalogueCommand, text, version};
+use ledger::BuyerId;
+use locale::Language;
+use locale::format::{fill, known};
+use mail::Message;
+use people::PeopleCommand;
+
+use super::receiver;
+use crate::texts::WebhookMailTexts;
+
+/// How long the email is worth sending.
+const MAIL_MS: u64 = 14 * 86_400_000;
+
+#[derive(Default)]
+pub(super) struct Reporter {
+    /// Admins whose email is in the outbox, of reports that are not complete.
+    queued: BTreeSet<(SubscriptionId, BuyerId)>,
+}
+
+impl Reporter {
+    /// Reports the webhooks that are due. A failure is repeated by the next call.
+    pub async fn report_all(&mut self, context: &Context) {
+        let is_ready = context.backend.version() >= version::WEBHOOKS_REPORTED;
+        if !is_ready || !context.config.shop.sends_mail {
+            return;
+        }
+        let mut due = context.backend.subscriptions();
+        due.retain(|_, one| !one.is_reported && has_stopped(context, one));
+        self.queued.retain(|(id, _)| due.contains_key(id));
+        for subscription in due.values() {
+            if let Err(problem) = self.report(context, subscription).await {
+                let error = problem.code().error;
+                tracing::debug!(error, "a disabled webhook is reported later");
+            }
+        }
+    }
+
+    async fn report(
+        &mut self,
+        context: &Context,
+        subscription: &Subscription,
+    ) -> Result<(), Problem> {
+        for person in admins(context, subscription) {
+            let sealed = read_people(&*context.backend, |people, _| {
+                Some(people.person(person)?.profile.clone())
+            });
+            // Keys have no profile, and so no email address.
+            let is_queued = self.queued.contains(&(subscription.id, person));
+            let Some(sealed) = sealed.filter(|_| !is_queued) else {
+                continue;
+            };
+            let profile = context.open_profile(&sealed)?;
+            let mail = message(context, subscription, profile.language, profile.email);
+            let now = context.backend.now();
+            let command = PeopleCommand::SendMail {
+                person,
+                mail: mail.seal(&context.config.people, context.random_bytes()),
+                until: now.plus_ms(MAIL_MS),
+            };
+            let outcome = context.propose_for(Some(subscription.house), None, command);
+            outcome.await?.map_err(|why| rejections::people(why, now))?;
+            self.queued.insert((subscription.id, person));
+        }
+        let command = CatalogueCommand::RecordWebhookReported {
+            subscription: subscription.id,
+            revision: subscription.revision,
+        };
+        let deadline = context.config.limits.deadline;
+        let committed = context
+            .backend
+            .propose_own_change(command, deadline)
+            .await?;
+        committed.outcome.map(drop).map_err(rejections::catalogue)
+    }
+}
+
+fn has_stopped(context: &Context, subscription: &Subscription) -> bool {
+    match subscription.settings.state {
+        State::DisabledAfterFailures | State::DisabledByReceiver => true,
+        State::Enabled => receiver::has_lost_its_admin(context, subscription),
+        State::DisabledByMember => false,
+    }
+}
+
+/// The people who may manage the webhook.
+fn admins(context: &Context, subscription: &Subscription) -> Vec<BuyerId> {
+    let house = subscription.house;
+    read_people(&*context.backend, |people, _| {
+        let members = people.members(house).map(|(person, ..)| (person, false));
+        let mut candidates: Vec<_> = members.collect();
+        if candidates.is_empty() {
+            // A house without recorded members has only its founder.
+            let founder = subscription.settings.admin;
+            let founder = founder.map(|admin| (admin.person, admin.is_staff));
+            candidates.push(founder.unwrap_or((BuyerId(house.0), true)));
+        }
+        candidates.retain(|(person, was_staff)| is_admin(people, house, *person, *was_staff));
+        candidates.into_iter().map(|(person, _)| person).collect()
+    })
+}
+
+/// It names only the host of the URL, because path and query can contain a token.
+fn message(
+    context: &Context,
+    subscription: &Subscription,
+    language: Language,
+    to: String,
+) -> Message {
+    let (t, settings) = (WebhookMailTexts::of(language), &subscription.settings);
+    let id = text::id(subscription.id.0);
+    let url = receiver::url(context, settings).ok();
+    let url = url.and_then(|url| context.config.webhook_destinations.check_url(&url).ok());
+    let host = url.as_ref().and_then(|url| url.host()).unwrap_or(&id);
+    let name = known(&settings.description).map_or(host.to_owned(), |it| format!("{it} ({host})"));
+    let (cause, advice) = match settings.state {
+        State::DisabledAfterFailures => (t.after_failures, t.repair),
+        State::DisabledByReceiver => (t.by_receiver, t.repair),
+        State::Enabled | State::DisabledByMember => (t.lost_admin, t.take_over),
+    };
+    let page = match &context.config.shop.public_url {
+        Some(shop) => format!("{shop}/organizer/house/webhooks/{id}"),
+        None => t.without_link.to_owned(),
+    };
+    Message {
+        to,
+        subject: fill(t.subject, &[host]),
+        text: format!(
+            "{} {cause}\n\n{advice}\n{page}\n\n{}\n",
+            fill(t.opening, &[&name]),
+            t.ending
+        ),
+        ..Message::default()
+    }
+}

@@ -1,0 +1,9 @@
+subject = Ihr Webhook an { $host } wurde deaktiviert
+opening = Der Webhook { $name } wurde deaktiviert und erhält keine Nachrichten mehr.
+after-failures = Eine Nachricht ist drei Tage lang fehlgeschlagen.
+by-receiver = Ihr Server hat mit 410 Gone geantwortet.
+lost-admin = Das Mitglied, das ihn eingerichtet hat, ist kein Admin mehr.
+repair = Reparieren Sie Ihren Server oder überspringen Sie die fehlgeschlagene Nachricht, und aktivieren Sie dann den Webhook.
+take-over = Prüfen Sie, ob die URL Ihnen gehört, und aktivieren Sie dann den Webhook.
+without-link = Sie finden ihn im Backoffice unter Einstellungen > Webhooks.
+ending = Er setzt dann dort fort, wo er angehalten hat, solange die wartenden Nachrichten noch gespeichert sind. Sie erhalten diese E-Mail als Admin des Veranstalters.
