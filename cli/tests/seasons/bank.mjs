@@ -24,7 +24,7 @@ export async function orderByTransfer(season) {
   if (price.amount === 0) return [await pay(season, reserved)];
   const { bank_transfer } = await season.post(customer, `/orders/${reserved.id}/bank-transfer`, { price });
   season.note(reserved.id, `${event.name}, ${customer.name}: ${price.amount}`);
-  model.state.awaited.push({ ...reserved, event: event.id, reference: bank_transfer.reference });
+  model.state.awaited.push({ ...reserved, event: event.id, terms: event.rules.returns, reference: bank_transfer.reference });
   return [];
 }
 

@@ -73,11 +73,16 @@ function divide(amount, own, shares) {
   return [taken, carried];
 }
 
-/** The terms under which the buyer can return tickets now: those of the purchase, unless the present ones are as good. */
+/** The earlier terms of return, unless the event's present ones are as good. */
+function bestTerms(earlier, event) {
+  const present = event.rules.returns;
+  const isAsGood = present && (!earlier || (present.kept <= earlier.kept && (!present.as_credit || earlier.as_credit)));
+  return isAsGood ? present : earlier;
+}
+
+/** The terms under which the buyer can return tickets now. */
 export function returnTerms(order, event) {
-  const [bought, present] = [order.terms, event.rules.returns];
-  const isAsGood = present && (!bought || (present.kept <= bought.kept && (!present.as_credit || bought.as_credit)));
-  const terms = isAsGood ? present : bought;
+  const terms = bestTerms(order.terms, event);
   // Only the order's own payment becomes credit.
   return isDisputed(order) || (terms?.as_credit && order.own.left < priceOf(order)) ? undefined : terms;
 }
@@ -136,10 +141,10 @@ export class Model {
     }
   }
 
-  /** `method` is `online`, or that of the till of `clerk`. `carried` is the purse that an exchange brings. */
-  sell({ id, event, customer, tickets, account }, method, clerk, carried) {
+  /** `method` is `online`, or that of the till of `clerk`. `carried` is the purse that an exchange brings. `terms` are those at an earlier reservation. */
+  sell({ id, event, customer, tickets, account, terms }, method, clerk, carried) {
     const order = {
-      id, customer, account, event: event.id, terms: event.rules.returns, firstInvoice: priceOf({ tickets }) > 0 ? invoiceLines(event, tickets) : undefined,
+      id, customer, account, event: event.id, terms: bestTerms(terms, event), firstInvoice: priceOf({ tickets }) > 0 ? invoiceLines(event, tickets) : undefined,
       tickets: tickets.map((ticket) => ({ ...ticket, lowest: ticket.price, holder: customer, first: { discount: ticket.discount, paid: ticket.price + ticket.credit } })),
       own: { left: 0, kept: 0 }, extra: { left: 0, kept: 0 }, debts: [], cover: { debts: [], tickets: 0 }, disputes: [], links: [],
       paid: 0, returned: 0, fees: 0, chargedBack: 0, failed: 0, captured: 0, refunded: 0, carriedIn: 0, carriedOut: 0, refundedIn: 0, foreign: 0,
