@@ -72,6 +72,7 @@ fn house_change() -> Value {
         "face": {
             "name": "New Stage", "logo": "", "colour": "#1b5e7a", "imprint": "About us", "privacy": "We keep little", "terms": "Our terms",
             "contact": "ask@stage.example", "sender": "The stage", "reply_to": "office@stage.example", "bank_details": "Account 456",
+            "email_text": "See you soon",
             "bank_account": {"holder": "New Stage", "iban": "DE89370400440532013000"},
             "translations": {"Our terms": {"de": "Unsere Bedingungen"}},
         },

@@ -42,7 +42,7 @@ pub struct Face {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<std::collections::BTreeMap<String, std::collections::BTreeMap<String, String>>>)]
     pub translations: Option<crate::translations::Translations>,
-    /// The sender's name in emails about orders.
+    /// The sender's name in emails to buyers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub sender: Option<String>,
@@ -50,6 +50,10 @@ pub struct Face {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 254)]
     pub reply_to: Option<String>,
+    /// Markdown at the end of emails about the house's events. From cluster version 6 on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 2000)]
+    pub email_text: Option<String>,
     /// A text that the box office's pro forma invoices state instead of `bank_account`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
@@ -94,6 +98,7 @@ impl Face {
             translations: crate::translations::Translations::of(&house.translations),
             sender: known(&house.sender),
             reply_to: known(&house.reply_to),
+            email_text: known(&house.email_text),
             bank_details: known(&house.bank_details),
             bank_account: house.bank_account.as_ref().map(BankAccount::of),
         }
@@ -174,6 +179,10 @@ pub struct HouseView {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
+    /// The measured colour of the logo's outline, for example `#ffffff`. On backgrounds of a similar brightness, the logo gets a black or
+    /// white backing. Absent if it has a background of its own, or was not measured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub logo_colour: Option<String>,
     /// The seller and the tax with which new events and drafts start. Absent if the house has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax: Option<Tax>,

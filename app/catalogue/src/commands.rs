@@ -299,6 +299,7 @@ impl CatalogueCommand {
             Self::SaveHouse { content, .. } if !content.tracking_links.is_empty() => {
                 ledger::version::SOURCES
             }
+            Self::SaveHouse { content, .. } if content.has_brand_fields() => version::BRANDS,
             Self::SaveHouse { content, .. } if content.bank_account.is_some() => {
                 ledger::version::BANK_TRANSFERS
             }

@@ -53,6 +53,11 @@ pub struct House {
     pub bank_account: Option<BankAccount>,
     /// Names of the sources for which the house has made links, sorted. Since cluster version 6.
     pub tracking_links: Vec<String>,
+    /// Markdown at the end of emails about the house's events. Since cluster version 6.
+    pub email_text: String,
+    /// The colour with which the logo meets its background, as in `#ffffff`. Empty if it has a background of its own, or was not
+    /// measured. Since cluster version 6.
+    pub logo_colour: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,6 +87,17 @@ impl House {
         earlier.map_or(self.logo, |earlier| earlier.logo)
     }
 
+    /// Whether anything is set that buyers see in place of the shop's brand.
+    pub fn has_brand(&self) -> bool {
+        let on_pages = [&self.name, &self.colour, &self.imprint, &self.privacy, &self.terms, &self.contact];
+        let in_emails = [&self.sender, &self.reply_to, &self.email_text];
+        self.logo.is_some() || on_pages.into_iter().chain(in_emails).any(|it| !it.is_empty())
+    }
+
+    pub(super) fn has_brand_fields(&self) -> bool {
+        !self.email_text.is_empty() || !self.logo_colour.is_empty()
+    }
+
     /// The pictures that must not be deleted: the present logo, and those of issued documents.
     pub(super) fn logos(&self) -> impl Iterator<Item = DocumentId> {
         let earlier = self.earlier_logos.iter().filter_map(|it| it.logo);
@@ -99,6 +115,8 @@ impl House {
             &self.sender,
             &self.reply_to,
             &self.bank_details,
+            &self.email_text,
+            &self.logo_colour,
         ];
         let translations: usize = self.translations.iter().map(|it| it.bytes()).sum();
         let texts = texts.into_iter().chain(&self.tracking_links);
@@ -114,6 +132,11 @@ impl Catalogue {
     /// `None` for a house that says nothing about itself.
     pub fn house(&self, house: HouseId) -> Option<&Arc<House>> {
         self.houses.get(&house)
+    }
+
+    /// The houses for which [`Self::house`] has a result.
+    pub fn house_ids(&self) -> impl ExactSizeIterator<Item = HouseId> {
+        self.houses.keys().copied()
     }
 
     /// Stores a house as the revision that it has. The one before it has to be present; the first one is 1.

@@ -95,6 +95,8 @@ pub const CORRECTIONS_CONFLICT: u16 = 5;
 pub const IDEMPOTENCY_KEYS: u16 = 5;
 /// The version from which on a house has a seller and a tax rate.
 pub const HOUSE_TAX: u16 = 5;
+/// The version from which on a house has a text for emails, and the measured colour of its logo.
+pub const BRANDS: u16 = 6;
 /// The version that introduced the people's store: sign-ins, sessions, staff and outgoing mail.
 pub const PEOPLE: u16 = people::PEOPLE_VERSION;
 /// The version from which on sessions record whether a passkey has started them.

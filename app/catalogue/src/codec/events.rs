@@ -72,7 +72,7 @@ messages! {
     // The message also has the id of the house.
     House = House {
         revision, name, logo, colour, imprint, privacy, terms, contact, translations, sender, reply_to, bank_details, review,
-        refuses_old_codes, tax, earlier_logos, bank_account, tracking_links,
+        refuses_old_codes, tax, earlier_logos, bank_account, tracking_links, email_text, logo_colour,
     }
     BankAccount = BankAccount { holder, iban, bic }
     EarlierLogo = EarlierLogo { until: until_ms, logo }

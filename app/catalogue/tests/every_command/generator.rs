@@ -510,6 +510,7 @@ impl Generator {
             refuses_old_codes: self.rarely(),
             tracking_links: vec!["a".to_owned(); usize::from(bytes == 7)],
             bank_details: " ".repeat(usize::from(self.rarely())),
+            email_text: " ".repeat(usize::from(self.rarely())),
             tax: self.rarely().then(catalogue::Tax::default),
             earlier_logos: Vec::from_iter(self.rarely().then(|| catalogue::EarlierLogo {
                 until: self.time(),

@@ -497,6 +497,8 @@ fn save_house() -> CatalogueCommand {
             earlier_logos: Vec::new(),
             bank_account: None,
             tracking_links: Vec::new(),
+            email_text: String::new(),
+            logo_colour: String::new(),
         }),
     }
 }
@@ -581,6 +583,18 @@ fn save_bank_account() -> CatalogueCommand {
         content: Box::new(House {
             revision: 4,
             bank_account: Some(account),
+            ..House::default()
+        }),
+    }
+}
+
+fn save_brand() -> CatalogueCommand {
+    CatalogueCommand::SaveHouse {
+        house: HouseId(0xaf << 10),
+        content: Box::new(House {
+            revision: 5,
+            email_text: "See you **soon**".to_owned(),
+            logo_colour: "#ffffff".to_owned(),
             ..House::default()
         }),
     }
@@ -747,6 +761,7 @@ pub fn command_lines() -> Lines {
     commands.extend(super::tours::commands().map(|command| (None, command)));
     commands.extend(super::areas::commands().map(|command| (None, command)));
     commands.push((None, save_bank_account()));
+    commands.push((None, save_brand()));
     commands.extend(super::translations::commands().map(|command| (None, command)));
     commands.push((None, save_tracking_links()));
     commands.extend(super::slugs::commands().map(|command| (None, command)));

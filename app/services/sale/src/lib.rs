@@ -3,6 +3,7 @@
 
 pub mod accounts;
 pub mod bank_transfer;
+pub mod brand;
 pub mod checkout;
 pub mod events;
 pub mod mails;

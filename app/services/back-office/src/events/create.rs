@@ -157,6 +157,7 @@ pub async fn create(
         details,
         request_hash,
     };
+    record.details.shop_name = facts::default_seller(context, house.0).unwrap_or_default();
     if let Some(original) = &request.date_of {
         super::production::inherit(context, caller, original, &mut record).await?;
     }
@@ -222,7 +223,6 @@ async fn described(
 ) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
     let mut details = EventDetails {
         returns_end_with_doors: context.backend.version() >= RETURNS_END,
-        shop_name: facts::shop_name(context).unwrap_or_default(),
         ..EventDetails::default()
     };
     if let Some(about) = &request.about {

@@ -5,11 +5,12 @@ use api_types::problem::{Code, Problem};
 use api_types::receipts::Tax;
 use base::auth::rights::role_name;
 use base::auth::{AuditContext, ChosenHouse, Rights, Task};
+use base::houses::logo::measure;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::version::DOCUMENTS_FIXED;
-use catalogue::{CatalogueCommand, EarlierLogo, HOUSE_BYTES_MAX, House, text};
+use catalogue::version::{BRANDS, DOCUMENTS_FIXED};
+use catalogue::{CatalogueCommand, DocumentId, EarlierLogo, HOUSE_BYTES_MAX, House, text};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 
@@ -66,6 +67,11 @@ pub async fn change(
     if let Some(tax) = &request.tax {
         content.tax = read_house_tax(tax)?;
     }
+    if context.backend.version() >= BRANDS
+        && (content.logo != known.logo || content.logo_colour.is_empty())
+    {
+        content.logo_colour = logo_colour(context, content.logo).await?;
+    }
     if content == known && request.revision == known.revision {
         return Ok(house_view(context, &rights, house));
     }
@@ -83,6 +89,21 @@ pub async fn change(
     // The answer is read from this node's replica.
     context.backend.catch_up(SYSTEM, deadline).await?;
     Ok(house_view(context, &rights, house))
+}
+
+/// The value of [`House::logo_colour`].
+async fn logo_colour(context: &Context, logo: Option<DocumentId>) -> Result<String, Problem> {
+    let file = match logo {
+        Some(id) => context.load_document(id).await?,
+        None => None,
+    };
+    let Some(file) = file.map(|it| it.bytes()) else {
+        return Ok(String::new());
+    };
+    let measured = context.imports.run(None, move || measure(&file)).await?;
+    // Browsers show some pictures that the decoder refuses.
+    let measured = measured.inspect_err(|error| tracing::warn!(%error, "a logo is not measured"));
+    Ok(measured.ok().flatten().map_or(String::new(), |it| it.to_string()))
 }
 
 /// Whether a replaced logo is kept for issued documents. A house without events has none.
@@ -127,6 +148,9 @@ pub(super) fn house_view(context: &Context, rights: &Rights, house: HouseId) -> 
             .as_ref()
             .map(|known| known.tracking_links.clone())
             .unwrap_or_default(),
+        logo_colour: known
+            .as_ref()
+            .and_then(|it| locale::format::known(&it.logo_colour)),
         face: known.map_or(Face::default(), |known| Face::of(&known)),
         houses: rights
             .houses()

@@ -8,11 +8,12 @@ use base::Context;
 use base::houses::colour::Colour;
 use base::legal::Statement;
 use base::text_fields::lines;
-use catalogue::{DocumentId, House, text};
+use catalogue::{DocumentId, House, TranslatedText, text};
 use people::address::Address;
 
 const LINE_CHARS_MAX: usize = 100;
 const BANK_DETAILS_CHARS_MAX: usize = 500;
+const EMAIL_TEXT_CHARS_MAX: usize = 2_000;
 
 /// Checks the given fields and writes them into `house`.
 ///
@@ -33,6 +34,7 @@ pub(crate) fn apply_change(
     set("privacy", &change.privacy, &mut house.privacy, statement)?;
     set("terms", &change.terms, &mut house.terms, statement)?;
     set("contact", &change.contact, &mut house.contact, statement)?;
+    set("email_text", &change.email_text, &mut house.email_text, email_text)?;
     translate(change, context, house)?;
     set("reply_to", &change.reply_to, &mut house.reply_to, |given| {
         let address = Address::typed(given).map_err(|why| why.to_string())?;
@@ -60,7 +62,7 @@ pub(crate) fn apply_change(
     Ok(())
 }
 
-/// The translation of a legal text has to be valid in its place.
+/// The translation of a legal text or of the email text has to be valid in its place.
 fn translate(change: &Face, context: &Context, house: &mut House) -> Result<(), Problem> {
     let (given, known) = (&change.translations, &mut house.translations);
     crate::translations::merge(
@@ -83,6 +85,13 @@ fn translate(change: &Face, context: &Context, house: &mut House) -> Result<(), 
             )
         };
         Statement::parse(&it.text).map_err(refuse)?;
+    }
+    let of_email = TranslatedText::find(&house.translations, &house.email_text);
+    for it in of_email.iter().flat_map(|it| &it.translations) {
+        email_text(&it.text).map_err(|why| {
+            let detail = format!("the email text in {} must have {why}", it.language);
+            Problem::field("translations", detail)
+        })?;
     }
     Ok(())
 }
@@ -118,6 +127,11 @@ fn line(given: &str) -> Result<String, String> {
 pub(crate) fn bank_details(given: &str) -> Result<String, String> {
     let text = lines(given, BANK_DETAILS_CHARS_MAX).filter(|text| charts::is_visible(text));
     text.ok_or_else(|| format!("1 to {BANK_DETAILS_CHARS_MAX} characters"))
+}
+
+fn email_text(given: &str) -> Result<String, String> {
+    let text = lines(given, EMAIL_TEXT_CHARS_MAX).filter(|text| charts::is_visible(text));
+    text.ok_or_else(|| format!("1 to {EMAIL_TEXT_CHARS_MAX} characters"))
 }
 
 /// `None` for an empty IBAN.

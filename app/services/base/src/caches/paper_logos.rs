@@ -1,20 +1,15 @@
 //! Logos of houses as printed tickets and receipts need them, prepared once for each house.
 
 use std::collections::HashMap;
-use std::io::Cursor;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
 use catalogue::DocumentId;
-use image::imageops::FilterType;
-use image::{DynamicImage, ImageReader};
+use image::ImageError;
 use ticket_files::Logo;
 
-/// They take 300 kB each.
+/// They take up to 400 kB each.
 const LOGOS_MAX: usize = 100;
-
-/// Pixels for a print with 230 dots an inch.
-const SIZE_MAX: [u32; 2] = [480, 128];
 
 /// `None` for a picture that cannot be read.
 type LogosById = HashMap<DocumentId, Option<Arc<Logo>>>;
@@ -23,10 +18,11 @@ type LogosById = HashMap<DocumentId, Option<Arc<Logo>>>;
 pub struct PaperLogos(Mutex<LogosById>);
 
 impl PaperLogos {
-    pub fn get(
+    pub(crate) fn get(
         &self,
         id: DocumentId,
         read: impl FnOnce(DocumentId) -> Option<Bytes>,
+        prepare: fn(&[u8]) -> Result<Logo, ImageError>,
     ) -> Option<Arc<Logo>> {
         if let Some(known) = self.lock().get(&id) {
             return known.clone();
@@ -46,39 +42,5 @@ impl PaperLogos {
 
     fn lock(&self) -> MutexGuard<'_, LogosById> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-fn prepare(picture: &[u8]) -> Result<Logo, image::ImageError> {
-    let reader = ImageReader::new(Cursor::new(picture)).with_guessed_format()?;
-    let mut image: DynamicImage = reader.decode()?;
-    let [width, height] = SIZE_MAX;
-    if image.width() > width || image.height() > height {
-        image = image.resize(width, height, FilterType::CatmullRom);
-    }
-    let image = image.into_rgba8();
-    Ok(Logo {
-        width: image.width(),
-        height: image.height(),
-        rgba: image.into_raw(),
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use image::{ImageFormat, Rgba, RgbaImage};
-
-    use super::*;
-
-    #[test]
-    fn a_wide_logo_keeps_its_shape_and_its_holes() {
-        let mut file = Cursor::new(Vec::new());
-        let wide = RgbaImage::from_pixel(2_000, 200, Rgba([200, 0, 0, 0]));
-        wide.write_to(&mut file, ImageFormat::Png).expect("written");
-        let logo = prepare(file.get_ref()).expect("a picture");
-        assert_eq!((logo.width, logo.height), (480, 48));
-        assert_eq!(logo.rgba.len(), 480 * 48 * 4);
-        assert_eq!(logo.rgba[3], 0, "it is transparent");
-        assert!(prepare(b"no picture").is_err());
     }
 }

@@ -14,6 +14,7 @@ use ledger::EventId;
 use ledger::reports::SourceVisits;
 use payments::Accounts;
 use tokio::time::Instant;
+use people::HouseId;
 
 use crate::caches::archives::OpenArchives;
 use crate::caches::claims::Claims;
@@ -33,6 +34,8 @@ use crate::tasks::Tasks;
 /// Limits the proposals for one scanner while the system group is slow or has no leader.
 const CONTACT_PAUSE_MS: u64 = 30_000;
 const ACCOUNT_LOADS_MS: u64 = 200;
+/// A front can replace one house with another, which leaves their number the same.
+const HOUSE_NAMES_MS: u64 = 10_000;
 
 /// The state of a payment account's unanswered authorizations. The smaller one is the better one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,7 +93,9 @@ pub struct Resources {
     pub ticket_keys: TicketKeys,
     pub code_ids: CodeIds,
     pub pass_tokens: PassTokens,
-    pub paper_logos: PaperLogos,
+    pub(crate) paper_logos: PaperLogos,
+    /// The houses by their public names. The key is their number, so that a new house is found at once.
+    pub houses_by_name: ShortCache<usize, Arc<BTreeMap<String, HouseId>>>,
     pub halls: Halls,
     pub(crate) claims: Claims,
     /// Scanners whose contact this node has proposed within [`CONTACT_PAUSE_MS`].
@@ -137,6 +142,7 @@ impl Resources {
             code_ids: PassTokens::new(&config.wallet_key).code_ids(),
             pass_tokens: PassTokens::new(&config.wallet_key),
             paper_logos: PaperLogos::default(),
+            houses_by_name: ShortCache::new(HOUSE_NAMES_MS, 1),
             halls: Halls::default(),
             claims: Claims::default(),
             proposed_contacts: ShortCache::new(CONTACT_PAUSE_MS, SCANNERS_MAX),

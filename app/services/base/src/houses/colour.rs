@@ -10,7 +10,16 @@ pub struct Colour(pub [u8; 3]);
 impl Colour {
     const BLACK: Self = Self([0; 3]);
 
-    const WHITE: Self = Self([0xff; 3]);
+    pub const WHITE: Self = Self([0xff; 3]);
+
+    /// The background of wallet passes whose house has no colour.
+    pub const DARK: Self = Self([0x14, 0x17, 0x1c]);
+
+    /// The header of pages whose house has no colour: `--accent` in `shop.css`.
+    pub const HEADER: Self = Self([0xf4, 0xb3, 0xc2]);
+
+    /// Below this contrast a logo is hard to see. Many colours of logos, such as orange on white, miss the 3 that WCAG asks of icons.
+    const LOGO_CONTRAST_MIN: f64 = 2.0;
 
     /// Reads `#1b5e7a`, also with capital letters, without `#`, or as short as `#1be`.
     pub fn parse(text: &str) -> Option<Self> {
@@ -36,6 +45,11 @@ impl Colour {
         }
     }
 
+    /// The black or white backing that a logo of this colour needs on `ground`; `None` if it is visible there.
+    pub fn backing_on(self, ground: Self) -> Option<Self> {
+        (self.contrast(ground) < Self::LOGO_CONTRAST_MIN).then(|| self.text())
+    }
+
     /// From 1 to 21 (WCAG 2.2, "contrast ratio").
     fn contrast(self, other: Self) -> f64 {
         let (one, other) = (self.luminance() + 0.05, other.luminance() + 0.05);
@@ -43,7 +57,7 @@ impl Colour {
     }
 
     /// WCAG 2.2, "relative luminance".
-    fn luminance(self) -> f64 {
+    pub(super) fn luminance(self) -> f64 {
         let linear = |part: u8| match f64::from(part) / 255.0 {
             part if part <= 0.04045 => part / 12.92,
             part => ((part + 0.055) / 1.055).powf(2.4),

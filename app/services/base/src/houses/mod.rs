@@ -2,4 +2,5 @@
 
 pub mod colour;
 mod domain;
+pub mod logo;
 pub mod public;

@@ -79,8 +79,8 @@ fn not_received() -> Problem {
 }
 
 /// The value for [`EventDetails::shop_name`]; `None` below the cluster version that stores it.
-pub fn shop_name(context: &Context) -> Option<String> {
-    (context.backend.version() >= DOCUMENTS_FIXED).then(|| context.config.shop.name.clone())
+pub fn default_seller(context: &Context, house: u128) -> Option<String> {
+    (context.backend.version() >= DOCUMENTS_FIXED).then(|| context.seller_of_house(house))
 }
 
 /// Preserves the details printed on existing invoices if `after` changes them.
@@ -98,12 +98,12 @@ pub fn keep(
         return Ok(());
     }
     let mut before = facts(&record.name, &record.venue, &record.details);
-    if let Some(shop_name) = shop_name(context) {
+    if let Some(seller) = default_seller(context, record.organizer) {
         let earlier = after.invoiced_before.iter_mut().chain([&mut before]);
         for unnamed in earlier.filter(|it| it.seller.is_empty()) {
-            unnamed.seller.clone_from(&shop_name);
+            unnamed.seller.clone_from(&context.config.shop.name);
         }
-        after.shop_name = shop_name;
+        after.shop_name = seller;
     }
     let kept = after.invoiced_before.len();
     let present = facts(name, venue, after);

@@ -1,0 +1,163 @@
+//! Visibility of a logo on light and dark backgrounds, and its preparation for paper.
+//!
+//! A logo with transparent parts is as visible as its outline. Where that has too little contrast, the logo gets a backing
+//! ([`Colour::backing_on`]).
+
+use std::io::Cursor;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use catalogue::DocumentId;
+use image::imageops::{FilterType, overlay};
+use image::{DynamicImage, ImageError, ImageReader, Rgba, RgbaImage};
+use ticket_files::Logo;
+
+use super::colour::Colour;
+use crate::Context;
+
+/// Pixels for a print with 230 dots an inch.
+const PAPER_SIZE_MAX: [u32; 2] = [480, 128];
+/// Larger pictures are measured at this size, in pixels.
+const MEASURED_SIDE_MAX: u32 = 400;
+/// Pixels of less opacity can have the colour of their transparent neighbours.
+const SOLID_OPACITY_MIN: u8 = 200;
+const CLEAR_OPACITY_MAX: u8 = 100;
+/// The width of the outline, in pixels. It reaches across a smoothed edge.
+const OUTLINE_WIDTH: u32 = 2;
+
+impl Context {
+    /// A logo for tickets and receipts. `read` returns its file, if this node has it.
+    pub fn logo_on_paper(
+        &self,
+        id: DocumentId,
+        read: impl FnOnce(DocumentId) -> Option<Bytes>,
+    ) -> Option<Arc<Logo>> {
+        self.paper_logos.get(id, read, for_paper)
+    }
+}
+
+/// The colour of a logo's outline; `None` if the logo has a background of its own.
+///
+/// # Errors
+/// The picture cannot be decoded.
+pub fn measure(picture: &[u8]) -> Result<Option<Colour>, ImageError> {
+    decode(picture).map(|image| outline(&image))
+}
+
+fn decode(picture: &[u8]) -> Result<DynamicImage, ImageError> {
+    ImageReader::new(Cursor::new(picture)).with_guessed_format()?.decode()
+}
+
+fn at_most(image: &DynamicImage, [width, height]: [u32; 2], filter: FilterType) -> RgbaImage {
+    match image.width() > width || image.height() > height {
+        true => image.resize(width, height, filter).into_rgba8(),
+        false => image.to_rgba8(),
+    }
+}
+
+/// The median of the pixels beside transparent ones. Lettering has the longest outline, so it counts more than a solid symbol.
+fn outline(image: &DynamicImage) -> Option<Colour> {
+    let image = at_most(image, [MEASURED_SIDE_MAX; 2], FilterType::Nearest);
+    let is_clear = |(x, y): (u32, u32)| {
+        let pixel = image.get_pixel_checked(x, y);
+        pixel.is_some_and(|it| it[3] <= CLEAR_OPACITY_MAX)
+    };
+    let (mut solid, mut edge) = (Vec::new(), Vec::new());
+    for (x, y, &Rgba([red, green, blue, opacity])) in image.enumerate_pixels() {
+        if opacity < SOLID_OPACITY_MIN {
+            continue;
+        }
+        let colour = Colour([red, green, blue]);
+        solid.push(colour);
+        let neighbours = [
+            (x.wrapping_sub(OUTLINE_WIDTH), y),
+            (x + OUTLINE_WIDTH, y),
+            (x, y.wrapping_sub(OUTLINE_WIDTH)),
+            (x, y + OUTLINE_WIDTH),
+        ];
+        if neighbours.into_iter().any(is_clear) {
+            edge.push((colour.luminance(), colour));
+        }
+    }
+    edge.sort_by(|one, other| one.0.total_cmp(&other.0));
+    let (_, median) = *edge.get(edge.len() / 2)?;
+    // A disc or a card with round corners is the background of what is drawn on it.
+    let fills_picture = solid.len() * 4 >= image.pixels().len() * 3;
+    let drawn = solid.iter().filter(|it| it.backing_on(median).is_none());
+    (!fills_picture || drawn.count() * 50 < solid.len()).then_some(median)
+}
+
+/// Issued receipts are written again on request, so the result for a picture must not change (ADR 0123).
+fn for_paper(picture: &[u8]) -> Result<Logo, ImageError> {
+    let original = decode(picture)?;
+    let mut image = at_most(&original, PAPER_SIZE_MAX, FilterType::CatmullRom);
+    let backing = outline(&original).and_then(|it| it.backing_on(Colour::WHITE));
+    if let Some(Colour([red, green, blue])) = backing {
+        let margin = image.height().min(image.width()).div_ceil(6);
+        let [width, height] = [image.width(), image.height()].map(|side| side + 2 * margin);
+        let mut backed = RgbaImage::from_pixel(width, height, Rgba([red, green, blue, u8::MAX]));
+        overlay(&mut backed, &image, margin.into(), margin.into());
+        image = backed;
+    }
+    Ok(Logo {
+        width: image.width(),
+        height: image.height(),
+        rgba: image.into_raw(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use image::ImageFormat;
+
+    use super::*;
+
+    const CLEAR: [u8; 4] = [0; 4];
+    const WHITE: [u8; 4] = [255; 4];
+    const BLACK: [u8; 4] = [0, 0, 0, 255];
+
+    fn png([width, height]: [u32; 2], pixel: impl Fn(u32, u32) -> [u8; 4]) -> Vec<u8> {
+        let mut file = Cursor::new(Vec::new());
+        let image = RgbaImage::from_fn(width, height, |x, y| Rgba(pixel(x, y)));
+        image.write_to(&mut file, ImageFormat::Png).expect("written");
+        file.into_inner()
+    }
+
+    fn lettering(ink: [u8; 4], ground: [u8; 4]) -> Vec<u8> {
+        png([120, 30], |x, _| if x % 12 < 4 { ink } else { ground })
+    }
+
+    #[test]
+    fn a_logo_gets_a_backing_only_where_its_outline_is_hard_to_see() {
+        let card = png([120, 30], |x, y| match (x, y) {
+            (..4, ..4) => CLEAR,
+            (40..60, 10..20) => BLACK,
+            _ => WHITE,
+        });
+        let (black, white) = (Some(Colour([0; 3])), Some(Colour::WHITE));
+        for (name, logo, on_light_and_dark) in [
+            ("white", lettering(WHITE, CLEAR), [black, None]),
+            ("black", lettering(BLACK, CLEAR), [None, white]),
+            ("orange", lettering([255, 136, 0, 255], CLEAR), [None, None]),
+            ("opaque", lettering(BLACK, WHITE), [None, None]),
+            ("card", card, [None, None]),
+        ] {
+            let colour = measure(&logo).expect("a picture");
+            let backings = [Colour::WHITE, Colour::DARK].map(|it| colour?.backing_on(it));
+            assert_eq!(backings, on_light_and_dark, "{name}");
+        }
+        let paper = for_paper(&lettering(WHITE, CLEAR)).expect("a picture");
+        assert_eq!((paper.width, paper.height), (130, 40));
+        assert_eq!(paper.rgba[..4], BLACK);
+        assert!(paper.rgba.chunks(4).any(|pixel| pixel == WHITE));
+    }
+
+    #[test]
+    fn a_wide_logo_keeps_its_shape_and_its_holes() {
+        let logo = for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0])).expect("a picture");
+        assert_eq!((logo.width, logo.height), (480, 48));
+        assert_eq!(logo.rgba.len(), 480 * 48 * 4);
+        assert_eq!(logo.rgba[3], 0, "it is transparent");
+        assert!(for_paper(b"no picture").is_err());
+    }
+}

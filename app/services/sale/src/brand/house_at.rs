@@ -1,0 +1,74 @@
+//! The house that a URL at the operator's domain is about.
+
+use std::borrow::Cow;
+use std::convert::Infallible;
+use std::sync::Arc;
+
+use base::SaleContext;
+use catalogue::backend::read_catalogue;
+use catalogue::{Catalogue, text};
+use ledger::{EventId, OrderId};
+use people::HouseId;
+use percent_encoding::percent_decode_str;
+
+use crate::events::organizer_name::public_name;
+
+/// As in `/signin?return_to=` with `/resume?to=` with `/e/{id}/seats`.
+const NESTED_PATHS_MAX: usize = 3;
+
+/// The house of the event or order in a path, of the parameter `organizer`, or of the page to which a sign-in leads. It reads only
+/// local state, so a front finds only the houses of the events that it sells.
+pub fn house_at(context: &SaleContext, path_and_query: &str) -> Option<HouseId> {
+    let mut target = Cow::Borrowed(path_and_query);
+    for _ in 0..NESTED_PATHS_MAX {
+        let (path, query) = target.split_once('?').unwrap_or((&target, ""));
+        let mut segments = path.split('/').skip(1);
+        match (segments.next(), segments.next()) {
+            (Some("e"), Some(id)) => return context.organizer_of(text::parse_event(id)?),
+            (Some("o"), Some(id)) => {
+                return context.organizer_of(event_of(context, text::parse_order(id)?)?);
+            }
+            _ => {}
+        }
+        if let Some(name) = organizer_in(query) {
+            return house_named(context, name);
+        }
+        let next = parameter(query, "return_to").or_else(|| parameter(query, "to"))?;
+        target = Cow::Owned(percent_decode_str(next).decode_utf8_lossy().into_owned());
+    }
+    None
+}
+
+/// The public name of the house that a query selects.
+pub fn organizer_in(query: &str) -> Option<&str> {
+    parameter(query, "organizer")
+}
+
+/// The house with this public name, if it has a profile on this node.
+pub fn house_named(context: &SaleContext, name: &str) -> Option<HouseId> {
+    let backend = &*context.backend;
+    let count = read_catalogue(backend, |it| it.house_ids().len());
+    let index = || {
+        let ids = read_catalogue(backend, |it: &Catalogue| Vec::from_iter(it.house_ids()));
+        let named = ids.into_iter().map(|id| (public_name(id.0), id));
+        Ok::<_, Infallible>(Arc::new(named.collect()))
+    };
+    let Ok(houses) = context.houses_by_name.get(count, backend.now(), index);
+    houses.get(name).copied()
+}
+
+/// The value as it is encoded; `None` if it is empty.
+fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
+    let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    let (_, value) = pairs.find(|(known, _)| *known == name)?;
+    (!value.is_empty()).then_some(value)
+}
+
+/// `None` also on a front, and for an archived order.
+fn event_of(context: &SaleContext, order: OrderId) -> Option<EventId> {
+    let found = context.read(order.home(), |ledger, _| match ledger.order(order) {
+        Some(open) => Some(open.event),
+        None => ledger.closed_order(order).map(|closed| closed.event),
+    });
+    found.ok()?
+}

@@ -1,0 +1,106 @@
+//! Pieces of HTML emails. Email clients support little: inline styles, and the system's font.
+
+use std::fmt::Write as _;
+
+/// Trailing punctuation that belongs to the sentence, not to the URL.
+const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];
+
+/// Text as it may stand in HTML.
+pub fn escaped(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for letter in text.chars() {
+        match letter {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '"' => escaped.push_str("&quot;"),
+            '\n' => escaped.push_str("<br>"),
+            letter => escaped.push(letter),
+        }
+    }
+    escaped
+}
+
+/// Plain text, whose paragraphs are separated by empty lines.
+pub fn paragraphs(text: &str) -> String {
+    let mut html = String::with_capacity(text.len() + 256);
+    for paragraph in text.trim().split("\n\n") {
+        let _ = write!(html, "<p style=\"margin:0 0 16px\">{}</p>", linked(paragraph));
+    }
+    html
+}
+
+pub fn small_print(text: &str) -> String {
+    let text = escaped(text);
+    format!("<p style=\"margin:16px 0 8px;color:#545b66;font-size:14px\">{text}</p>")
+}
+
+/// A link in small print.
+pub fn link(title: &str, url: &str) -> String {
+    let (title, url) = (escaped(title), escaped(url));
+    format!("<a href=\"{url}\" style=\"display:inline-block;padding:4px 0;margin-right:16px;color:#545b66;font-size:14px\">{title}</a> ")
+}
+
+/// Text as markup, in which addresses of web pages can be followed. What people read there is always the address itself.
+fn linked(text: &str) -> String {
+    let mut html = String::with_capacity(text.len() + 64);
+    let mut rest = text;
+    while let Some(start) = ["https://", "http://"]
+        .iter()
+        .filter_map(|kind| rest.find(kind))
+        .min()
+    {
+        let (before, link) = rest.split_at(start);
+        let end = link.find(|letter: char| letter.is_whitespace() || matches!(letter, '<' | '>'));
+        let address = link[..end.unwrap_or(link.len())].trim_end_matches(BEHIND);
+        html += &escaped(before);
+        // A scheme without a host is not a link.
+        match address.split_once("://") {
+            Some((_, host)) if !host.is_empty() => {
+                let address = escaped(address);
+                let _ = write!(
+                    html,
+                    "<a href=\"{address}\" style=\"color:#14171c\">{address}</a>"
+                );
+            }
+            _ => html += &escaped(address),
+        }
+        rest = &link[address.len()..];
+    }
+    html + &escaped(rest)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_addresses_become_links_and_text_stays_text() {
+        let link =
+            |address: &str| format!("<a href=\"{address}\" style=\"color:#14171c\">{address}</a>");
+        for (text, html) in [
+            (
+                "a <b>bold</b>\nline",
+                "a &lt;b&gt;bold&lt;/b&gt;<br>line".to_owned(),
+            ),
+            (
+                "See (https://a.example/x?a=1&b=2).",
+                format!("See ({}).", link("https://a.example/x?a=1&amp;b=2")),
+            ),
+            (
+                "http://a.example/\"onclick=\"x https://b.example",
+                format!(
+                    "{} {}",
+                    link("http://a.example/&quot;onclick=&quot;x"),
+                    link("https://b.example")
+                ),
+            ),
+            (
+                "javascript:alert(1) https://",
+                "javascript:alert(1) https://".to_owned(),
+            ),
+        ] {
+            assert_eq!(linked(text), html);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! The brand of a house on pages and in emails: its name, logo, colour, legal pages, and links that keep buyers with it.
+//!
+//! At a house's own domain, everything has its brand. At the operator's, the URL decides ([`house_at`]), so pages need no cookie for it.
+
+mod html;
+mod house_at;
+mod letterhead;
+
+use std::sync::Arc;
+
+use api_types::translations::translate;
+use base::SaleContext;
+use base::config::domains::Domain;
+use base::houses::colour::Colour;
+use base::legal::{Legal, LegalPage, Statement};
+use catalogue::House;
+use locale::Language;
+use people::HouseId;
+
+pub use self::house_at::{house_at, house_named, organizer_in};
+pub use self::html::{escaped, link, paragraphs, small_print};
+pub use self::letterhead::Letterhead;
+use crate::events::organizer_name::public_name;
+
+/// A house's brand at one site.
+pub struct Brand {
+    pub profile: Arc<House>,
+    site: Site,
+}
+
+enum Site {
+    Own(Arc<Domain>),
+    /// The operator's domain, where URLs select the house by this public name.
+    Shared(String),
+}
+
+impl Brand {
+    /// The brand at a house's own domain.
+    pub fn at_domain(context: &SaleContext, domain: &Arc<Domain>) -> Self {
+        Self {
+            profile: context.backend.house(domain.house).unwrap_or_default(),
+            site: Site::Own(domain.clone()),
+        }
+    }
+
+    /// The brand at the operator's domain; `None` if the house has none.
+    pub fn shared(context: &SaleContext, house: HouseId) -> Option<Self> {
+        Some(Self {
+            profile: context.backend.house(house).filter(|it| it.has_brand())?,
+            site: Site::Shared(public_name(house.0)),
+        })
+    }
+
+    /// The brand in the links that a house's buyers get, see [`base::config::Shop::url_of`].
+    pub fn of_house(context: &SaleContext, house: HouseId) -> Option<Self> {
+        match context.config.shop.domains.of_house(house) {
+            Some(domain) => Some(Self::at_domain(context, domain)),
+            None => Self::shared(context, house),
+        }
+    }
+
+    /// The brand of the page with this path and query. `domain` is that of the request. `None`: the operator's brand.
+    pub fn of_page(context: &SaleContext, domain: Option<&Arc<Domain>>, path: &str) -> Option<Self> {
+        match domain {
+            Some(domain) => Some(Self::at_domain(context, domain)),
+            None => Self::shared(context, house_at(context, path)?),
+        }
+    }
+
+    /// `None`: the shop's name applies.
+    pub fn name(&self) -> Option<&str> {
+        match (self.profile.name.as_str(), &self.site) {
+            ("", Site::Own(domain)) => Some(&domain.host),
+            ("", Site::Shared(_)) => None,
+            (name, _) => Some(name),
+        }
+    }
+
+    /// The sender's name in emails. `None`: the configured one.
+    pub fn sender(&self) -> Option<&str> {
+        match self.profile.sender.as_str() {
+            "" => self.name(),
+            sender => Some(sender),
+        }
+    }
+
+    pub fn colour(&self) -> Option<Colour> {
+        Colour::parse(&self.profile.colour)
+    }
+
+    /// The colour behind the logo if it is hard to see on `ground`.
+    pub fn logo_backing(&self, ground: Colour) -> Option<Colour> {
+        Colour::parse(&self.profile.logo_colour)?.backing_on(ground)
+    }
+
+    /// The beginning of absolute URLs; `None` if the shop's is not configured.
+    fn site_url<'a>(&'a self, context: &'a SaleContext) -> Option<&'a str> {
+        match &self.site {
+            Site::Own(domain) => Some(&domain.url),
+            Site::Shared(_) => context.config.shop.public_url.as_deref(),
+        }
+    }
+
+    /// The link to a page that is not about one event, such as `/` or `/my?done=accept`, so that it has this brand.
+    pub fn link(&self, path: &str) -> String {
+        match &self.site {
+            Site::Own(_) => path.to_owned(),
+            Site::Shared(name) if path.contains('?') => format!("{path}&organizer={name}"),
+            Site::Shared(name) => format!("{path}?organizer={name}"),
+        }
+    }
+
+    /// The house's own legal page in a language: a text or a URL. Empty if it has none.
+    pub fn statement(&self, page: LegalPage, language: Language) -> &str {
+        let house = &self.profile;
+        let original = match page {
+            LegalPage::Imprint => &house.imprint,
+            LegalPage::Privacy => &house.privacy,
+            LegalPage::Terms => &house.terms,
+            LegalPage::Contact => &house.contact,
+        };
+        translate(&house.translations, language, original)
+    }
+
+    /// Whether the operator's page stands in for one that the house lacks. At the house's own domain, only those do that the law requires.
+    pub fn allows_operators(&self, page: LegalPage) -> bool {
+        page != LegalPage::Contact || matches!(self.site, Site::Shared(_))
+    }
+
+    /// Titles and URLs of the legal pages. `site` is the beginning of absolute URLs, or empty for links within the shop.
+    pub fn legal_links(&self, shop: &Legal, language: Language, site: &str) -> Vec<(&'static str, String)> {
+        let in_shop = |page: LegalPage| format!("{site}{}", self.link(&format!("/{}", page.name())));
+        let url = |page: LegalPage| match self.statement(page, language) {
+            "" => match shop.get(page).filter(|_| self.allows_operators(page))? {
+                Statement::At(url) => Some(url.clone()),
+                Statement::Text(_) => Some(in_shop(page)),
+            },
+            // Parsing would copy a long text for every page.
+            text if text.contains(char::is_whitespace) => Some(in_shop(page)),
+            word => match Statement::parse(word) {
+                Ok(Statement::At(url)) => Some(url),
+                Ok(Statement::Text(_)) | Err(_) => None,
+            },
+        };
+        let pages = LegalPage::ALL.into_iter();
+        pages.filter_map(|page| Some((page.title(language), url(page)?))).collect()
+    }
+}
+
+/// The legal links in an email or a wallet pass. Without the shop's URL there are none to its own pages.
+pub fn absolute_legal_links(
+    context: &SaleContext,
+    brand: Option<&Brand>,
+    language: Language,
+) -> Vec<(&'static str, String)> {
+    let shop = &context.config.shop;
+    let Some(brand) = brand else {
+        return shop.legal.mail_links(language, shop.public_url.as_deref());
+    };
+    let site = brand.site_url(context).unwrap_or_default();
+    let mut links = brand.legal_links(&shop.legal, language, site);
+    links.retain(|(_, url)| !url.starts_with('/'));
+    links
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_operators_legal_pages_stand_in_for_those_that_the_house_lacks() {
+        let shop = Legal(vec![
+            (LegalPage::Imprint, Statement::At("https://shop.example/imprint".to_owned())),
+            (LegalPage::Terms, Statement::Text("Our terms".to_owned())),
+            (LegalPage::Contact, Statement::At("mailto:ask@shop.example".to_owned())),
+        ]);
+        let profile = Arc::new(House {
+            imprint: "Old Theatre\n\nHarbour Street 4".to_owned(),
+            privacy: "https://theatre.example/privacy".to_owned(),
+            ..House::default()
+        });
+        let links = |site, url| {
+            let profile = profile.clone();
+            let links = Brand { profile, site }.legal_links(&shop, Language::EN, url);
+            Vec::from_iter(links.iter().map(|(title, url)| format!("{title} {url}")))
+        };
+        let shared = [
+            "Legal notice https://shop.example/imprint?organizer=ab",
+            "Privacy https://theatre.example/privacy",
+            "Terms https://shop.example/terms?organizer=ab",
+            "Contact mailto:ask@shop.example",
+        ];
+        assert_eq!(links(Site::Shared("ab".to_owned()), "https://shop.example"), shared);
+        let domain = Domain::new(HouseId(1), "https://theatre.example").expect("a domain");
+        let own = ["Legal notice /imprint", shared[1], "Terms /terms"];
+        assert_eq!(links(Site::Own(Arc::new(domain)), ""), own);
+    }
+}
