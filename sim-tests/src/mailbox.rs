@@ -160,6 +160,7 @@ impl Mailbox {
             let mut words = message.text.split_whitespace();
             if let Some((_, token)) = words.find_map(|word| word.split_once("?transfer=")) {
                 let mut transfers = self.transfers.lock().expect("no holder of the lock panics");
+                let token = token.split('&').next().unwrap_or_default();
                 transfers.insert(message.to.clone(), token.to_owned());
             }
             let is_ticket = |file: &Attachment| file.content_type == "application/pdf";

@@ -15,6 +15,7 @@ use base::legal::LegalPage;
 use catalogue::text;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, Method, header};
+use sale::brand::{house_named, organizer_in};
 
 use crate::shop::api_client::ApiClient;
 use crate::shop::slugs::{EVENT_HEADER, event_of_slug};
@@ -78,14 +79,24 @@ impl FrontPages {
         event.is_some_and(|event| self.state.backend.event(event).is_some())
     }
 
-    fn is_local(&self, path: &str) -> bool {
-        let mut segments = path.split('/').skip(1);
+    /// Whether the request selects a house whose profile only core nodes have. A front has those of the events that it sells.
+    fn lacks_house(&self, request: &Request) -> bool {
+        match self.state.domain(request.headers()) {
+            Some(domain) => self.state.backend.house(domain.house).is_none(),
+            None => (request.uri().query().and_then(organizer_in))
+                .is_some_and(|name| house_named(&self.state, name).is_none()),
+        }
+    }
+
+    fn is_local(&self, request: &Request) -> bool {
+        let mut segments = request.uri().path().split('/').skip(1);
         let is_legal = |name| LegalPage::ALL.iter().any(|page| page.name() == name);
         match [(); 4].map(|()| segments.next()) {
             [Some("embed"), Some("e"), Some(name), None] => {
                 text::parse_event(name).is_some() || self.has_view(name)
             }
-            [Some("" | "language" | "resume"), None, ..]
+            [Some(""), None, ..] => !self.lacks_house(request),
+            [Some("language" | "resume"), None, ..]
             | [
                 Some("assets" | "embed" | "embed.js" | "service-worker.js"),
                 ..,
@@ -105,14 +116,15 @@ impl FrontPages {
                 };
                 page.is_none_or(|page| is_of_sale(page) || is_legal(page)) && self.has_view(id)
             }
-            [Some(first), ..] => is_legal(first) || self.api_segments.contains(first),
+            [Some(first), ..] if is_legal(first) => !self.lacks_house(request),
+            [Some(first), ..] => self.api_segments.contains(first),
             [None, ..] => false,
         }
     }
 }
 
 pub(crate) async fn run(State(pages): State<FrontPages>, request: Request, next: Next) -> Response {
-    let response = match pages.is_local(request.uri().path()) {
+    let response = match pages.is_local(&request) {
         true => return next.run(request).await,
         false if accepts_html(request.headers()) => pages.forward_page(request).await,
         false => pages.state.forward(request).await,

@@ -65,8 +65,8 @@ pub struct EventDetails {
     pub tax: Option<Tax>,
     /// What stands on invoices of orders that were paid before a change, the oldest first.
     pub invoiced_before: Vec<InvoiceFacts>,
-    /// The shop's name when the event was created or changed last, for receipts that name no other seller. Empty if that was below
-    /// cluster version 6.
+    /// The name of the house, or else of the shop, when the event was created or changed last, for receipts that name no other seller.
+    /// Empty if that was below cluster version 6.
     pub shop_name: String,
     /// What the rules of the sale say as well. Since cluster version 4.
     pub after_sale: AfterSale,

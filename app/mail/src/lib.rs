@@ -27,7 +27,7 @@ pub use limits::MailLimits;
 pub use message::{Attachment, Message};
 pub use metrics::{DueMetrics, MailMetrics};
 pub use people_mails::{PeopleMails, finish_mails, has_passed};
-pub use queued::{Queued, TicketWriter};
+pub use queued::{EventText, Queued, TicketWriter};
 #[cfg(not(madsim))]
 pub use smtp::{Encryption, Finding, Secret, ServerAddress, Smtp, SmtpSettings};
 pub use source::{DueMails, MailSource, NoMessage};

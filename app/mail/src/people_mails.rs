@@ -54,6 +54,7 @@ impl MailSource for PeopleMails {
         };
         match Queued::open(&self.secrets, &mail.content) {
             Some(Queued::Message(message)) => ready(Ok(*message)),
+            Some(Queued::Text(text)) => ready(Ok(self.tickets.with_letterhead(*text))),
             Some(Queued::Tickets { order, has_changed }) => {
                 self.tickets.tickets(order, mail.person, has_changed)
             }

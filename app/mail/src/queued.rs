@@ -1,12 +1,12 @@
 //! What the outbox of the people's store has of a mail: the whole mail, or only what it is about.
 //!
 //! A mail with tickets is written when it is sent. Its files are too large for the log, and would be out of date if the ticket has
-//! been passed on again by then.
+//! been passed on again by then. A plain text about an event gets its letterhead then too, so that one log entry has room for many.
 
 use bytes::Bytes;
 use catalogue::text;
 use futures::future::BoxFuture;
-use ledger::{BuyerId, OrderId};
+use ledger::{BuyerId, EventId, OrderId};
 use people::secrets::{PeopleSecrets, Purpose};
 use serde::{Deserialize, Serialize};
 
@@ -15,12 +15,43 @@ use crate::{Message, NoMessage};
 /// Without `Debug`, as [`Message`].
 pub enum Queued {
     Message(Box<Message>),
+    Text(Box<EventText>),
     /// The recipient's tickets of an order.
     Tickets {
         order: OrderId,
         /// Whether the recipient had them before, and something about them is new.
         has_changed: bool,
     },
+}
+
+/// A plain-text mail about an event, without its letterhead. Earlier releases read only the message, and send it as it is.
+#[derive(Serialize, Deserialize)]
+pub struct EventText {
+    text_about: String,
+    /// BCP 47.
+    pub language: String,
+    #[serde(flatten)]
+    pub message: Message,
+}
+
+impl EventText {
+    pub fn new(event: EventId, language: &str, message: Message) -> Self {
+        Self {
+            text_about: text::id(event.0),
+            language: language.to_owned(),
+            message,
+        }
+    }
+
+    pub fn event(&self) -> Option<EventId> {
+        text::parse_event(&self.text_about)
+    }
+
+    /// `random` must come from a cryptographic source.
+    pub fn seal(&self, secrets: &PeopleSecrets, random: [u8; 12]) -> Bytes {
+        let plain = serde_json::to_vec(self).expect("texts can be written as JSON");
+        secrets.seal(Purpose::Mail, random, &plain)
+    }
 }
 
 /// As it is encrypted. No [`Message`] has this field.
@@ -44,6 +75,8 @@ pub trait TicketWriter: Send + Sync + 'static {
         holder: BuyerId,
         has_changed: bool,
     ) -> BoxFuture<'_, Result<Message, NoMessage>>;
+
+    fn with_letterhead(&self, text: EventText) -> Message;
 }
 
 impl Queued {
@@ -79,6 +112,9 @@ impl Queued {
             let has_changed = reference.has_changed;
             return Some(Self::Tickets { order, has_changed });
         }
+        if let Ok(text) = serde_json::from_slice(&plain) {
+            return Some(Self::Text(text));
+        }
         let message = serde_json::from_slice(&plain).ok()?;
         Some(Self::Message(Box::new(message)))
     }
@@ -112,6 +148,11 @@ mod tests {
         };
         let opened = Queued::open(&secrets, &message.seal(&secrets, [2; 12]));
         assert!(matches!(opened, Some(Queued::Message(known)) if known.subject == "Hello"));
+        let text = EventText::new(EventId(7), "de", message.clone()).seal(&secrets, [3; 12]);
+        let opened = Queued::open(&secrets, &text);
+        assert!(matches!(opened, Some(Queued::Text(known)) if known.event() == Some(EventId(7))));
+        let in_earlier_release = Message::open(&secrets, &text);
+        assert!(in_earlier_release == Some(message));
         let other = PeopleSecrets::new(|_| [2; 32]);
         assert!(Queued::open(&other, &sealed).is_none());
     }

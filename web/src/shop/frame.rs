@@ -5,8 +5,9 @@ use std::sync::Arc;
 use api_types::events::EventView;
 use back_office::houses::Workspace;
 use base::houses::colour::Colour;
-use base::houses::public::legal_links;
+use catalogue::text;
 use ledger::Timestamp;
+use sale::brand::Brand;
 
 use super::format::{Show, Time};
 use super::navigation::{Heading, Navigation};
@@ -18,10 +19,14 @@ use crate::texts::PageTexts;
 
 pub struct Frame {
     pub title: String,
-    /// Name of the shop, or of the house that runs the event.
+    /// Name of the shop, or of the house whose brand the page has.
     pub shop: Arc<str>,
     /// Id of the picture beside it; empty without one.
     pub logo: String,
+    /// Class of the logo, see [`backing_class`].
+    pub logo_backing: &'static str,
+    /// `None` for the shop's brand, and in the back office.
+    pub brand: Option<Brand>,
     /// Address of the stylesheet with the house's colour; empty for that of the shop.
     pub colour: String,
     pub language: Language,
@@ -59,6 +64,15 @@ pub struct Refresh {
     pub also_with_scripts: bool,
 }
 
+/// The class of a logo whose outline has the colour `logo_colour`, on the background `ground`. Empty if it needs no backing there.
+pub fn backing_class(logo_colour: &str, ground: Colour) -> &'static str {
+    match Colour::parse(logo_colour).and_then(|it| it.backing_on(ground)) {
+        Some(Colour::WHITE) => "on-white",
+        Some(_) => "on-black",
+        None => "",
+    }
+}
+
 impl Frame {
     /// The address of this page after it was kept.
     pub fn path_without_query(&self) -> &str {
@@ -79,19 +93,28 @@ impl Frame {
         name.chars().count() > 50 || longest > Some(14)
     }
 
-    /// The page is about an event, whose house can have a face of its own.
+    /// The page is about an event. It gets the brand of its house if the URL has not decided that, as for an archived order.
     pub fn of_event(mut self, shop: &Shop, event: &EventView) -> Self {
         self.is_unlisted = !event.is_listed();
-        let Some(house) = &event.house else {
+        if self.brand.is_some() || event.house.is_none() {
+            return self;
+        }
+        let house = text::parse_event(&event.event_id).and_then(|id| shop.state.organizer_of(id));
+        self.with_brand(shop, house.and_then(|it| Brand::shared(&shop.state, it)))
+    }
+
+    pub(super) fn with_brand(self, shop: &Shop, brand: Option<Brand>) -> Self {
+        let Some(brand) = brand else {
             return self;
         };
-        let colour = house.colour.as_deref().and_then(Colour::parse);
-        let legal = &shop.state.config.shop.legal;
+        let (house, colour) = (&brand.profile, brand.colour());
         Self {
-            shop: house.name.as_deref().map_or(self.shop, Arc::from),
-            logo: house.logo.clone().unwrap_or_default(),
+            shop: brand.name().map_or(self.shop, Arc::from),
+            logo: house.logo.map_or(String::new(), |id| text::id(id.0)),
+            logo_backing: backing_class(&house.logo_colour, colour.unwrap_or(Colour::HEADER)),
             colour: colour.map_or(String::new(), assets::colour_url),
-            legal: legal_links(legal, Some(house), self.language, ""),
+            legal: brand.legal_links(&shop.state.config.shop.legal, self.language, ""),
+            brand: Some(brand),
             ..self
         }
     }
@@ -101,6 +124,7 @@ impl Frame {
         let path = self.path_without_query();
         let navigation = Navigation::new(&shop.state, &workspace, self.language, path);
         let face = workspace.house.face;
+        let logo_colour = workspace.house.logo_colour.unwrap_or_default();
         let colour = face.colour.as_deref().and_then(Colour::parse);
         let name = face.name.filter(|name| !name.is_empty());
         Self {
@@ -110,6 +134,7 @@ impl Frame {
             },
             shop: name.map_or(self.shop, Arc::from),
             logo: face.logo.unwrap_or_default(),
+            logo_backing: backing_class(&logo_colour, colour.unwrap_or(Colour::HEADER)),
             colour: colour.map_or(String::new(), assets::colour_url),
             is_archived: workspace.event.is_some_and(|event| event.is_archived),
             navigation: Some(Box::new(navigation)),
@@ -129,17 +154,25 @@ impl Frame {
     }
 
     /// Target of the name in the strip.
-    pub fn home(&self) -> &'static str {
+    pub fn home(&self) -> String {
         match (&self.navigation, &self.kept_since) {
-            (Some(_), _) => "/organizer",
-            (None, Some(_)) => "/my",
-            (None, None) => "/",
+            (Some(_), _) => "/organizer".to_owned(),
+            (None, Some(_)) => "/my".to_owned(),
+            (None, None) => self.link("/"),
+        }
+    }
+
+    /// See [`Brand::link`].
+    pub fn link(&self, path: &str) -> String {
+        match &self.brand {
+            Some(brand) => brand.link(path),
+            None => path.to_owned(),
         }
     }
 
     /// The page of the back office is about the event with this id.
     pub fn about(self, shop: &Shop, event: &str) -> Self {
-        let event = catalogue::text::parse_event(event);
+        let event = text::parse_event(event);
         let archived = event.and_then(|event| shop.state.backend.archived_event(event));
         Self {
             is_archived: archived.is_some(),

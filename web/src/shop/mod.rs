@@ -10,6 +10,7 @@
 //!
 //! - the clock, random bytes, settings and the cluster version;
 //! - parsed hall plans, the sizes of pictures, the event that a ticket code or a slug names, and whether an id is that of a sale phase;
+//! - the brand of a page;
 //! - the payment provider's form and methods, and whether wallets are configured;
 //! - a member's house, event and rights, for the navigation of the back office (ADR 0115);
 //! - the admission of a form before it is read: its sender's right, and the node's budget for request bodies (ADR 0126);

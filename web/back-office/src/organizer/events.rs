@@ -235,7 +235,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
     }
     visitor.person()?.send(calls::sign_out()).await?;
     end_other(visitor, &headers, Area::Shop).await?;
-    Ok(signed_out(&visitor.shop))
+    Ok(signed_out(visitor))
 }
 
 /// For visitors without an organizer's session: those who could have one sign in, and others learn what is missing.

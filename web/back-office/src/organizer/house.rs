@@ -15,6 +15,7 @@ use web::shop::{
 
 use super::form_state::FormState;
 use super::houses::{self, may};
+use super::logo_preview::LogoPreview;
 use super::translations::{Originals, OutdatedNotice};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
@@ -30,8 +31,7 @@ struct HousePage {
     input: FormState,
     outdated: OutdatedNotice,
     revision: u64,
-    /// Id of the logo; empty without one.
-    logo: String,
+    logo: Option<LogoPreview>,
     /// Whether every node can store it.
     is_ready: bool,
     /// Whether the visitor can change it.
@@ -40,6 +40,7 @@ struct HousePage {
     /// Whether every node can store bank details.
     has_bank_details: bool,
     has_bank_account: bool,
+    has_email_text: bool,
     message: &'static str,
 }
 
@@ -61,11 +62,12 @@ impl HousePage {
             input: input(&house.face),
             outdated: OutdatedNotice::new(visitor.language, &originals, "/organizer/house"),
             revision: house.revision,
-            logo: house.face.logo.clone().unwrap_or_default(),
+            logo: LogoPreview::of(house, visitor.language),
             is_ready,
             may_change: is_ready && may(house, "house"),
             is_conflict: false,
             has_bank_account: visitor.shop.state.backend.version() >= BANK_TRANSFERS,
+            has_email_text: visitor.shop.state.backend.version() >= version::BRANDS,
             has_bank_details: super::reservations::are_ready(&visitor.shop),
             message: "",
         }
@@ -96,6 +98,7 @@ fn input(face: &Face) -> FormState {
         ("contact", &face.contact),
         ("sender", &face.sender),
         ("reply_to", &face.reply_to),
+        ("email_text", &face.email_text),
         ("bank_details", &face.bank_details),
     ] {
         input.set(field, text.as_deref().unwrap_or_default());
@@ -138,6 +141,7 @@ pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
         translations: None,
         sender: text("sender"),
         reply_to: text("reply_to"),
+        email_text: text("email_text"),
         bank_details: text("bank_details"),
         bank_account: Some(BankAccount {
             holder: input.text("holder").to_owned(),
@@ -198,6 +202,7 @@ fn explain(h: &HouseTexts, input: &mut FormState, refusal: Refusal) -> Result<()
         "name" | "sender" => h.too_long,
         "colour" => h.no_colour,
         "reply_to" => h.no_email,
+        "email_text" => h.email_text_too_long,
         "bank_details" => h.bank_details_more,
         "holder" => h.holder_more,
         "iban" => h.no_iban,

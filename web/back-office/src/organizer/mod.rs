@@ -90,6 +90,7 @@ mod imports;
 mod limits;
 pub(crate) mod lists;
 pub(crate) mod live;
+mod logo_preview;
 mod member_events;
 mod members;
 mod money;

@@ -11,6 +11,7 @@ use web::shop::{Failure, Frame, PageResult, Visitor, invalid_form, private_html}
 use super::all_dates::DateChoice;
 use super::draft::text_in;
 use super::file::FileForm;
+use super::logo_preview::LogoPreview;
 use super::owner::{Detail, Owner};
 use crate::texts::{HouseTexts, OrganizerTexts};
 
@@ -26,6 +27,8 @@ struct PicturePage {
     name: String,
     /// Id of the present picture; empty without one.
     picture: String,
+    /// Shown in its place if it is a logo.
+    logo: Option<LogoPreview>,
     /// The draft or the event.
     back: String,
     /// Label of the link back.
@@ -57,6 +60,10 @@ impl PicturePage {
             lead,
             name: owner.heading(visitor.language),
             picture: picture.unwrap_or_default().to_owned(),
+            logo: match owner {
+                Owner::House(house) => LogoPreview::of(house, visitor.language),
+                Owner::Draft(_) | Owner::Event(_) => None,
+            },
             back: owner.path(),
             done,
             error: "",

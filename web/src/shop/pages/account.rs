@@ -10,7 +10,7 @@ use serde_json::json;
 
 use crate::shop::visitor::session::{self, Area, Session};
 use crate::shop::{
-    Failure, Form, Frame, PageResult, Shop, Visitor, download, invalid_form, private_html, redirect,
+    Failure, Form, Frame, PageResult, Visitor, download, invalid_form, private_html, redirect,
 };
 use crate::texts::{AccountTexts, PageTexts};
 
@@ -71,7 +71,7 @@ async fn set_name(visitor: &Visitor, name: &str) -> PageResult {
     };
     let changed = visitor.person()?.send(calls::me_change(&change));
     match changed.await {
-        Ok(_) => Ok(redirect("/account")),
+        Ok(_) => Ok(redirect(&visitor.link("/account"))),
         Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
             let mut page = page(visitor).await?;
             page.error = page.a.name_wrong.to_owned();
@@ -103,11 +103,11 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
                 name: field("name"),
             };
             caller.send(calls::passkey_add(&passkey)).await?;
-            return Ok(redirect("/account"));
+            return Ok(redirect(&visitor.link("/account")));
         }
         "remove_passkey" => {
             caller.send(calls::passkey_remove(form.get("id"))).await?;
-            return Ok(redirect("/account"));
+            return Ok(redirect(&visitor.link("/account")));
         }
         _ => {}
     }
@@ -119,7 +119,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
     };
     caller.send(call).await?;
     end_other(visitor, &headers, Area::Organizer).await?;
-    Ok(signed_out(&visitor.shop))
+    Ok(signed_out(visitor))
 }
 
 /// Ends the session of an area to which the page does not belong. After signing out, other people may use this browser.
@@ -138,9 +138,9 @@ pub async fn end_other(visitor: &Visitor, headers: &HeaderMap, area: Area) -> Re
 }
 
 /// Leads to the shop, without any session.
-pub fn signed_out(shop: &Shop) -> Response {
-    let mut response = redirect("/");
-    for cookie in session::end_all(shop.cookies()) {
+pub fn signed_out(visitor: &Visitor) -> Response {
+    let mut response = redirect(&visitor.link("/"));
+    for cookie in session::end_all(visitor.shop.cookies()) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
     response

@@ -197,7 +197,8 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             Ok(_) => {
                 let done = if amount == 0 { "return_free" } else { "return" };
                 let event = encode(form.get("event"));
-                return Ok(redirect(&format!("/my?done={done}&event={event}")));
+                let path = format!("/my?done={done}&event={event}");
+                return Ok(redirect(&visitor.link(&path)));
             }
             Err(refusal) => {
                 needs_other_choice = refusal.is_any(&[Code::EXTRAS_REMAIN, Code::ADULT_NEEDED]);

@@ -1,10 +1,9 @@
-//! `GET /imprint`, `/privacy`, `/terms` and `/contact`: what the shop says about itself. Below `/e/{event}`, it is the house that
-//! runs the event.
+//! `GET /imprint`, `/privacy`, `/terms` and `/contact`, also below `/e/{event}`: the legal pages of the house whose brand the page has, or
+//! else the operator's.
 
 use std::sync::Arc;
 
 use api_types::client::calls;
-use api_types::translations::{Translations, translate};
 use askama::Template;
 use axum::extract::MatchedPath;
 use base::legal::{LegalPage, Statement};
@@ -22,47 +21,27 @@ struct TextPage {
 }
 
 pub async fn show(visitor: &Visitor, route: MatchedPath) -> PageResult {
-    let page = page_at(&route)?;
-    let statement = visitor.shop.state.config.shop.legal.get(page);
-    let text = match statement.ok_or(Failure::NotFound)? {
+    let (page, language) = (page_at(&route)?, visitor.language);
+    let title = page.title(language);
+    let frame = visitor.frame(title);
+    let brand = frame.brand.as_ref();
+    let own = brand.and_then(|it| Statement::parse(it.statement(page, language)).ok());
+    let operators = visitor.shop.state.config.shop.legal.get(page);
+    let operators = operators.filter(|_| brand.is_none_or(|it| it.allows_operators(page)));
+    let text = match own.as_ref().or(operators).ok_or(Failure::NotFound)? {
         Statement::At(address) => return Ok(redirect(address)),
         Statement::Text(text) => text,
     };
-    let title = page.title(visitor.language);
     Ok(html(&TextPage {
-        frame: visitor.frame(title),
+        frame,
         title,
         text: Text::of(text, 2),
     }))
 }
 
 pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> PageResult {
-    let page = page_at(&route)?;
-    let event = visitor.caller().send(calls::event_show(&id)).await?;
-    let house = visitor.caller().send(calls::house_of_event(&id)).await?;
-    let text = match page {
-        LegalPage::Imprint => house.imprint,
-        LegalPage::Privacy => house.privacy,
-        LegalPage::Terms => house.terms,
-        LegalPage::Contact => house.contact,
-    };
-    let translations = Translations::texts(&house.translations);
-    let statement = text.as_deref().map(|original| {
-        let translated = translate(translations, visitor.language, original);
-        Statement::parse(translated).or_else(|_| Statement::parse(original))
-    });
-    let text = match statement {
-        Some(Ok(Statement::Text(text))) => text,
-        Some(Ok(Statement::At(address))) => return Ok(redirect(&address)),
-        // The house has removed it, and the shop's own applies.
-        Some(Err(_)) | None => return Ok(redirect(&format!("/{}", page.name()))),
-    };
-    let title = page.title(visitor.language);
-    Ok(html(&TextPage {
-        frame: visitor.frame(title).of_event(&visitor.shop, &event),
-        title,
-        text: Text::of(&text, 2),
-    }))
+    visitor.caller().send(calls::event_show(&id).unparsed()).await?;
+    show(visitor, route).await
 }
 
 /// The page that the last segment of a route names.

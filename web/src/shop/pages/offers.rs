@@ -139,11 +139,11 @@ async fn groups(visitor: &Visitor, own: Option<&MeView>) -> Result<Vec<Group>, F
 impl OffersPage {
     async fn load(visitor: &Visitor, token: &str) -> Result<Self, Failure> {
         let o = OfferTexts::of(visitor.language);
-        let link = format!("/offers?transfer={}", encode(token));
+        let link = visitor.link(&format!("/offers?transfer={}", encode(token)));
         // A long message can exceed the limit for return addresses.
         let return_to = match !token.is_empty() && is_own_path(&link) {
             true => link,
-            false => "/offers".to_owned(),
+            false => visitor.link("/offers"),
         };
         let mut page = Self {
             frame: visitor.frame(o.title),
@@ -212,10 +212,10 @@ pub async fn show(visitor: &Visitor, Params(link): Params<LinkQuery>) -> PageRes
 
 pub async fn act(visitor: &Visitor, form: Form, Params(link): Params<LinkQuery>) -> PageResult {
     let Err(refusal) = respond(visitor.person()?, &form).await else {
-        return Ok(redirect(match form.get("action") {
+        return Ok(redirect(&visitor.link(match form.get("action") {
             "accept" => "/my?done=accept",
             _ => "/my",
-        }));
+        })));
     };
     let (status, error) = explained(visitor.language, refusal)?;
     let page = OffersPage::load(visitor, &link.transfer).await?;

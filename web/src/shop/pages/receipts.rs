@@ -188,7 +188,7 @@ impl ReceiptsPage {
         let until = until.map(|until| day(language, until, zone));
         let own = order_path(visitor, id);
         Ok(Self {
-            frame: visitor.frame(r.title),
+            frame: visitor.frame(r.title).of_event(&visitor.shop, &event),
             r,
             receipts: links(language, zone, &loaded, &own),
             fields: fields(r, loaded.address.as_ref()),

@@ -151,12 +151,13 @@ pub async fn show(
 ) -> PageResult {
     let return_to = query.return_to.as_deref().map(own_path);
     let pending = Pending::read(&visitor.shop, &headers);
+    let home = visitor.link("/");
     // A visitor who is signed in can still change to another email address.
     let changes = query.change.is_some() || pending.is_some() && return_to.is_none();
     // Buyers sign in again for the organizer's pages.
     let is_for_shop = Area::of(return_to.unwrap_or_default()) == Area::Shop;
     if visitor.is_signed_in() && is_for_shop && !changes {
-        return Ok(redirect(return_to.unwrap_or("/")));
+        return Ok(redirect(return_to.unwrap_or(&home)));
     }
     Ok(match pending {
         // A new `return_to` means that another page has asked for a person.
@@ -166,7 +167,7 @@ pub async fn show(
         pending => {
             let known = pending.as_ref();
             let email = known.map_or("", |pending| pending.email.as_str());
-            let before = known.map_or("/", |pending| own_path(&pending.return_to));
+            let before = known.map_or(home.as_str(), |pending| own_path(&pending.return_to));
             address_page(visitor, return_to.unwrap_or(before), email, None).await
         }
     })
@@ -178,7 +179,7 @@ pub async fn link(visitor: &Visitor, Params(link): Params<Link>, headers: Header
     let has_asked = Pending::read(shop, &headers).is_some_and(|pending| pending.id == link.id);
     let address = address_in_link(shop, &link.id, &link.who).filter(|_| !has_asked);
     if !has_asked && address.is_none() {
-        return Ok(redirect("/signin"));
+        return Ok(redirect(&visitor.link("/signin")));
     }
     let title = PageTexts::of(visitor.language).sign_in;
     Ok(private_html(&LinkPage {
@@ -203,10 +204,10 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
         "code" => {
             // After ten minutes the code is no longer valid either. A waiting room offers a new one itself.
             let Some(pending) = Pending::read(shop, &headers) else {
-                return Ok(redirect(match form.get("return_to") {
-                    "" => "/signin",
-                    path => own_path(path),
-                }));
+                return Ok(match form.get("return_to") {
+                    "" => redirect(&visitor.link("/signin")),
+                    path => redirect(own_path(path)),
+                });
             };
             sign_in(visitor, pending, form.get("code")).await
         }
@@ -225,7 +226,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
                 })
             });
             let Some(pending) = pending else {
-                return Ok(redirect("/signin"));
+                return Ok(redirect(&visitor.link("/signin")));
             };
             sign_in(visitor, pending, form.get("code")).await
         }
@@ -294,11 +295,10 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
         },
         is_early: request.early,
     };
-    let mut response = redirect(if turn.is_empty() {
-        "/signin"
-    } else {
-        return_to
-    });
+    let mut response = match turn {
+        "" => redirect(&visitor.link("/signin")),
+        _ => redirect(return_to),
+    };
     pending.write(shop, &mut response);
     Ok(response)
 }

@@ -41,7 +41,7 @@ async fn page(visitor: &Visitor, code: &str) -> PageResult {
         .await?;
     let t = PageTexts::of(visitor.language);
     Ok(private_html(&TicketCodePage {
-        frame: visitor.frame(t.a_ticket),
+        frame: visitor.frame(t.a_ticket).of_event(&visitor.shop, &event),
         event: EventFacts::of(visitor.language, &event),
         is_cancelled: event.sale() == SaleState::Cancelled,
     }))

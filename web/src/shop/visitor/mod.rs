@@ -31,6 +31,7 @@ use futures::FutureExt;
 use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode, header};
 use people::HouseId;
 use sale::accounts::codes::{is_own_path, stays_at_shop};
+use sale::brand::Brand;
 
 pub use self::failure::Failure;
 pub use self::form::Form;
@@ -197,6 +198,8 @@ impl Visitor {
             title: title.into(),
             shop: shop.config.name.clone(),
             logo: String::new(),
+            logo_backing: "",
+            brand: None,
             colour: String::new(),
             language: self.language,
             t: PageTexts::of(self.language),
@@ -218,8 +221,22 @@ impl Visitor {
         };
         match self.workspace(frame.path_without_query()) {
             Some(workspace) => frame.in_back_office(shop, workspace),
-            None => frame,
+            None => frame.with_brand(shop, self.brand()),
         }
+    }
+
+    /// The brand of the requested page; `None` for the shop's.
+    pub fn brand(&self) -> Option<Brand> {
+        let shop = &self.shop;
+        match (self.area, &shop.domain) {
+            (Area::Organizer, None) => None,
+            (_, domain) => Brand::of_page(&shop.state, domain.as_ref(), &self.path),
+        }
+    }
+
+    /// As [`Frame::link`], for a redirect.
+    pub fn link(&self, path: &str) -> String {
+        self.brand().map_or_else(|| path.to_owned(), |brand| brand.link(path))
     }
 
     /// `None` outside the back office, and on a front, which shows only its error pages and has no replica.

@@ -1,4 +1,4 @@
-//! Emails about ticket transfers. Plain text: the tickets themselves are on the recipient's page.
+//! Emails about ticket transfers. The tickets themselves are on the recipient's page.
 
 use locale::Language;
 use locale::format::fill;

@@ -22,10 +22,11 @@ use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp,
 use locale::Language;
 use locale::format::LocalTime;
 use mail::Message;
-use people::PeopleCommand;
 use people::address::Address;
+use people::{HouseId, PeopleCommand};
+use sale::brand::{Brand, absolute_link};
 use sale::events::questions::{question_view, ticket_questions};
-use sale::mails::outbox::{queue_mail, queue_tickets};
+use sale::mails::outbox::{queue_mail, queue_tickets, seal_text};
 use sale::mails::seat_words;
 use sale::orders::contact::{Contact, contact};
 use sale::orders::{Answered, holder_answers, save_holder_answers};
@@ -164,14 +165,15 @@ pub async fn create(
         .map(|ticket| ticket_by_id(context, ticket.id()));
     let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);
-    let page = context.config.shop.url_of(record.organizer);
     let link = OfferLink {
         sender: buyer,
         recipient,
         event: record.plan.event,
         message: words.to_owned(),
     };
-    let page = page.map(|url| format!("{url}/offers?transfer={}", link.seal(context)));
+    let path = format!("/offers?transfer={}", link.seal(context));
+    let brand = Brand::of_house(context, HouseId(record.organizer));
+    let page = absolute_link(context, brand.as_ref(), &path);
     let giver = giver.map(Contact::called);
     let message = offer_mail::offer(
         language,
@@ -180,11 +182,7 @@ pub async fn create(
         &LocalTime::new(until, &record.details.time_zone).deadline(language),
         page.as_deref(),
     );
-    send_mail(
-        context,
-        record.plan.event,
-        recipient,
-        address.to_string(),
+    send_mail(context, &record, recipient, (address.to_string(), language),
         message,
         until,
     )
@@ -267,7 +265,7 @@ async fn send_end(
         false => offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts),
     };
     let until = context.backend.now().plus_ms(OFFER_MS);
-    send_mail(context, event, reader, to.email, message, until).await
+    send_mail(context, &record, reader, (to.email, language), message, until).await
 }
 
 /// Accepts tickets, all or none.
@@ -348,7 +346,7 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
         let facts = facts(&Places::of(context, &record)?, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = context.backend.now().plus_ms(OFFER_MS);
-        send_mail(context, event, giver, to.email, message, until).await?;
+        send_mail(context, &record, giver, (to.email, language), message, until).await?;
     }
     Ok(())
 }
@@ -468,13 +466,12 @@ pub(super) async fn known_ticket(
 /// Puts a mail into the outbox of the people's store.
 async fn send_mail(
     context: &Context,
-    event: EventId,
+    record: &EventRecord,
     person: BuyerId,
-    to: String,
+    (to, language): (String, Language),
     message: Message,
     until: Timestamp,
 ) -> Result<(), Problem> {
-    let message = Message { to, ..message };
-    let mail = message.seal(&context.config.people, context.random_bytes());
-    queue_mail(context, event, person, mail, until).await
+    let mail = seal_text(context, record, language, Message { to, ..message });
+    queue_mail(context, record.plan.event, person, mail, until).await
 }

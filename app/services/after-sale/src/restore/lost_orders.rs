@@ -7,7 +7,7 @@ use base::Context;
 use ledger::{BuyerId, EventId, OrderId};
 use locale::format::{fill, price};
 use mail::Message;
-use sale::mails::outbox::queue_mail;
+use sale::mails::outbox::{queue_mail, seal_text};
 use sale::orders::recipient::recipient_of;
 use sale::tickets::words::{dated_name, event_name, order_name};
 
@@ -57,7 +57,6 @@ impl LostOrder<'_> {
         };
         let (t, payment) = (LostOrderTexts::of(profile.language), &self.returned.payment);
         let amount = price(profile.language, payment.refunded, &payment.currency);
-        let (sender, reply_to) = context.mail_sender(&record);
         let message = Message {
             to: profile.email,
             subject: fill(t.subject, &[&dated_name(&record, profile.language)]),
@@ -69,11 +68,9 @@ impl LostOrder<'_> {
                     &amount,
                 ],
             ),
-            sender,
-            reply_to,
             ..Message::default()
         };
-        let mail = message.seal(&context.config.people, context.random_bytes());
+        let mail = seal_text(context, &record, profile.language, message);
         let until = context.backend.now().plus_ms(MAIL_MS);
         queue_mail(context, self.event, self.buyer, mail, until).await
     }

@@ -9,6 +9,7 @@ use ledger::events::Sale;
 use locale::Language;
 use locale::format::fill;
 use mail::Message;
+use sale::mails::outbox::seal_text;
 use sale::tickets::words::{dated_name, event_name};
 
 use crate::texts::WaitingListEndTexts;
@@ -37,10 +38,7 @@ pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -
     };
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
     let dated = dated_name(record, profile.language);
-    let (sender, reply_to) = context.mail_sender(record);
     let message = Message {
-        sender,
-        reply_to,
         to: profile.email,
         ..message(
             profile.language,
@@ -48,7 +46,7 @@ pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -
             is_cancelled,
         )
     };
-    message.seal(&context.config.people, context.random_bytes())
+    seal_text(context, record, profile.language, message)
 }
 
 #[cfg(test)]

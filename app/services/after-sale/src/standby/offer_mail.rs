@@ -12,6 +12,7 @@ use locale::Language;
 use locale::format::{LocalTime, fill};
 use mail::Message;
 use people::StandbyEntry;
+use sale::mails::outbox::seal_text;
 use sale::orders::unknown_order;
 use sale::tickets::words::{Words, event_name};
 
@@ -108,13 +109,7 @@ pub(crate) fn sealed(
             .url_of(record.organizer)
             .map(|url| format!("{url}/o/{order}")),
     };
-    let (sender, reply_to) = context.mail_sender(record);
-    let message = Message {
-        sender,
-        reply_to,
-        ..mail.message()
-    };
-    Ok(message.seal(&context.config.people, context.random_bytes()))
+    Ok(seal_text(context, record, profile.language, mail.message()))
 }
 
 /// A deadline in venue time with its zone, without the day if it is today.

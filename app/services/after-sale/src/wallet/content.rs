@@ -4,13 +4,14 @@ use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
 use base::houses::colour::Colour;
-use base::houses::public::{legal_links, public_house};
 use base::legal::LegalPage;
 use base::people::profile::Profile;
-use catalogue::{EventRecord, House, text};
+use catalogue::{EventRecord, text};
 use ledger::events::Sale;
 use locale::Language;
 use locale::format::{LocalTime, chair_name, known, list};
+use people::HouseId;
+use sale::brand::{Brand, absolute_legal_links};
 use sale::events::about::place_line;
 use sale::mails::holder_rules;
 use sale::orders::answers::stored::answers_of;
@@ -21,9 +22,6 @@ use sale::tickets::words::{Words, event_name, order_name, translated};
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
 
 use crate::texts::WalletTexts;
-
-/// The ground of tickets whose house has no colour.
-const GROUND: Colour = Colour([0x14, 0x17, 0x1c]);
 
 /// A ticket in its buyer's language.
 pub async fn content(
@@ -118,18 +116,12 @@ fn rules(context: &Context, found: &FoundTicket, profile: &Profile) -> Result<St
 fn event(context: &Context, record: &EventRecord, language: Language, rules: String) -> Event {
     let details = &record.details;
     let time = |at| LocalTime::new(at, &details.time_zone).rfc3339();
-    let house = context.house_of(record);
-    let public = house
-        .as_ref()
-        .map(|house| public_house(house, record.plan.event));
+    let brand = Brand::of_house(context, HouseId(record.organizer));
     let shop = &context.config.shop;
     let site = shop.url_of(record.organizer).unwrap_or_default();
-    let links = legal_links(&shop.legal, public.as_ref(), language, site);
-    // Without the shop's address there are no links to its own pages.
+    let links = absolute_legal_links(context, brand.as_ref(), language);
     let link = |page: LegalPage| {
-        let mut links = links.iter();
-        let link = links
-            .find(|(title, address)| *title == page.title(language) && !address.starts_with('/'));
+        let link = links.iter().find(|(title, _)| *title == page.title(language));
         link.map(|(_, address)| address.trim_start_matches("mailto:").to_owned())
     };
     let terms: Vec<String> = [Some(rules), link(LegalPage::Terms)]
@@ -157,13 +149,14 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
             }
         },
         contact: link(LegalPage::Contact).unwrap_or_default(),
-        colours: colours(house.as_deref()),
+        colours: colours(brand.as_ref()),
     }
 }
 
-fn colours(house: Option<&House>) -> Colours {
-    let own = house.and_then(|house| Colour::parse(&house.colour));
-    let ground = own.unwrap_or(GROUND);
+/// A logo cannot have a backing in a wallet, so the whole pass takes that colour.
+fn colours(brand: Option<&Brand>) -> Colours {
+    let ground = brand.and_then(Brand::colour).unwrap_or(Colour::DARK);
+    let ground = brand.and_then(|it| it.logo_backing(ground)).unwrap_or(ground);
     Colours {
         ground: ground.0,
         text: ground.text().0,

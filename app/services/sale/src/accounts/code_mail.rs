@@ -1,4 +1,6 @@
-//! The email with a sign-in code. Plain text without pictures: mail servers deliver it fastest.
+//! The email with a sign-in code. Without a house's brand it is a plain text, which mail servers deliver fastest.
+
+use std::sync::Arc;
 
 use base::Context;
 use base::config::domains::{Domain, host_of};
@@ -6,13 +8,14 @@ use base::people::profile::Profile;
 use bytes::Bytes;
 use catalogue::backend::read_people;
 use catalogue::text;
-use locale::format::{fill, known};
+use locale::format::fill;
 use mail::{Message, NoMessage};
 use people::secrets::Purpose;
 use people::{HouseId, Mail, SignIn, SignInId};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::code_link::seal_link;
+use crate::brand::{Brand, Letterhead};
 use crate::texts::CodeMailTexts;
 
 /// The email to the address of `profile`. Its link opens a page that signs in, and then leads to `return_to`.
@@ -38,12 +41,6 @@ pub(super) fn message(
     let valid_at = site.and_then(host_of).map_or(String::new(), |host| {
         format!("{}\n\n", fill(t.valid_at, &[&host]))
     });
-    let name = domain.map(|domain| {
-        let house = context.backend.house(domain.house);
-        house
-            .and_then(|it| known(&it.name))
-            .unwrap_or_else(|| domain.host.clone())
-    });
     let link = site.map_or(String::new(), |url| {
         let (id, who) = (
             text::id(sign_in.0),
@@ -57,20 +54,23 @@ pub(super) fn message(
             t.or_link
         )
     });
-    let legal = shop.legal.mail_links(profile.language, site).into_iter();
-    let legal: String = legal
-        .map(|(title, address)| format!("\n{title}: {address}\n"))
-        .collect();
-    Message {
+    let own = domain.cloned().map(Arc::new);
+    let brand = Brand::of_page(context, own.as_ref(), return_to.unwrap_or_default());
+    let has_brand = brand.is_some();
+    let letterhead = Letterhead::new(context, brand, profile.language);
+    let opening = fill(t.opening, &[&code]);
+    let message = Message {
         to: profile.email.clone(),
-        subject: fill(t.subject, &[&code, name.as_ref().unwrap_or(&shop.name)]),
-        text: format!(
-            "{}\n\n{valid_at}{link}{}\n{legal}",
-            fill(t.opening, &[&code]),
-            t.ending
-        ),
-        sender: name,
+        subject: fill(t.subject, &[&code, &letterhead.name]),
+        text: format!("{opening}\n\n{valid_at}{link}{}\n", t.ending),
         ..Message::default()
+    };
+    match has_brand {
+        true => letterhead.wrap(message),
+        false => Message {
+            text: letterhead.plain(message.text),
+            ..message
+        },
     }
 }
 

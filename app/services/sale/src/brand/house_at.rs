@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use base::SaleContext;
 use catalogue::backend::read_catalogue;
-use catalogue::{Catalogue, text};
+use catalogue::text;
 use ledger::{EventId, OrderId};
 use people::HouseId;
 use percent_encoding::percent_decode_str;
@@ -24,7 +24,10 @@ pub fn house_at(context: &SaleContext, path_and_query: &str) -> Option<HouseId> 
         let (path, query) = target.split_once('?').unwrap_or((&target, ""));
         let mut segments = path.split('/').skip(1);
         match (segments.next(), segments.next()) {
-            (Some("e"), Some(id)) => return context.organizer_of(text::parse_event(id)?),
+            (Some("e"), Some(name)) => {
+                let of_slug = || read_catalogue(&*context.backend, |it| it.event_of_slug(name));
+                return context.organizer_of(text::parse_event(name).or_else(of_slug)?);
+            }
             (Some("o"), Some(id)) => {
                 return context.organizer_of(event_of(context, text::parse_order(id)?)?);
             }
@@ -49,7 +52,7 @@ pub fn house_named(context: &SaleContext, name: &str) -> Option<HouseId> {
     let backend = &*context.backend;
     let count = read_catalogue(backend, |it| it.house_ids().len());
     let index = || {
-        let ids = read_catalogue(backend, |it: &Catalogue| Vec::from_iter(it.house_ids()));
+        let ids = read_catalogue(backend, |it| Vec::from_iter(it.house_ids()));
         let named = ids.into_iter().map(|id| (public_name(id.0), id));
         Ok::<_, Infallible>(Arc::new(named.collect()))
     };

@@ -8,15 +8,15 @@ use std::fmt::Write as _;
 use api_types::translations::translate;
 use base::houses::colour::Colour;
 use base::markdown::{self, Rendered};
-use base::{Context, SaleContext};
+use base::SaleContext;
 use catalogue::{DocumentId, EventRecord, text};
 use locale::Language;
-use locale::format::{fill, known};
+use locale::format::fill;
 use mail::Message;
 use people::HouseId;
 
 use super::html::{escaped, link, paragraphs};
-use super::{Brand, absolute_legal_links};
+use super::{Brand, absolute_legal_links, absolute_link};
 use crate::texts::OrderMailTexts;
 
 /// Largest width and height, in CSS pixels.
@@ -78,7 +78,7 @@ impl Letterhead {
         }
     }
 
-    pub fn of_event(context: &Context, record: &EventRecord, language: Language) -> Self {
+    pub fn of_event(context: &SaleContext, record: &EventRecord, language: Language) -> Self {
         let brand = Brand::of_house(context, HouseId(record.organizer));
         let profile = brand.as_ref().map(|it| &it.profile);
         let with_text = profile.filter(|it| !it.email_text.is_empty());
@@ -90,17 +90,14 @@ impl Letterhead {
         Self {
             poster: poster.map(|it| (it, name.to_owned())),
             organizers_text: source.map(|it| markdown::render(it, 2)),
-            reply_to: profile.and_then(|it| known(&it.reply_to)),
+            reply_to: brand.as_ref().and_then(Brand::reply_to),
             ..Self::new(context, brand, language)
         }
     }
 
-    /// The URL of a page that is not about one event, such as `/my`; `None` if the shop's is not configured.
+    /// See [`absolute_link`].
     pub fn url(&self, context: &SaleContext, path: &str) -> Option<String> {
-        Some(match &self.brand {
-            Some(brand) => format!("{}{}", brand.site_url(context)?, brand.link(path)),
-            None => format!("{}{path}", context.config.shop.public_url.as_ref()?),
-        })
+        absolute_link(context, self.brand.as_ref(), path)
     }
 
     /// Completes an email. Its `html` is only the content of the page; without one, its text is.

@@ -15,6 +15,7 @@ use base::houses::colour::Colour;
 use base::legal::{Legal, LegalPage, Statement};
 use catalogue::House;
 use locale::Language;
+use locale::format::known;
 use people::HouseId;
 
 pub use self::house_at::{house_at, house_named, organizer_in};
@@ -84,6 +85,10 @@ impl Brand {
         }
     }
 
+    pub fn reply_to(&self) -> Option<String> {
+        known(&self.profile.reply_to)
+    }
+
     pub fn colour(&self) -> Option<Colour> {
         Colour::parse(&self.profile.colour)
     }
@@ -145,6 +150,14 @@ impl Brand {
         let pages = LegalPage::ALL.into_iter();
         pages.filter_map(|page| Some((page.title(language), url(page)?))).collect()
     }
+}
+
+/// [`Brand::link`] for an email; `None` if the shop's URL is not configured.
+pub fn absolute_link(context: &SaleContext, brand: Option<&Brand>, path: &str) -> Option<String> {
+    Some(match brand {
+        Some(brand) => format!("{}{}", brand.site_url(context)?, brand.link(path)),
+        None => format!("{}{path}", context.config.shop.public_url.as_ref()?),
+    })
 }
 
 /// The legal links in an email or a wallet pass. Without the shop's URL there are none to its own pages.

@@ -38,7 +38,7 @@ pub fn payment_notice(
     with_details(
         context,
         words,
-        Letter::notice(context, words, opening, closing),
+        Letter::notice(words, opening, closing),
     )
 }
 

@@ -5,6 +5,7 @@ use base::Context;
 use catalogue::backend::read_people;
 use mail::{Message, Queued};
 
+use super::outbox::with_letterhead;
 use super::passed_on::message as holder_message;
 use crate::accounts::code_mail;
 
@@ -26,6 +27,7 @@ pub fn list(context: &Context, others: Vec<Message>) -> MailList {
         }
         match Queued::open(secrets, &mail.content)? {
             Queued::Message(message) => Some(*message),
+            Queued::Text(text) => Some(with_letterhead(context, *text)),
             Queued::Tickets { order, has_changed } => {
                 holder_message(context, order, mail.person, has_changed).ok()
             }

@@ -1,44 +1,13 @@
-//! HTML layout of emails. Email clients support little: one table, the system's font, and attached pictures. It requests
-//! light colours, because scanners need a light background around the codes.
+//! The HTML of an email about an order, within its letterhead. Email clients support little: one table, and attached pictures.
 
 use std::fmt::Write as _;
 
 use super::letter::Letter;
+use crate::brand::{escaped, link};
 
-/// Text as it may stand in HTML.
-pub fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\n' => escaped.push_str("<br>"),
-            letter => escaped.push(letter),
-        }
-    }
-    escaped
-}
-
-/// The letters of a mail.
-pub const FONT: &str = "font-family:system-ui,-apple-system,'Segoe UI',Arial,sans-serif";
-
-/// The page. The picture with the code of ticket 1 is attached as `ticket-1`.
-pub fn page(letter: &Letter) -> String {
-    let mut html = format!(
-        "<!doctype html><html lang=\"{}\"><head><meta charset=\"utf-8\"><meta name=\"color-scheme\" content=\"light\"><title>{}</title></head>\
-         <body style=\"margin:0;padding:16px;{FONT};font-size:17px;line-height:1.4;color:#14171c;background:#ffffff\">",
-        letter.language,
-        escaped(&letter.subject),
-    );
-    if let Some((name, [ground, text])) = &letter.heading {
-        let _ = write!(
-            html,
-            "<p style=\"margin:0 0 16px;padding:10px 16px;font-size:20px;font-weight:700;background:{ground};color:{text}\">{}</p>",
-            escaped(name)
-        );
-    }
+/// The picture with the code of ticket 1 is attached as `ticket-1`.
+pub fn content(letter: &Letter) -> String {
+    let mut html = String::with_capacity(2_048);
     let mut line = |style: &str, text: &str| {
         if !text.is_empty() {
             let _ = write!(
@@ -104,12 +73,6 @@ pub fn page(letter: &Letter) -> String {
             escaped(letter.page_title.trim_end_matches(':'))
         );
     }
-    for (title, address) in letter.receipts.iter().chain(&letter.legal) {
-        let _ = write!(
-            html,
-            "<a href=\"{}\" style=\"color:#545b66;font-size:14px;margin-right:16px\">{title}</a> ",
-            escaped(address)
-        );
-    }
-    html + "</body></html>"
+    html.extend(letter.receipts.iter().map(|(title, address)| link(title, address)));
+    html
 }

@@ -2,8 +2,6 @@
 
 use api_types::problem::Problem;
 use base::Context;
-use base::houses::colour::Colour;
-use base::houses::public::{legal_links, public_house};
 use ledger::Timestamp;
 use ledger::mail::MailReason;
 use ledger::outcome::OrderPhase;
@@ -21,10 +19,7 @@ use crate::tickets::delivery::delivered_later;
 use crate::tickets::words::{Words, name_with_days};
 
 pub struct Letter {
-    pub language: &'static str,
     pub subject: String,
-    /// Name of the house with the colours of ground and text, if it has a colour of its own.
-    pub heading: Option<(String, [Colour; 2])>,
     /// Why the mail comes; empty for tickets that were just bought.
     pub opening: String,
     pub event: String,
@@ -40,8 +35,6 @@ pub struct Letter {
     pub page: Option<String>,
     /// Title and address of the receipt and of what corrects it.
     pub receipts: Option<(&'static str, String)>,
-    /// Titles and addresses of what the shop says about itself.
-    pub legal: Vec<(&'static str, String)>,
     /// Joins a title and its address.
     pub labelled: locale::Message<2>,
 }
@@ -56,7 +49,7 @@ impl Letter {
         let money = MailMoney::of(context, words)?;
         let later = delivered_later(context, words.order.id, record);
         if let Some(at) = later.filter(|_| is_paid && !words.is_cancelled()) {
-            return Ok(Self::without_tickets(context, words, &money, reason, at));
+            return Ok(Self::without_tickets(words, &money, reason, at));
         }
         let pages = match is_paid && !words.is_cancelled() {
             true => pages(context, words)?,
@@ -120,9 +113,7 @@ impl Letter {
         } else if money.has_earlier_refunds() || has_only_donations && !words.is_cancelled() {
             closing.extend(money.paid());
         }
-        Ok(Self::framed(
-            context,
-            words,
+        Ok(Self::framed(words,
             money.with_open_refunds(reason, opening),
             event_lines(words, reason, &days),
             (pages, closing),
@@ -131,7 +122,6 @@ impl Letter {
 
     /// A letter about a paid order whose tickets come at `at`.
     fn without_tickets(
-        context: &Context,
         words: &Words<'_>,
         money: &MailMoney<'_>,
         reason: MailReason,
@@ -158,23 +148,22 @@ impl Letter {
         let opening = money.with_open_refunds(reason, opening);
         let closing = vec![format!("{}.", fill(t.order, &[&words.order_name()]))];
         let event = event_lines(words, reason, &words.schedule());
-        Self::framed(context, words, opening, event, (Vec::new(), closing))
+        Self::framed(words, opening, event, (Vec::new(), closing))
     }
 
     /// A letter about an order whose tickets are not part of it.
     pub fn notice(
-        context: &Context,
         words: &Words<'_>,
         opening: (String, String),
         closing: Vec<String>,
     ) -> Self {
         let name = words.name();
         let event = [name, words.when(), words.place()];
-        Self::framed(context, words, opening, event, (Vec::new(), closing))
+        Self::framed(words, opening, event, (Vec::new(), closing))
     }
 
     /// The notice about a changed event for a customer with an unpaid reservation.
-    pub fn change_before_payment(context: &Context, words: &Words<'_>) -> Self {
+    pub fn change_before_payment(words: &Words<'_>) -> Self {
         let (t, r) = (words.texts(), ReservationTexts::of(words.profile.language));
         let subject = fill(t.change_subject, &[&words.dated_name()]);
         let event = event_lines(words, MailReason::Change, &words.schedule());
@@ -182,9 +171,7 @@ impl Letter {
             fill(r.stays_valid, &[&words.order_name()]),
             words.reserved_until(),
         ];
-        Self::framed(
-            context,
-            words,
+        Self::framed(words,
             (subject, t.changed.to_owned()),
             event,
             (Vec::new(), closing),
@@ -193,34 +180,15 @@ impl Letter {
 
     /// Adds to the content of a letter what all of them have.
     fn framed(
-        context: &Context,
         words: &Words<'_>,
         (subject, opening): (String, String),
         [event, when, place]: [String; 3],
         (pages, closing): (Vec<Page>, Vec<String>),
     ) -> Self {
-        let (t, record) = (words.texts(), words.places.record());
-        let shop = &context.config.shop;
+        let t = words.texts();
         let has_tickets = !pages.is_empty();
-        let house = context.house_of(record);
-        let public = house.map(|house| public_house(&house, record.plan.event));
-        let (language, site) = (words.profile.language, shop.url_of(record.organizer));
-        let mut legal = legal_links(
-            &shop.legal,
-            public.as_ref(),
-            language,
-            site.unwrap_or_default(),
-        );
-        // Without the shop's address there are none to its own pages.
-        legal.retain(|(_, address)| !address.starts_with('/'));
         Self {
-            legal,
             labelled: t.labelled,
-            heading: public.and_then(|house| {
-                let colour = Colour::parse(house.colour.as_deref()?)?;
-                Some((house.name?, [colour, colour.text()]))
-            }),
-            language: words.profile.language.code(),
             subject,
             opening,
             event,
@@ -250,8 +218,8 @@ impl Letter {
         lines.extend(self.closing.iter().cloned());
         let page = self.page.as_ref();
         lines.extend(page.map(|page| format!("{}\n{page}", self.page_title)));
-        let legal = self.receipts.iter().chain(&self.legal);
-        lines.extend(legal.map(|(title, address)| fill(self.labelled, &[title, address])));
+        let receipts = self.receipts.iter();
+        lines.extend(receipts.map(|(title, address)| fill(self.labelled, &[title, address])));
         let lines = lines.iter().filter(|line| !line.is_empty());
         lines.map(|line| format!("{line}\n\n")).collect()
     }

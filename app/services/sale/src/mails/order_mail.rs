@@ -10,6 +10,7 @@ use ticket_files::{Document, Page, calendar, code_png, pdf};
 use super::letter::Letter;
 use super::tickets::{held_schedule, pages, uid};
 use super::{bank_transfer, html};
+use crate::brand::Letterhead;
 use crate::orders::held_tickets::held_tickets;
 use crate::tickets::days::Schedule;
 use crate::tickets::words::Words;
@@ -129,7 +130,7 @@ pub fn message(
     reason: MailReason,
 ) -> Result<Message, Problem> {
     if reason == MailReason::Change && !words.order.was_paid() {
-        let letter = Letter::change_before_payment(context, words);
+        let letter = Letter::change_before_payment(words);
         return bank_transfer::with_details(context, words, letter);
     }
     if reason == MailReason::BankTransfer {
@@ -183,7 +184,7 @@ pub fn notice(
     opening: (String, String),
     closing: Vec<String>,
 ) -> Message {
-    let letter = Letter::notice(context, words, opening, closing);
+    let letter = Letter::notice(words, opening, closing);
     addressed(context, words, &letter, Vec::new())
 }
 
@@ -193,14 +194,13 @@ pub(super) fn addressed(
     letter: &Letter,
     attachments: Vec<Attachment>,
 ) -> Message {
-    let (sender, reply_to) = context.mail_sender(words.places.record());
-    Message {
-        sender,
-        reply_to,
+    let letterhead = Letterhead::of_event(context, words.places.record(), words.profile.language);
+    letterhead.wrap(Message {
         to: words.profile.email.clone(),
         subject: letter.subject.clone(),
         text: letter.plain(),
-        html: Some(html::page(letter)),
+        html: Some(html::content(letter)),
         attachments,
-    }
+        ..Message::default()
+    })
 }

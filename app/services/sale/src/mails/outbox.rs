@@ -3,12 +3,40 @@
 use api_types::problem::Problem;
 use base::Context;
 use bytes::Bytes;
+use catalogue::EventRecord;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
-use mail::Queued;
-use people::PeopleCommand;
+use locale::Language;
+use mail::{EventText, Message, Queued};
+use people::{HouseId, PeopleCommand};
+
+use crate::brand::{Brand, Letterhead};
 
 /// How long the email with transferred tickets is worth sending. The recipient also has them in their account.
 pub(super) const TICKETS_MS: u64 = 14 * 86_400_000;
+
+/// Encrypts a plain-text email about an event for the outbox. It gets its [`Letterhead`] when it is sent.
+pub fn seal_text(context: &Context, record: &EventRecord, language: Language, message: Message) -> Bytes {
+    // For an email that is sent without it.
+    let message = match Brand::of_house(context, HouseId(record.organizer)) {
+        Some(brand) => Message {
+            sender: brand.sender().map(str::to_owned),
+            reply_to: brand.reply_to(),
+            ..message
+        },
+        None => message,
+    };
+    let text = EventText::new(record.plan.event, language.code(), message);
+    text.seal(&context.config.people, context.random_bytes())
+}
+
+/// The email of [`seal_text`]. It stays a plain text if its event has been archived or deleted since.
+pub(super) fn with_letterhead(context: &Context, text: EventText) -> Message {
+    let Some(record) = text.event().and_then(|event| context.backend.event(event)) else {
+        return text.message;
+    };
+    let language = Language::parse(&text.language).unwrap_or_default();
+    Letterhead::of_event(context, &record, language).wrap(text.message)
+}
 
 /// `mail` is encrypted, see [`people::Mail`]. It counts for the house of `event`.
 pub async fn queue_mail(

@@ -9,10 +9,10 @@ use futures::future::BoxFuture;
 use ledger::mail::MailReason;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId, ShardId};
-use mail::{Message, NoMessage, TicketWriter};
+use mail::{EventText, Message, NoMessage, TicketWriter};
 
 use super::due::{not_now, with_words};
-use super::order_mail;
+use super::{order_mail, outbox};
 use crate::orders::held_tickets::held_tickets;
 
 /// Writes them from what the tickets are when the mail is sent.
@@ -53,6 +53,10 @@ impl TicketWriter for HolderMails {
             written.await.unwrap_or_else(stopping)
         }
         .boxed()
+    }
+
+    fn with_letterhead(&self, text: EventText) -> Message {
+        outbox::with_letterhead(&self.context, text)
     }
 }
 

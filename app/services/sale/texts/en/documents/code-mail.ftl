@@ -1,4 +1,4 @@
-### Plain-text email with a sign-in code.
+### Email with a sign-in code.
 
 # Variables: $code, $shop
 subject = { $code } is your sign-in code for { $shop }
