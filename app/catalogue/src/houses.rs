@@ -89,9 +89,20 @@ impl House {
 
     /// Whether anything is set that buyers see in place of the shop's brand.
     pub fn has_brand(&self) -> bool {
-        let on_pages = [&self.name, &self.colour, &self.imprint, &self.privacy, &self.terms, &self.contact];
+        let on_pages = [
+            &self.name,
+            &self.colour,
+            &self.imprint,
+            &self.privacy,
+            &self.terms,
+            &self.contact,
+        ];
         let in_emails = [&self.sender, &self.reply_to, &self.email_text];
-        self.logo.is_some() || on_pages.into_iter().chain(in_emails).any(|it| !it.is_empty())
+        self.logo.is_some()
+            || on_pages
+                .into_iter()
+                .chain(in_emails)
+                .any(|it| !it.is_empty())
     }
 
     pub(super) fn has_brand_fields(&self) -> bool {

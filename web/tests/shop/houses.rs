@@ -76,7 +76,10 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
     }
     let imprint = buyer.click(&shown, "Legal notice").await;
     assert!(imprint.path.starts_with("/imprint?organizer="));
-    buyer.open(&format!("{path}/imprint")).await.has("Harbour Stage Ltd");
+    buyer
+        .open(&format!("{path}/imprint"))
+        .await
+        .has("Harbour Stage Ltd");
     imprint.has("Harbour Stage Ltd");
     assert!(imprint.html.contains("&#60;script&#62;alert(1)"));
     // The list of all events is the shop's.

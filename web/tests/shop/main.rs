@@ -11,6 +11,7 @@ mod wallet_passes;
 
 mod api_paths;
 mod archive;
+mod brand;
 mod browser;
 mod checkout;
 mod choice;

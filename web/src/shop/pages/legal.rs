@@ -40,7 +40,10 @@ pub async fn show(visitor: &Visitor, route: MatchedPath) -> PageResult {
 }
 
 pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> PageResult {
-    visitor.caller().send(calls::event_show(&id).unparsed()).await?;
+    visitor
+        .caller()
+        .send(calls::event_show(&id).unparsed())
+        .await?;
     show(visitor, route).await
 }
 

@@ -156,7 +156,8 @@ pub async fn received(visitor: &Visitor, order: &str, showing: Showing) -> PageR
     }
     if !asks_for_names(&event) {
         // The tickets carry the name of the account.
-        page.links.push((page.s.edit_name, page.frame.link("/account")));
+        page.links
+            .push((page.s.edit_name, page.frame.link("/account")));
     }
     Ok(private_html(&page))
 }

@@ -236,7 +236,8 @@ impl Visitor {
 
     /// As [`Frame::link`], for a redirect.
     pub fn link(&self, path: &str) -> String {
-        self.brand().map_or_else(|| path.to_owned(), |brand| brand.link(path))
+        self.brand()
+            .map_or_else(|| path.to_owned(), |brand| brand.link(path))
     }
 
     /// `None` outside the back office, and on a front, which shows only its error pages and has no replica.

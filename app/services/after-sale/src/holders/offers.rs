@@ -182,7 +182,11 @@ pub async fn create(
         &LocalTime::new(until, &record.details.time_zone).deadline(language),
         page.as_deref(),
     );
-    send_mail(context, &record, recipient, (address.to_string(), language),
+    send_mail(
+        context,
+        &record,
+        recipient,
+        (address.to_string(), language),
         message,
         until,
     )
@@ -265,7 +269,15 @@ async fn send_end(
         false => offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts),
     };
     let until = context.backend.now().plus_ms(OFFER_MS);
-    send_mail(context, &record, reader, (to.email, language), message, until).await
+    send_mail(
+        context,
+        &record,
+        reader,
+        (to.email, language),
+        message,
+        until,
+    )
+    .await
 }
 
 /// Accepts tickets, all or none.
@@ -346,7 +358,15 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
         let facts = facts(&Places::of(context, &record)?, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = context.backend.now().plus_ms(OFFER_MS);
-        send_mail(context, &record, giver, (to.email, language), message, until).await?;
+        send_mail(
+            context,
+            &record,
+            giver,
+            (to.email, language),
+            message,
+            until,
+        )
+        .await?;
     }
     Ok(())
 }

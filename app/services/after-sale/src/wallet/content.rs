@@ -121,7 +121,9 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
     let site = shop.url_of(record.organizer).unwrap_or_default();
     let links = absolute_legal_links(context, brand.as_ref(), language);
     let link = |page: LegalPage| {
-        let link = links.iter().find(|(title, _)| *title == page.title(language));
+        let link = links
+            .iter()
+            .find(|(title, _)| *title == page.title(language));
         link.map(|(_, address)| address.trim_start_matches("mailto:").to_owned())
     };
     let terms: Vec<String> = [Some(rules), link(LegalPage::Terms)]
@@ -156,7 +158,9 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
 /// A logo cannot have a backing in a wallet, so the whole pass takes that colour.
 fn colours(brand: Option<&Brand>) -> Colours {
     let ground = brand.and_then(Brand::colour).unwrap_or(Colour::DARK);
-    let ground = brand.and_then(|it| it.logo_backing(ground)).unwrap_or(ground);
+    let ground = brand
+        .and_then(|it| it.logo_backing(ground))
+        .unwrap_or(ground);
     Colours {
         ground: ground.0,
         text: ground.text().0,

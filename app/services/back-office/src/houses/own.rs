@@ -103,7 +103,10 @@ async fn logo_colour(context: &Context, logo: Option<DocumentId>) -> Result<Stri
     let measured = context.imports.run(None, move || measure(&file)).await?;
     // Browsers show some pictures that the decoder refuses.
     let measured = measured.inspect_err(|error| tracing::warn!(%error, "a logo is not measured"));
-    Ok(measured.ok().flatten().map_or(String::new(), |it| it.to_string()))
+    Ok(measured
+        .ok()
+        .flatten()
+        .map_or(String::new(), |it| it.to_string()))
 }
 
 /// Whether a replaced logo is kept for issued documents. A house without events has none.

@@ -34,7 +34,12 @@ pub(crate) fn apply_change(
     set("privacy", &change.privacy, &mut house.privacy, statement)?;
     set("terms", &change.terms, &mut house.terms, statement)?;
     set("contact", &change.contact, &mut house.contact, statement)?;
-    set("email_text", &change.email_text, &mut house.email_text, email_text)?;
+    set(
+        "email_text",
+        &change.email_text,
+        &mut house.email_text,
+        email_text,
+    )?;
     translate(change, context, house)?;
     set("reply_to", &change.reply_to, &mut house.reply_to, |given| {
         let address = Address::typed(given).map_err(|why| why.to_string())?;

@@ -40,7 +40,9 @@ impl Written {
         };
         Self {
             why: fill(t.why, &[seller, event]),
-            tickets: letterhead.url(context, "/my").map(|url| (t.your_tickets, url)),
+            tickets: letterhead
+                .url(context, "/my")
+                .map(|url| (t.your_tickets, url)),
             subject: content.subject,
             text: content.text,
             letterhead,

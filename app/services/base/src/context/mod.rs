@@ -13,8 +13,8 @@ use catalogue::{KeyId, SCANNERS_MAX};
 use ledger::EventId;
 use ledger::reports::SourceVisits;
 use payments::Accounts;
-use tokio::time::Instant;
 use people::HouseId;
+use tokio::time::Instant;
 
 use crate::caches::archives::OpenArchives;
 use crate::caches::claims::Claims;

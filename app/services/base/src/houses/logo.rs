@@ -45,7 +45,9 @@ pub fn measure(picture: &[u8]) -> Result<Option<Colour>, ImageError> {
 }
 
 fn decode(picture: &[u8]) -> Result<DynamicImage, ImageError> {
-    ImageReader::new(Cursor::new(picture)).with_guessed_format()?.decode()
+    ImageReader::new(Cursor::new(picture))
+        .with_guessed_format()?
+        .decode()
 }
 
 fn at_most(image: &DynamicImage, [width, height]: [u32; 2], filter: FilterType) -> RgbaImage {
@@ -119,7 +121,9 @@ mod tests {
     fn png([width, height]: [u32; 2], pixel: impl Fn(u32, u32) -> [u8; 4]) -> Vec<u8> {
         let mut file = Cursor::new(Vec::new());
         let image = RgbaImage::from_fn(width, height, |x, y| Rgba(pixel(x, y)));
-        image.write_to(&mut file, ImageFormat::Png).expect("written");
+        image
+            .write_to(&mut file, ImageFormat::Png)
+            .expect("written");
         file.into_inner()
     }
 

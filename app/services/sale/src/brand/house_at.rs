@@ -21,7 +21,7 @@ const NESTED_PATHS_MAX: usize = 3;
 pub fn house_at(context: &SaleContext, path_and_query: &str) -> Option<HouseId> {
     let mut target = Cow::Borrowed(path_and_query);
     for _ in 0..NESTED_PATHS_MAX {
-        let (path, query) = target.split_once('?').unwrap_or((&target, ""));
+        let (path, query) = target.split_once('?').unwrap_or((&*target, ""));
         let mut segments = path.split('/').skip(1);
         match (segments.next(), segments.next()) {
             (Some("e"), Some(name)) => {

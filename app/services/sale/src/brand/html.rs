@@ -25,7 +25,11 @@ pub fn escaped(text: &str) -> String {
 pub fn paragraphs(text: &str) -> String {
     let mut html = String::with_capacity(text.len() + 256);
     for paragraph in text.trim().split("\n\n") {
-        let _ = write!(html, "<p style=\"margin:0 0 16px\">{}</p>", linked(paragraph));
+        let _ = write!(
+            html,
+            "<p style=\"margin:0 0 16px\">{}</p>",
+            linked(paragraph)
+        );
     }
     html
 }
@@ -38,7 +42,9 @@ pub fn small_print(text: &str) -> String {
 /// A link in small print.
 pub fn link(title: &str, url: &str) -> String {
     let (title, url) = (escaped(title), escaped(url));
-    format!("<a href=\"{url}\" style=\"display:inline-block;padding:4px 0;margin-right:16px;color:#545b66;font-size:14px\">{title}</a> ")
+    format!(
+        "<a href=\"{url}\" style=\"display:inline-block;padding:4px 0;margin-right:16px;color:#545b66;font-size:14px\">{title}</a> "
+    )
 }
 
 /// Text as markup, in which addresses of web pages can be followed. What people read there is always the address itself.

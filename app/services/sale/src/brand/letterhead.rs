@@ -6,9 +6,9 @@
 use std::fmt::Write as _;
 
 use api_types::translations::translate;
+use base::SaleContext;
 use base::houses::colour::Colour;
 use base::markdown::{self, Rendered};
-use base::SaleContext;
 use catalogue::{DocumentId, EventRecord, text};
 use locale::Language;
 use locale::format::fill;
@@ -46,7 +46,12 @@ struct LinkedPicture {
 }
 
 impl LinkedPicture {
-    fn new(context: &SaleContext, site: &str, id: DocumentId, [width, height]: [usize; 2]) -> Option<Self> {
+    fn new(
+        context: &SaleContext,
+        site: &str,
+        id: DocumentId,
+        [width, height]: [usize; 2],
+    ) -> Option<Self> {
         let id = text::id(id.0);
         let picture = context.picture(&id)?;
         let at_full_height = (picture.width * height).div_ceil(picture.height.max(1));
@@ -61,7 +66,9 @@ impl Letterhead {
     /// For an email that is about no event, such as a sign-in code. It has neither the house's text nor its reply-to address, so that
     /// the house cannot ask for the email's content.
     pub fn new(context: &SaleContext, brand: Option<Brand>, language: Language) -> Self {
-        let at_site = brand.as_ref().and_then(|it| Some((it, it.site_url(context)?)));
+        let at_site = brand
+            .as_ref()
+            .and_then(|it| Some((it, it.site_url(context)?)));
         let name = brand.as_ref().and_then(Brand::name);
         Self {
             language,
@@ -85,7 +92,8 @@ impl Letterhead {
         let source = with_text.map(|it| translate(&it.translations, language, &it.email_text));
         let site = context.config.shop.url_of(record.organizer);
         let poster = site.zip(record.details.picture);
-        let poster = poster.and_then(|(site, id)| LinkedPicture::new(context, site, id, POSTER_SIZE));
+        let poster =
+            poster.and_then(|(site, id)| LinkedPicture::new(context, site, id, POSTER_SIZE));
         let name = translate(&record.details.translations, language, &record.name);
         Self {
             poster: poster.map(|it| (it, name.to_owned())),
@@ -109,7 +117,11 @@ impl Letterhead {
         Message {
             text: self.plain(message.text),
             html: Some(page),
-            sender: self.brand.as_ref().and_then(Brand::sender).map(str::to_owned),
+            sender: self
+                .brand
+                .as_ref()
+                .and_then(Brand::sender)
+                .map(str::to_owned),
             reply_to: self.reply_to.clone(),
             ..message
         }
@@ -121,7 +133,10 @@ impl Letterhead {
         let own = self.organizers_text.as_ref().map(|it| it.plain.as_str());
         let name = self.brand.as_ref().and_then(Brand::name);
         let own = own.into_iter().chain(name).map(str::to_owned);
-        let legal = self.legal.iter().map(|(title, url)| fill(labelled, &[title, url]));
+        let legal = self
+            .legal
+            .iter()
+            .map(|(title, url)| fill(labelled, &[title, url]));
         for paragraph in own.chain(legal) {
             text.truncate(text.trim_end().len());
             let _ = write!(text, "\n\n{paragraph}\n");
@@ -183,7 +198,9 @@ impl Letterhead {
         content += &escaped(&self.name);
         if let Some(home) = &self.home {
             let home = escaped(home);
-            content = format!("<a href=\"{home}\" style=\"color:{ink};text-decoration:none\">{content}</a>");
+            content = format!(
+                "<a href=\"{home}\" style=\"color:{ink};text-decoration:none\">{content}</a>"
+            );
         }
         Some(format!(
             "<p style=\"margin:0 0 16px;padding:10px {side}px;font-size:20px;font-weight:700;background:{ground};color:{ink}\">{content}</p>"

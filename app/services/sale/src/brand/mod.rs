@@ -2,8 +2,8 @@
 //!
 //! At a house's own domain, everything has its brand. At the operator's, the URL decides ([`house_at`]), so pages need no cookie for it.
 
-mod html;
 mod house_at;
+mod html;
 mod letterhead;
 
 use std::sync::Arc;
@@ -61,7 +61,11 @@ impl Brand {
     }
 
     /// The brand of the page with this path and query. `domain` is that of the request. `None`: the operator's brand.
-    pub fn of_page(context: &SaleContext, domain: Option<&Arc<Domain>>, path: &str) -> Option<Self> {
+    pub fn of_page(
+        context: &SaleContext,
+        domain: Option<&Arc<Domain>>,
+        path: &str,
+    ) -> Option<Self> {
         match domain {
             Some(domain) => Some(Self::at_domain(context, domain)),
             None => Self::shared(context, house_at(context, path)?),
@@ -133,8 +137,14 @@ impl Brand {
     }
 
     /// Titles and URLs of the legal pages. `site` is the beginning of absolute URLs, or empty for links within the shop.
-    pub fn legal_links(&self, shop: &Legal, language: Language, site: &str) -> Vec<(&'static str, String)> {
-        let in_shop = |page: LegalPage| format!("{site}{}", self.link(&format!("/{}", page.name())));
+    pub fn legal_links(
+        &self,
+        shop: &Legal,
+        language: Language,
+        site: &str,
+    ) -> Vec<(&'static str, String)> {
+        let in_shop =
+            |page: LegalPage| format!("{site}{}", self.link(&format!("/{}", page.name())));
         let url = |page: LegalPage| match self.statement(page, language) {
             "" => match shop.get(page).filter(|_| self.allows_operators(page))? {
                 Statement::At(url) => Some(url.clone()),
@@ -148,7 +158,9 @@ impl Brand {
             },
         };
         let pages = LegalPage::ALL.into_iter();
-        pages.filter_map(|page| Some((page.title(language), url(page)?))).collect()
+        pages
+            .filter_map(|page| Some((page.title(language), url(page)?)))
+            .collect()
     }
 }
 
@@ -183,9 +195,15 @@ mod tests {
     #[test]
     fn the_operators_legal_pages_stand_in_for_those_that_the_house_lacks() {
         let shop = Legal(vec![
-            (LegalPage::Imprint, Statement::At("https://shop.example/imprint".to_owned())),
+            (
+                LegalPage::Imprint,
+                Statement::At("https://shop.example/imprint".to_owned()),
+            ),
             (LegalPage::Terms, Statement::Text("Our terms".to_owned())),
-            (LegalPage::Contact, Statement::At("mailto:ask@shop.example".to_owned())),
+            (
+                LegalPage::Contact,
+                Statement::At("mailto:ask@shop.example".to_owned()),
+            ),
         ]);
         let profile = Arc::new(House {
             imprint: "Old Theatre\n\nHarbour Street 4".to_owned(),
@@ -203,7 +221,10 @@ mod tests {
             "Terms https://shop.example/terms?organizer=ab",
             "Contact mailto:ask@shop.example",
         ];
-        assert_eq!(links(Site::Shared("ab".to_owned()), "https://shop.example"), shared);
+        assert_eq!(
+            links(Site::Shared("ab".to_owned()), "https://shop.example"),
+            shared
+        );
         let domain = Domain::new(HouseId(1), "https://theatre.example").expect("a domain");
         let own = ["Legal notice /imprint", shared[1], "Terms /terms"];
         assert_eq!(links(Site::Own(Arc::new(domain)), ""), own);

@@ -35,11 +35,7 @@ pub fn payment_notice(
     opening: (String, String),
     closing: Vec<String>,
 ) -> Result<Message, Problem> {
-    with_details(
-        context,
-        words,
-        Letter::notice(words, opening, closing),
-    )
+    with_details(context, words, Letter::notice(words, opening, closing))
 }
 
 pub(super) fn with_details(

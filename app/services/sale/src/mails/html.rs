@@ -73,6 +73,11 @@ pub fn content(letter: &Letter) -> String {
             escaped(letter.page_title.trim_end_matches(':'))
         );
     }
-    html.extend(letter.receipts.iter().map(|(title, address)| link(title, address)));
+    html.extend(
+        letter
+            .receipts
+            .iter()
+            .map(|(title, address)| link(title, address)),
+    );
     html
 }

@@ -113,7 +113,8 @@ impl Letter {
         } else if money.has_earlier_refunds() || has_only_donations && !words.is_cancelled() {
             closing.extend(money.paid());
         }
-        Ok(Self::framed(words,
+        Ok(Self::framed(
+            words,
             money.with_open_refunds(reason, opening),
             event_lines(words, reason, &days),
             (pages, closing),
@@ -152,11 +153,7 @@ impl Letter {
     }
 
     /// A letter about an order whose tickets are not part of it.
-    pub fn notice(
-        words: &Words<'_>,
-        opening: (String, String),
-        closing: Vec<String>,
-    ) -> Self {
+    pub fn notice(words: &Words<'_>, opening: (String, String), closing: Vec<String>) -> Self {
         let name = words.name();
         let event = [name, words.when(), words.place()];
         Self::framed(words, opening, event, (Vec::new(), closing))
@@ -171,7 +168,8 @@ impl Letter {
             fill(r.stays_valid, &[&words.order_name()]),
             words.reserved_until(),
         ];
-        Self::framed(words,
+        Self::framed(
+            words,
             (subject, t.changed.to_owned()),
             event,
             (Vec::new(), closing),

@@ -15,7 +15,12 @@ use crate::brand::{Brand, Letterhead};
 pub(super) const TICKETS_MS: u64 = 14 * 86_400_000;
 
 /// Encrypts a plain-text email about an event for the outbox. It gets its [`Letterhead`] when it is sent.
-pub fn seal_text(context: &Context, record: &EventRecord, language: Language, message: Message) -> Bytes {
+pub fn seal_text(
+    context: &Context,
+    record: &EventRecord,
+    language: Language,
+    message: Message,
+) -> Bytes {
     // For an email that is sent without it.
     let message = match Brand::of_house(context, HouseId(record.organizer)) {
         Some(brand) => Message {

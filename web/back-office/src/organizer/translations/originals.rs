@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use web::shop::Language;
 
-use crate::texts::{OrganizerTexts, TranslationTexts};
+use crate::texts::{HouseTexts, OrganizerTexts, TranslationTexts};
 
 pub struct Original {
     pub label: &'static str,
@@ -64,6 +64,11 @@ impl Originals {
         for page in LegalPage::ALL {
             all.add(page.title(language), &face[page.name()], true);
         }
+        all.add(
+            HouseTexts::of(language).email_text,
+            &face["email_text"],
+            true,
+        );
         all
     }
 
