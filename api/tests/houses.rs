@@ -13,7 +13,14 @@ use support::server::{Answer, example};
 
 const HOUSE: &str = "/api/v1/house";
 const MEMBERS: &str = "/api/v1/house/members";
-const ROLES: [&str; 5] = ["everything", "sale", "box_office", "gate", "numbers"];
+const ROLES: [&str; 6] = [
+    "everything",
+    "sale",
+    "box_office",
+    "cashier",
+    "gate",
+    "numbers",
+];
 
 fn text<'a>(answer: &'a Value, field: &str) -> &'a str {
     answer[field].as_str().expect("a text")
@@ -125,7 +132,7 @@ async fn each_role_may_do_what_the_table_says() {
             "GET",
             order.clone(),
             none.clone(),
-            &["everything", "sale", "box_office"],
+            &["everything", "sale", "box_office", "cashier"],
         ),
         (
             "PATCH",
@@ -161,19 +168,19 @@ async fn each_role_may_do_what_the_table_says() {
             "GET",
             format!("{order}/answers"),
             none.clone(),
-            &["everything", "box_office"],
+            &["everything", "box_office", "cashier"],
         ),
         (
             "POST",
             format!("{order}/mail"),
             none.clone(),
-            &["everything", "box_office"],
+            &["everything", "box_office", "cashier"],
         ),
         (
             "GET",
             ticket,
             none.clone(),
-            &["everything", "box_office", "gate"],
+            &["everything", "box_office", "cashier", "gate"],
         ),
         (
             "GET",
@@ -257,6 +264,65 @@ async fn each_role_may_do_what_the_table_says() {
         let sells = matches!(*role, "everything" | "sale");
         assert_eq!(drafts["drafts"] != json!([]), sells, "{role}");
     }
+}
+
+/// The routes that need a single right are compared with it in `limited_members`. These depend on what the request asks for.
+#[tokio::test]
+async fn a_cashier_sells_and_closes_their_till_and_gives_nothing_away() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    name(&server, &olga, "Old Theatre").await;
+    let event = server.event(|_| ()).await;
+    invite(&server, &olga, "cleo@example.org", "cashier").await;
+    let cleo = organizer(&server, "cleo@example.org").await;
+    let office = "/api/v1/organizer";
+    let sale = json!({"event_id": event, "seat_ids": ["A-1-2"], "email": "ann@example.org"});
+    let order = server.post(&format!("{office}/orders"), &cleo, sale).await;
+    let id = text(&order.expect(201), "order_id").to_owned();
+    let pay = format!("{office}/orders/{id}/pay");
+    let free = server.post(&pay, &cleo, json!({"method": "free"})).await;
+    free.refused(403, "ROLE_MISSING");
+    let paid = server.post(&pay, &cleo, json!({"method": "cash"})).await;
+    let tickets = paid.expect(200)["ticket_ids"].clone();
+    let found = server
+        .get(&format!("{office}/orders?text=ann"), &cleo)
+        .await;
+    assert_eq!(found.expect(200)["orders"][0]["order_id"], json!(id));
+
+    let reservations = format!("/api/v1/events/{event}/reservations");
+    let until = catalogue::text::time(ledger::Timestamp((server.now_s() + 3_600) * 1_000));
+    let lines = |complimentary: bool| json!([{"count": 2, "complimentary": complimentary}]);
+    let group = |is_free| json!({"name": "Class", "tickets": lines(is_free), "until": until});
+    let reserved = server.post(&reservations, &cleo, group(false)).await;
+    let reserved = reserved.expect(201);
+    let change = format!(
+        "{office}/orders/{}/reservation",
+        text(&reserved, "order_id")
+    );
+    let handed_over = json!({"ticket_ids": tickets, "email": "cleo@example.org"});
+    for (path, body) in [
+        (reservations, group(true)),
+        (change, json!({ "tickets": lines(true) })),
+        (format!("{office}/orders/{id}/split"), handed_over),
+        (format!("/api/v1/orders/{id}/refund"), json!({})),
+    ] {
+        let refused = server.post(&path, &cleo, body).await;
+        refused.refused(403, "ROLE_MISSING");
+    }
+
+    let closings = format!("{office}/closings");
+    for (clerk, counted) in [(&olga, 0), (&cleo, 9_000)] {
+        let till = json!({"till": "Till", "currency": "EUR", "opening": 0, "counted": counted});
+        server.post(&closings, clerk, till).await.expect(201);
+    }
+    let own = server.get(&closings, &cleo).await.expect(200);
+    assert_eq!(own["closings"].as_array().map(Vec::len), Some(1));
+    for rest in ["closings?format=xlsx", "statement"] {
+        let refused = server.get(&format!("{office}/{rest}"), &cleo).await;
+        refused.refused(403, "ROLE_MISSING");
+    }
+    let takings = server.get(&format!("{office}/takings"), &cleo).await;
+    assert_eq!(takings.expect(200)["takings"], json!([]));
 }
 
 #[tokio::test]

@@ -49,6 +49,7 @@ mod limited_members;
 mod limits;
 mod lists;
 mod live;
+mod named_blocks;
 mod order_history;
 mod parts;
 mod passkeys;

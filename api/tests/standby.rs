@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use after_sale::standby::process_standby_list;
+use back_office::events::timed_release::release_due;
 use catalogue::backend::Backend;
 use catalogue::backend::SaleBackend;
 use catalogue::text;
@@ -468,4 +469,29 @@ async fn refunded_seats_of_a_cancelled_event_are_not_shown_as_reserved_for_the_l
     let cancel = json!({"action": "cancel"});
     server.patch(&sale, &olga, cancel).await.expect(200);
     assert_eq!(held().await, 0);
+}
+
+#[tokio::test]
+async fn seats_that_are_released_at_their_time_go_to_the_list() {
+    let server = TestServer::start().await;
+    let event = event(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let time = text::time(ledger::Timestamp((server.now_s() + 100) * 1_000));
+    let press = json!({"block": ["A-1-3", "A-1-4"], "name": "Press", "release_at": time});
+    let seats = format!("/api/v1/events/{event}/seats");
+    server.patch(&seats, &olga, press).await.expect(200);
+    buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
+    join(&server, "cem", &event, 2).await;
+    becomes(&server, "cem", &event, "waiting").await;
+    installed(&server, &event).await;
+
+    server.backend.advance(100_000);
+    let released = release_due(&server.context, id(&event)).await;
+    released.expect("the cluster works");
+    assert_eq!(free_seats(&server, &event), 2);
+    let dan = server.token("dan", "buyer").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-1-3"]});
+    let refused = server.post(RESERVE, &dan, want).await;
+    refused.refused(409, "NOT_ENOUGH_SEATS");
+    becomes(&server, "cem", &event, "offered").await;
 }

@@ -99,7 +99,7 @@ async fn every_route_serves_the_events_of_a_member_and_no_others() {
     let draft = server.post("/api/v1/drafts", &season.olga, json!({})).await;
     let draft = text(&draft.expect(201)["draft_id"]);
     let mut members = Vec::new();
-    for role in ["sale", "box_office", "gate", "numbers"] {
+    for role in ["sale", "box_office", "cashier", "gate", "numbers"] {
         let (_, token) = season.member(role).await;
         let house = server.get("/api/v1/house", &token).await.expect(200);
         let rights = house["may"].as_array().expect("rights").clone();

@@ -235,6 +235,7 @@ impl<D: Endpoint> BuyerClient<D> {
                 .await;
             self.note(&format!("{field} {seat}: {}", changed.code()));
         }
+        self.block_until_soon(event, &seat).await;
         let seats = json!({ "seats": ["A-1-2", "A-1-3", seat] });
         let path = format!("{event}/reseating");
         let proposed = self
@@ -242,6 +243,25 @@ impl<D: Endpoint> BuyerClient<D> {
             .call_until_final(10, "POST", &path, None, &seats)
             .await;
         self.note(&format!("other seats for a row: {}", proposed.code()));
+    }
+
+    /// Blocks a seat under a name, for the leader to release it. Refused until the cluster version is raised.
+    async fn block_until_soon(&self, event: &str, seat: &str) {
+        let path = format!("{event}/live");
+        let Reply::Answered(200, live) = self.client.call("GET", &path, None, &Value::Null).await
+        else {
+            return;
+        };
+        let now = live["at"].as_str().and_then(catalogue::text::parse_time);
+        let time = now.map(|now| catalogue::text::time(now.plus_ms(3_000)));
+        let body = json!({"block": [seat], "name": "Press", "release_at": time});
+        let path = format!("{event}/seats");
+        let blocked = self.client.call("PATCH", &path, None, &body).await;
+        self.note(&format!(
+            "{seat} is blocked for the press: {}",
+            blocked.code()
+        ));
+        self.get(&format!("{event}/blocks")).await;
     }
 
     pub(super) async fn create_and_delete(&self, key: &str, event: &Value) {

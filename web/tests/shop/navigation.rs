@@ -13,7 +13,7 @@ const BARS: [&str; 3] = ["house-menu", "event-tabs", "page-tabs"];
 const DATE: &str = "Tuesday 20 May 2031, 19:30";
 
 /// Role, menu and tabs.
-const OFFERED: [(&str, &str, &str); 5] = [
+const OFFERED: [(&str, &str, &str); 6] = [
     (
         "everything",
         "Events Orders Money Doors Settings Shop",
@@ -28,6 +28,11 @@ const OFFERED: [(&str, &str, &str); 5] = [
         "box_office",
         "Events Orders Money Shop",
         "Overview Counter Reservations Seats Guests Doors",
+    ),
+    (
+        "cashier",
+        "Events Orders Money Shop",
+        "Overview Counter Reservations Seats",
     ),
     ("gate", "Events Doors Shop", "Overview Doors"),
     ("numbers", "Events Shop", "Overview"),

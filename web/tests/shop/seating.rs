@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::browser::{Browser, Page};
+use crate::organizer::sign_in;
 use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
@@ -166,4 +167,90 @@ async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
     let given = olga.press(&corrected, "Issue 3 tickets", &[]).await;
     given.has_not("guests.csv");
     given.has("Issued: 3.");
+}
+
+#[tokio::test]
+async fn seats_get_a_name_and_a_time_which_a_cashier_only_reads() {
+    let server = TestServer::start().await;
+    let (mut olga, event) = office(&server).await;
+    let zone = json!({"about": {"time_zone": "Europe/Berlin"}});
+    let (token, api) = (
+        olga.cookies["usher_organizer"].clone(),
+        format!("/api/v1/events/{event}"),
+    );
+    server.patch(&api, &token, zone).await.expect(200);
+    let seats = format!("/organizer/events/{event}/seats");
+    let chosen = olga.open(&format!("{seats}?rows=Stalls%202")).await;
+    let time = ("release_at", "2099-07-01T18:00");
+    let nameless = olga.enter(&chosen, &[time]).await;
+    nameless.has("Enter a name to set a release time.");
+    let blocked = olga.enter(&nameless, &[("block", "Press <b>")]).await;
+    blocked.has("10 in “Press <b>”");
+    let stored = server
+        .get(&format!("{api}/blocks"), &token)
+        .await
+        .expect(200);
+    assert_eq!(
+        stored["blocks"][0]["release_at"],
+        "2099-07-01T16:00:00.000Z"
+    );
+
+    let blocks = olga.click(&blocked, "Named blocks").await;
+    assert!(!blocks.html.contains("Press <b>"));
+    let map = olga.click(&blocks, "Add seats").await;
+    let chosen = olga.press(&map, "Next", &[("rows", "Stalls 3: 1-2")]).await;
+    olga.press(&chosen, "Block", &[]).await;
+    let blocks = olga.open(&blocks.path).await;
+    blocks.has("12 seats");
+    blocks.has("2099, 18:00");
+    let past = olga.enter(&blocks, &[("time-0", "2020-01-01T10:00")]).await;
+    past.has("Enter a time in the future");
+    let blocks = olga.enter(&past, &[("time-0", "")]).await;
+    blocks.has("No release time");
+
+    let name = json!({"revision": 0, "face": {"name": "Barn"}});
+    server
+        .patch("/api/v1/house", &token, name)
+        .await
+        .expect(200);
+    let invitation = json!({"email": "cleo@example.org", "role": "cashier"});
+    let invited = server
+        .post("/api/v1/house/members", &token, invitation)
+        .await;
+    invited.expect(201);
+    let mut cleo = Browser::new(shop(&server, None));
+    let start = cleo.open("/organizer").await;
+    sign_in(&server, &mut cleo, &start, "cleo@example.org").await;
+    let read = cleo.open(&format!("{seats}/blocks")).await;
+    read.has("12 seats");
+    read.has_not("Release now");
+    let chosen = cleo.click(&read, "Select these seats").await;
+    chosen.has("12 not for sale");
+    chosen.has_not("Put on sale");
+    let sale = json!({"event_id": event, "seat_ids": ["Stalls-2-1"], "name": "Noor"});
+    let order = server
+        .post("/api/v1/organizer/orders", &token, sale)
+        .await
+        .expect(201);
+    let order = format!(
+        "/organizer/orders/{}",
+        order["order_id"].as_str().expect("an id")
+    );
+    let cash = json!({"method": "cash"});
+    server
+        .post(&format!("/api/v1{order}/pay"), &token, cash)
+        .await
+        .expect(200);
+    let (of_admin, of_cashier) = (olga.open(&order).await, cleo.open(&order).await);
+    assert!(of_cashier.html.contains("tickets.pdf"));
+    for action in ["refund", "refund_amount", "move", "exchange"] {
+        let button = format!("value=\"{action}\"");
+        assert!(of_admin.html.contains(&button), "{action}");
+        assert!(!of_cashier.html.contains(&button), "{action}");
+    }
+
+    let released = olga.press(&blocks, "Release now", &[]).await;
+    released.has("This event has no named blocks.");
+    let again = olga.press(&blocks, "Release now", &[]).await;
+    again.has("This block no longer exists.");
 }

@@ -2,6 +2,7 @@
 //! some values are stale, invalid or extreme.
 
 use bytes::Bytes;
+use catalogue::blocks::NamedBlock;
 use catalogue::repairs::{FINDING_BYTES_MAX, Finding, Generation};
 use catalogue::{
     CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
@@ -429,6 +430,18 @@ impl Generator {
             for section in &mut sections {
                 section.type_prices.resize(count - 1, 50);
             }
+        }
+        if self.below(4) == 0 {
+            let seat = SeatNo(self.below(3) as u16);
+            if let Some(Layout::Seated(grid)) = sections.first_mut().map(|it| &mut it.layout) {
+                grid.blocked = vec![self.mostly(seat, &[SeatNo(0)])];
+            }
+            let mut block = NamedBlock {
+                name: self.mostly("Press", &[""]).to_owned(),
+                ..NamedBlock::default()
+            };
+            block.add_seats(&[(SectionNo(0), seat)].into());
+            change.details.blocks = vec![block; self.mostly(1, &[0, 2])];
         }
         // Another correction has come first.
         change.expected = change.expected.wrapping_sub(self.pick(&[0, 0, 1]));

@@ -766,6 +766,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, save_tracking_links()));
     commands.extend(super::slugs::commands().map(|command| (None, command)));
     commands.push((None, subscriptions::reported()));
+    commands.push((None, super::blocks::command()));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

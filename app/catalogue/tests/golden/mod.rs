@@ -6,6 +6,7 @@
 
 mod archive;
 mod areas;
+mod blocks;
 mod catalogue;
 mod document_files;
 mod people;

@@ -477,6 +477,15 @@ pub fn command_lines() -> Lines {
     });
     commands.extend(of_code_queues());
     commands.push(save_bank_records());
+    let to_cashier = PeopleCommand::ChangeMember {
+        house: HouseId(PERSON.0),
+        person: BuyerId(71),
+        revision: 1,
+        role: HouseRole::Cashier,
+        events: Vec::new(),
+    };
+    assert_eq!(to_cashier.min_version(), 6);
+    commands.push(to_cashier);
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
