@@ -25,7 +25,10 @@ pub fn house_at(context: &SaleContext, path_and_query: &str) -> Option<HouseId> 
         let mut segments = path.split('/').skip(1);
         match (segments.next(), segments.next()) {
             (Some("e"), Some(name)) => {
-                let of_slug = || read_catalogue(&*context.backend, |it| it.event_of_slug(name));
+                let of_slug = || {
+                    let slug = name.to_ascii_lowercase();
+                    read_catalogue(&*context.backend, |it| it.event_of_slug(&slug))
+                };
                 return context.organizer_of(text::parse_event(name).or_else(of_slug)?);
             }
             (Some("o"), Some(id)) => {
