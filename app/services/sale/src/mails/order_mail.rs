@@ -24,14 +24,19 @@ pub fn tickets_pdf(
     words: &Words<'_>,
     further: Vec<Page>,
 ) -> Result<Option<Vec<u8>>, Problem> {
-    let mut pages = pages(context, words)?;
+    let (mut pages, is_combined) = (pages(context, words)?, !further.is_empty());
     pages.extend(further);
     if pages.is_empty() {
         return Ok(None);
     }
-    pdf(&document(context, words, pages))
-        .map(Some)
-        .map_err(unwritten)
+    let mut document = document(context, words, pages);
+    if is_combined {
+        // The title is also the heading above long notes, which are those of all events.
+        let mut events: Vec<&str> = document.pages.iter().map(|it| it.event.as_str()).collect();
+        events.dedup();
+        document.title = events.join(", ");
+    }
+    pdf(&document).map(Some).map_err(unwritten)
 }
 
 fn unwritten(why: String) -> Problem {
