@@ -32,9 +32,10 @@ impl SourceVisits {
         }
         match row {
             Some(row) => {
+                let becomes_link = self.is_link && !totals[row].is_link && self.has_room_in(totals);
                 let total = &mut totals[row];
                 total.visits = total.visits.saturating_add(self.visits);
-                total.is_link |= self.is_link;
+                total.is_link |= becomes_link;
                 total.report = self.report;
             }
             None => totals.push(self),
@@ -98,10 +99,12 @@ mod tests {
         (0..10_000).for_each(|number| visit(format!("junk-{number}"), false));
         visit("junk-0".to_owned(), false);
         (0..=LINK_SOURCES_MAX).for_each(|number| visit(format!("link-{number}"), true));
+        visit("junk-1".to_owned(), true);
+        visit("later-junk".to_owned(), false);
         assert_eq!(totals.len(), SOURCES_MAX + 1 + LINK_SOURCES_MAX);
         let visits = |name: &str| totals.iter().find(|it| it.name == name).map(|it| it.visits);
         assert_eq!(visits("junk-0"), Some(2));
         assert_eq!(visits("link-0"), Some(1));
-        assert_eq!(visits(OTHER_SOURCE), Some(10_000 - SOURCES_MAX as u64 + 1));
+        assert_eq!(visits(OTHER_SOURCE), Some(10_000 - SOURCES_MAX as u64 + 2));
     }
 }
