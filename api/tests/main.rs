@@ -29,6 +29,7 @@ mod cors;
 mod credit;
 mod customers;
 mod direct_routes;
+mod domains;
 mod drafts;
 mod exchanges;
 mod feed;

@@ -27,7 +27,7 @@ use workload::local_cluster::{Cluster, Plan};
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A running proxy. It is killed when it is dropped.
-struct Proxy {
+pub struct Proxy {
     process: Child,
     address: SocketAddr,
 }
@@ -81,7 +81,15 @@ fn configuration(name: &str, replaced: &[(&str, &str)]) -> String {
 }
 
 fn start_nginx(nginx: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
-    let address = free_address().expect("a free port");
+    start_nginx_at(free_address().expect("a free port"), nginx, dir, nodes)
+}
+
+pub fn start_nginx_at(
+    address: SocketAddr,
+    nginx: &Path,
+    dir: &Path,
+    nodes: &[SocketAddr],
+) -> Proxy {
     let site = configuration(
         "nginx/usher.conf",
         &[

@@ -14,6 +14,7 @@ pub mod connectivity;
 pub mod corrupted_state;
 mod corruptible_machine;
 pub mod crash_injector;
+mod domains;
 pub mod drills;
 pub mod faults;
 pub mod fronts;

@@ -16,7 +16,7 @@ use crate::after_sale::{becomes, buy, event};
 use crate::support::{LocalBackend, TestServer};
 
 /// A read model that was just built from the ledgers. It ignores the limits of pages.
-struct Rebuilt(Arc<LocalBackend>);
+pub struct Rebuilt(pub Arc<LocalBackend>);
 
 impl History for Rebuilt {
     fn orders_of(

@@ -3,7 +3,7 @@
 //! Method: the archive's worker runs over the ledgers of the test server.
 
 mod across;
-mod buyer_lists;
+pub mod buyer_lists;
 mod reads;
 mod reports;
 

@@ -8,9 +8,10 @@ use people::limits::{
     CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, Limits,
     SESSION_MS,
 };
+use people::secrets::{PeopleSecrets, session_id_at};
 use people::{
-    CodePriority, NewSession, Passkey, People, PeopleAcceptance, PeopleCommand, PeopleOutcome,
-    PeopleRejection, Roles, SessionId, SignInId, StaffRole,
+    CodePriority, HouseId, NewSession, Passkey, People, PeopleAcceptance, PeopleCommand,
+    PeopleOutcome, PeopleRejection, Roles, SessionId, SignInId, StaffRole,
 };
 
 const ANN: BuyerId = BuyerId(0xa11);
@@ -522,5 +523,39 @@ fn a_restore_erases_a_buyer_without_a_profile_and_keeps_later_answers() {
     for (mut backup, version, answers) in [(before, 4, 0), (store.people, NEWEST, 1)] {
         backup.apply(backup.now(), version, &again).expect("erased");
         assert_eq!(backup.answers_of(ANN).count(), answers);
+    }
+}
+
+proptest::proptest! {
+    /// Each domain tries the code and the renewal secret of one of them, in any order and repeatedly.
+    #[test]
+    fn only_the_domain_that_has_asked_for_a_code_gets_a_session(
+        sign_in: u128,
+        secret: [u8; 32],
+        house: u128,
+        own in 0..3_usize,
+        tries in proptest::collection::vec(0..3_usize, 1..8),
+    ) {
+        let domains = [None, Some(HouseId(house)), Some(HouseId(house ^ 1))];
+        let (secrets, mut store) = (PeopleSecrets::new(|_| [7; 32]), Store::new());
+        let code = |at: usize| secrets.code_at(domains[at], SignInId(sign_in), 10);
+        let session = |at: usize| session_id_at(domains[at], &secret);
+        store.request(sign_in, ANN).expect("a first code");
+        let (mut wrong, mut has_started) = (0, false);
+        for at in tries {
+            let outcome = store.enter(sign_in, code(at) == code(own), session(at).0);
+            assert_eq!(outcome.is_ok(), at == own && wrong < CODE_TRIES);
+            has_started |= outcome.is_ok();
+            wrong += u8::from(!has_started);
+            for other in 0..3 {
+                let found = store.people.session(session(other), Timestamp(START));
+                assert_eq!(found.is_some(), has_started && other == own);
+            }
+        }
+        // A guess of another domain's code after the sign-in is no repetition.
+        if has_started {
+            let guessed = store.enter(sign_in, true, session((own + 1) % 3).0);
+            assert_eq!(guessed, Err(PeopleRejection::SignInOver));
+        }
     }
 }

@@ -10,7 +10,7 @@ export const shop = config.nodes[0];
 
 const browser = await chromium.launch({
   executablePath: config.chromium,
-  args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server"],
+  args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server", "--host-resolver-rules=MAP *.localhost 127.0.0.1"],
 });
 export const close = () => browser.close();
 /** Closes all windows, whose pages would go on asking the nodes and drawing. */
@@ -113,7 +113,7 @@ export async function createEvent(change) {
 
 const eventThatOpensAt = (time) => createEvent({ opens_at: new Date(time).toISOString(), queue: { admit_per_minute: 600 } });
 
-async function token(subject, role = "buyer") {
+export async function token(subject, role = "buyer") {
   const response = await fetch(`${shop}/dev/token`, {
     method: "POST",
     headers: { "content-type": "application/json" },

@@ -8,6 +8,8 @@
 //! `SHOP_SCREENSHOTS=target/screenshots` also takes pictures, `SHOP_LANGUAGES=en,de` chooses the languages of `pages.mjs`, and
 //! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
 
+mod domain;
+
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -27,6 +29,7 @@ use workload::local_cluster::{Cluster, Plan, RequestLimits};
 
 use crate::support;
 
+const PACKAGES: &str = "playwright-core@1.66.1 axe-core@4.14.1";
 const SHARDS: u16 = 4;
 const DAY_MS: i64 = 86_400_000;
 const TIMEOUTS: Timeouts = Timeouts {
@@ -193,10 +196,19 @@ fn screenshots() -> Option<PathBuf> {
     folder.map(|folder| root.join(folder))
 }
 
+/// Copies the scripts into a folder from which they find the npm packages.
+fn copy_scripts(folder: &Path) {
+    std::fs::create_dir_all(folder).expect("the build directory can be written");
+    let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/shop");
+    for script in std::fs::read_dir(scripts).expect("the folder exists") {
+        let script = script.expect("a file");
+        std::fs::copy(script.path(), folder.join(script.file_name())).expect("it can be read");
+    }
+}
+
 /// Runs the checks of `file` in the browser.
 async fn run(file: &str, screenshots: Option<PathBuf>) {
-    let packages = "playwright-core@1.66.1 axe-core@4.14.1";
-    let Some((packages, chromium)) = browser(packages).await else {
+    let Some((packages, chromium)) = browser(PACKAGES).await else {
         return;
     };
     let pdftotext = || test_programs::debian("pdftotext", "poppler-utils");
@@ -237,12 +249,7 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
             config[name] = json!(id);
         }
     }
-    std::fs::create_dir_all(&folder).expect("the build directory can be written");
-    let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/shop");
-    for script in std::fs::read_dir(scripts).expect("the folder exists") {
-        let script = script.expect("a file");
-        std::fs::copy(script.path(), folder.join(script.file_name())).expect("it can be read");
-    }
+    copy_scripts(&folder);
     let mut node = Command::new("node");
     node.arg(folder.join("main.mjs"))
         .args([&config.to_string(), file]);

@@ -13,7 +13,7 @@ use people::SignInId;
 use people::limits::{CODE_DELIVERY_MS, CODE_MS, CODE_TRIES};
 use serde_json::{Value, json};
 
-use super::{World, passing_on, passkeys, phases, repeated_mails};
+use super::{World, domains, passing_on, passkeys, phases, repeated_mails};
 use crate::client::{Client, Reply};
 use crate::history::{ForbiddenRequest, History};
 use crate::workload::{self, EventOnSale};
@@ -105,6 +105,9 @@ pub(super) struct Person {
 impl Person {
     async fn sign_in(&self) {
         let email = format!("{}@example.org", self.client.name());
+        if self.client.random().percent(30) {
+            self.sign_in_at_house().await;
+        }
         let body = json!({ "email": email });
         let requested = self
             .client
@@ -121,6 +124,18 @@ impl Person {
         match self.client.random().percent(40) {
             true => self.guess(&id, &code).await,
             false => self.use_session(&id, &code).await,
+        }
+    }
+
+    async fn sign_in_at_house(&self) {
+        let email = format!("{}-at-house@example.org", self.client.name());
+        if let Some(id) = domains::request_code(&self.client, &email).await
+            && let Some(code) = self.await_code(&email, &id).await
+            && domains::replay(&self.client, &id, &code, &self.event.event_id).await
+        {
+            self.world
+                .fault_counts
+                .count("a session is started at a house's domain");
         }
     }
 

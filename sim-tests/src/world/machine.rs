@@ -445,7 +445,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         https: None,
         mail: None,
         oidc: Vec::new(),
-        domains: Vec::new(),
+        domains: super::domains::settings(),
         apple_wallet: None,
         google_wallet: None,
         feed: Default::default(),

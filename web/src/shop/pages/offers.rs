@@ -129,7 +129,10 @@ async fn groups(visitor: &Visitor, own: Option<&MeView>) -> Result<Vec<Group>, F
             until: fill(OfferTexts::of(language).until, &[&until]),
             facts: EventFacts::of(language, &event),
             holders: Holders::of_offers(language, &event, &offers, name),
-            own_name: (!asks_for_names(&event)).then(|| name.unwrap_or_default().to_owned()),
+            // A house's domain can only add a missing name.
+            own_name: (!asks_for_names(&event)
+                && (visitor.shop.domain.is_none() || name.is_none_or(str::is_empty)))
+            .then(|| name.unwrap_or_default().to_owned()),
             tickets: offers.into_iter().map(ticket).collect(),
         });
     }

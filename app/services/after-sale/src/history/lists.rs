@@ -78,7 +78,6 @@ pub async fn orders(
     listing
         .lines
         .retain(|line| context.shows(caller.house, line.event));
-    listing.lines.truncate(page.limit);
     let open = listing.lines.iter().filter(|line| line.closed.is_none());
     let events = open.map(|line| line.event).collect();
     let archived = Box::pin(Archived::of(context, buyer, events)).await?;
@@ -130,7 +129,6 @@ pub async fn tickets(
     let is_shown = |ticket: &Ticket| context.shows(caller.house, ticket.section.event);
     let mut listing = query(context, move |history| history.tickets_of(buyer, read)).await?;
     listing.lines.retain(is_shown);
-    listing.lines.truncate(page.limit);
     let events = listing.lines.iter().map(|it| it.section.event).collect();
     let archived = Box::pin(Archived::of(context, buyer, events)).await?;
     let received = handed_to(context, buyer)?

@@ -50,7 +50,8 @@ impl SaleContext {
     /// [`crate::config::Shop::url_of`] the house of an event.
     pub fn url_of_event(&self, event: EventId) -> Option<&str> {
         let shop = &self.config.shop;
-        match self.organizer_of(event) {
+        let has_domains = !shop.domains.is_empty();
+        match has_domains.then(|| self.organizer_of(event)).flatten() {
             Some(house) => shop.url_of(house.0),
             None => shop.public_url.as_deref(),
         }

@@ -1,7 +1,7 @@
 //! The caller's own account: profile and sign-out.
 
 use api_types::accounts::{MeView, ProfileChange};
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::{Caller, Role};
 use base::people::profile::Profile;
