@@ -226,7 +226,7 @@ async fn translations_are_checked_merged_and_copied_and_a_text_has_a_preview() {
 
     let copy = json!({"copy_of": event["event_id"], "starts_at": "2040-07-07T18:00:00Z"});
     let draft = server
-        .post("/api/v1/drafts", &token, copy)
+        .keyed("/api/v1/drafts", &token, "copy", copy)
         .await
         .expect(201);
     let id = draft["draft_id"].as_str().expect("an id");

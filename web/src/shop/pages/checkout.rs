@@ -299,6 +299,7 @@ pub async fn checkout(
     let mut frame = frame.with_script("order.js");
     frame.path.clone_from(&time.then);
     let mut response = private_html(&CheckoutPage {
+        terms: terms(&frame, event, seller),
         frame: frame.refreshed_without_scripts(time.refresh_s()),
         event,
         order_id: &order.order_id,
@@ -363,7 +364,6 @@ pub async fn checkout(
         amount: order.price.amount,
         time,
         seller: fill(t.you_buy_from, &[seller]),
-        terms: terms(shop, t, event, seller),
         company: match event.invoices && !is_free {
             true => ReceiptTexts::of(language).company,
             false => "",
@@ -392,15 +392,15 @@ pub async fn checkout(
     Ok(response)
 }
 
-/// The shop's terms apply unless the house has its own.
-fn terms(shop: &Shop, t: &PageTexts, event: &EventView, seller: &str) -> Option<(String, String)> {
-    match event.house.as_ref().and_then(|house| house.terms.clone()) {
-        Some(address) => Some((fill(t.terms_of_seller, &[seller]), address)),
-        None => {
-            let address = shop.state.config.shop.legal.address(LegalPage::Terms, "")?;
-            Some((t.terms_of_shop.to_owned(), address))
-        }
-    }
+/// The terms that the page's footer links to: those of the house, or else those of the shop.
+fn terms(frame: &Frame, event: &EventView, seller: &str) -> Option<(String, String)> {
+    let title = LegalPage::Terms.title(frame.language);
+    let (_, address) = frame.legal.iter().find(|(known, _)| *known == title)?;
+    let sentence = match event.house.as_ref().is_some_and(|it| it.terms.is_some()) {
+        true => fill(frame.t.terms_of_seller, &[seller]),
+        false => frame.t.terms_of_shop.to_owned(),
+    };
+    Some((sentence, address.clone()))
 }
 
 /// How the order can be paid with the provider's form.

@@ -20,6 +20,7 @@ use crate::organizer::owner::Owner;
 use crate::organizer::preview::{check, is_about_content};
 use crate::organizer::production::event_to_change;
 use crate::organizer::times::{from_field, to_field};
+use crate::organizer::translations::OutdatedNotice;
 use crate::texts::{AreaSetupTexts, OrganizerTexts};
 
 /// The name under which a form shows an error that belongs to none of its fields.
@@ -94,6 +95,7 @@ pub struct Setup {
     pub is_changeable: bool,
     /// Name and date of a draft.
     pub heading: String,
+    pub outdated: OutdatedNotice,
     /// Of the overview.
     pub path: String,
 }
@@ -122,6 +124,7 @@ pub fn digest(shown: &Value) -> String {
 
 impl Setup {
     pub async fn read(visitor: &Visitor, owner: Owner) -> Result<Self, Failure> {
+        let outdated = OutdatedNotice::of(visitor.language, &owner);
         let (heading, is_ready) = (
             owner.heading(visitor.language),
             super::are_ready(&visitor.shop),
@@ -151,6 +154,7 @@ impl Setup {
                         .to_owned(),
                     is_changeable: is_ready,
                     heading,
+                    outdated,
                     path: draft.path("/areas"),
                     target: Target::Draft(draft),
                 })
@@ -176,6 +180,7 @@ impl Setup {
                     zone: event.about.time_zone.clone().unwrap_or_default(),
                     is_changeable: is_ready && is_changeable(&visitor.shop, &event),
                     heading,
+                    outdated,
                     path: format!("/organizer/events/{}/areas", event.event_id),
                     target: Target::Event(Box::new(event)),
                 })
