@@ -13,7 +13,7 @@ use base::identity::Caller;
 use base::people::profile::Profile;
 use base::text_fields::is_line;
 use base::{Context, rejections};
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use ledger::command::{Command, TicketOffer};
 use ledger::events::AreaKind;
 use ledger::quotas::Claimant;
