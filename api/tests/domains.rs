@@ -355,6 +355,18 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
         assert_eq!(answer.error(), error, "{path}");
     }
 
+    // Only a code of its own domain has the house's name.
+    let olga = server.token("olga", "organizer").await;
+    let house = server.get("/api/v1/house", &olga).await.expect(200);
+    let name = json!({"revision": house["revision"], "face": {"name": "Harbour Stage"}});
+    server.patch("/api/v1/house", &olga, name).await.expect(200);
+    let request = json!({"email": "cem@example.org", "return_to": format!("/e/{ours}")});
+    for (site, has_name) in [(Site(&server, OPERATOR), false), (harbour, true)] {
+        site.post(CODES, "", &request).await.expect(202);
+        let mail = site.newest_mail().await.to_string();
+        assert_eq!(mail.contains("Harbour Stage"), has_name, "{mail}");
+    }
+
     // Its own house works, and its token does not pass as an argument elsewhere.
     harbour.get(&our_order, &at_harbour).await.expect(200);
     let ticket = harbour

@@ -15,7 +15,7 @@ use people::{HouseId, Mail, SignIn, SignInId};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::code_link::seal_link;
-use crate::brand::{Brand, Letterhead};
+use crate::brand::{Brand, Letterhead, house_at};
 use crate::texts::CodeMailTexts;
 
 /// The email to the address of `profile`. Its link opens a page that signs in, and then leads to `return_to`.
@@ -54,8 +54,13 @@ pub(super) fn message(
             t.or_link
         )
     });
-    let own = domain.cloned().map(Arc::new);
-    let brand = Brand::of_page(context, own.as_ref(), return_to.unwrap_or_default());
+    let brand = match domain {
+        Some(domain) => Some(Brand::at_domain(context, &Arc::new(domain.clone()))),
+        // A code for all houses must not look like one for a house's domain.
+        None => house_at(context, return_to.unwrap_or_default())
+            .filter(|house| shop.domains.of_house(*house).is_none())
+            .and_then(|house| Brand::shared(context, house)),
+    };
     let has_brand = brand.is_some();
     let letterhead = Letterhead::new(context, brand, profile.language);
     let opening = fill(t.opening, &[&code]);
