@@ -3,6 +3,7 @@
 
 use api_types::client::{Call, calls};
 use api_types::receipts::FileQuery;
+use api_types::tickets::TicketsFileQuery;
 use bytes::Bytes;
 use serde::Deserialize;
 
@@ -10,7 +11,8 @@ use crate::shop::{Id, PageResult, Params, Visitor, download};
 
 pub async fn tickets(visitor: &Visitor, Id(id): Id) -> PageResult {
     let kind = ("application/pdf", "inline; filename=\"tickets.pdf\"");
-    file(visitor, calls::order_tickets_pdf(&id), kind).await
+    let call = calls::order_tickets_pdf(&id).query(&TicketsFileQuery::default());
+    file(visitor, call, kind).await
 }
 
 pub async fn calendar(visitor: &Visitor, Id(id): Id) -> PageResult {
