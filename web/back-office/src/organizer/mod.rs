@@ -118,7 +118,7 @@ mod reserve_again;
 pub(crate) mod review;
 mod sale;
 pub(crate) mod season;
-mod seating;
+pub(crate) mod seating;
 mod series;
 mod snippet;
 mod split;
