@@ -49,6 +49,7 @@ fn company() -> Value {
 
 fn event_change(picture: &str, other_date: &str) -> Value {
     let everywhere = json!({"de": "Anders", "en": "Otherwise", "fr": "Autrement"});
+    let translations = json!({"Gala": everywhere, "Summer Dream": everywhere, "Adults": everywhere, "A": everywhere});
     json!({
         "name": "Summer Dream", "venue": "Barn", "opens_at": "2027-06-02T10:00:00Z", "max_per_order": 5, "max_per_buyer": 15,
         "sections": [{"name": "A", "price": 7000}], "held_back": [], "date_of": other_date, "slug": "summer-dream",
@@ -62,7 +63,7 @@ fn event_change(picture: &str, other_date: &str) -> Value {
             "unlisted": true, "re_entry": true, "no_single_seats": true, "changing_codes": true, "doors": [{"name": "North", "sections": ["A"]}],
             "questions": [{"kind": "text", "text": "Phone", "optional": true}], "tax": other_tax(),
             "after_sale": {"pass_on": true, "returns": {"kept": 1000}},
-            "translations": {"Gala": everywhere, "Summer Dream": everywhere, "Adults": everywhere, "A": everywhere},
+            "translations": translations,
         },
     })
 }
