@@ -78,7 +78,7 @@ async fn two_dates_are_paid_once_and_printed_together(placement: Placement) {
     olga.open("/organizer/closings").await.has("€204");
 
     let roll = olga.click(&sold, "Print on a ticket roll").await;
-    let count = |text| roll.html.matches(text).count();
+    let count = |text: &str| roll.html.matches(text).count();
     assert_eq!(["<h2>The Night Ferry", "<h2>Medea"].map(count), [2, 1]);
     assert_eq!(count("<svg"), 3, "also the rotating code is on paper");
     let (orders, token) = (unpaid(&basket), &olga.cookies["usher_organizer"]);
