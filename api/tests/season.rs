@@ -1,5 +1,6 @@
 //! Goal: a slug belongs to one event, no public answer leads to an unlisted event, and the season's totals agree with the journal.
 
+use catalogue::backend::Shards;
 use catalogue::text;
 use serde_json::{Value, json};
 

@@ -36,6 +36,7 @@ async fn a_restored_event_enters_a_model_that_was_built_without_it() {
         tills: Vec::new(),
         accounts: Vec::new(),
         has_imported_details: false,
+        overview: None,
     });
     for command in [
         CatalogueCommand::FixShards { shards: 1 },

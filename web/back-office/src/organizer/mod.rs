@@ -117,7 +117,7 @@ pub(crate) mod reservations;
 mod reserve_again;
 pub(crate) mod review;
 mod sale;
-pub(crate) mod season;
+mod season;
 pub(crate) mod seating;
 mod series;
 mod snippet;
