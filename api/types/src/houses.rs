@@ -135,7 +135,7 @@ pub struct MemberList {
 pub struct InvitationRequest {
     #[schema(max_length = 254)]
     pub email: String,
-    #[schema(pattern = "^(everything|sale|box_office|gate|numbers)$")]
+    #[schema(pattern = "^(everything|sale|box_office|cashier|gate|numbers)$")]
     pub role: String,
     /// Limits the member to the events with these ids. Not for the role `everything`. Needs cluster version 5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -149,7 +149,7 @@ pub struct InvitationRequest {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MemberChange {
-    #[schema(pattern = "^(everything|sale|box_office|gate|numbers)$")]
+    #[schema(pattern = "^(everything|sale|box_office|cashier|gate|numbers)$")]
     pub role: String,
     /// Limits the member to the events with these ids. Absent: a limit stays, unless the role is `everything`. Needs cluster version 5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
