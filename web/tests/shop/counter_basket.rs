@@ -75,6 +75,10 @@ async fn two_dates_are_paid_once_and_printed_together(placement: Placement) {
     let by_card = olga.press(&basket, "Card", &[]).await;
     by_card.has("Paid separately");
     by_card.has_not("Card terminal");
+    let not_cleared = olga.press(&basket, "Start over", &[]).await;
+    not_cleared.has("Paid separately");
+    let not_removed = olga.press(&basket, "Remove", &[]).await;
+    assert_eq!(not_removed.path, basket.path);
     olga.open("/organizer/closings").await.has("€204");
 
     let roll = olga.click(&sold, "Print on a ticket roll").await;

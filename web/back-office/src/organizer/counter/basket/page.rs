@@ -35,6 +35,8 @@ struct BasketPage {
     result: Option<PaymentResult>,
     /// Whether an order cannot be read, or is still being paid.
     is_waiting: bool,
+    /// Whether the change is not known yet, so that the sale cannot be finished.
+    is_pending: bool,
     is_complete: bool,
     due: Vec<(String, u64)>,
     total: String,
@@ -113,6 +115,7 @@ pub(super) async fn render(
         lines: basket.lines.iter().map(line).collect(),
         result,
         is_waiting: basket.lines.iter().any(is_unsettled),
+        is_pending,
         is_complete,
         total: price(language, total, currency),
         payments: match due.is_empty() || is_pending {
@@ -152,7 +155,12 @@ async fn date_options(
         ..ListQuery::default()
     };
     let call = calls::own_events().query(&query);
-    let mut events = visitor.person()?.send(call).await?.events;
+    let mut events = match visitor.person()?.send(call).await {
+        Ok(list) => list.events,
+        // The page must show what was paid also while the events of another shard cannot be counted.
+        Err(refusal) if refusal.is_temporary() => Vec::new(),
+        Err(refusal) => return Err(refusal.into()),
+    };
     events.retain(|it| it.currency == first.currency && it.sale != "cancelled");
     let is_chosen = |id: &str| {
         let mut found = basket.lines.iter().filter_map(|line| line.found.as_ref());

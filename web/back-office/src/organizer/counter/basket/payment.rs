@@ -28,9 +28,15 @@ struct Payment {
 pub async fn act(visitor: &Visitor, form: Form, Params(query): Params<BasketQuery>) -> PageResult {
     let caller = visitor.person()?;
     let basket = Basket::read(caller, &OrderIds::parse(&query.orders)?).await?;
+    let (orders, due) = (basket.ids(|_| true), shown_prices(&form)?);
     let removed = form.get("remove");
     if form.get("action") == "clear" || !removed.is_empty() {
         let stays = |line: &Line| !removed.is_empty() && line.id != removed;
+        // The clerk must see a payment that has arrived since, because it counts in the till.
+        let mut dropped = basket.lines.iter().filter(|line| !stays(line));
+        if dropped.any(|line| has_new_payment(line, &due)) {
+            return Ok(redirect(&query.path(&orders)));
+        }
         for line in &basket.lines {
             if let Some((order, _)) = line.found.as_ref().filter(|_| !stays(line)) {
                 release(caller, order).await?;
@@ -42,13 +48,12 @@ pub async fn act(visitor: &Visitor, form: Form, Params(query): Params<BasketQuer
             false => query.path(&rest),
         }));
     }
-    let orders = basket.ids(|_| true);
     if form.get("action") == "date" {
         let event = text::parse_event(form.get("event")).ok_or(Failure::BadForm)?;
         return Ok(redirect(&orders.counter_path(&text::id(event.0))));
     }
     let mut input = FormState::of(&form);
-    match Payment::read(visitor.language, &basket, shown_prices(&form)?, &mut input) {
+    match Payment::read(visitor.language, &basket, due, &mut input) {
         Some(payment) => {
             let result = payment.record(caller, &basket).await?;
             Ok(redirect(&result.path(&orders)))
@@ -64,6 +69,12 @@ fn shown_prices(form: &Form) -> Result<Vec<(String, u64)>, Failure> {
     };
     let prices: Option<Vec<_>> = form.all("due").map(read).collect();
     prices.ok_or(Failure::BadForm)
+}
+
+/// Whether an order that the page has shown as unpaid is paid, or is being paid.
+fn has_new_payment(line: &Line, due: &[(String, u64)]) -> bool {
+    let has_payment = line.is_paid() || line.state() == Some(OrderState::Processing);
+    has_payment && due.iter().any(|(id, _)| *id == line.id)
 }
 
 impl Payment {
@@ -84,12 +95,7 @@ impl Payment {
             _ => return None,
         };
         // A repetition finds orders paid, and completes the others.
-        let is_begun = basket.lines.iter().any(|line| {
-            matches!(
-                line.state(),
-                Some(OrderState::Paid | OrderState::Processing)
-            ) && due.iter().any(|(id, _)| *id == line.id)
-        });
+        let is_begun = basket.lines.iter().any(|line| has_new_payment(line, &due));
         match given {
             _ if !is_begun && basket.due() != due => input.refuse("sale", k.changed),
             None => input.refuse("given", k.no_amount),
