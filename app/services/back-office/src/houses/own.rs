@@ -70,7 +70,14 @@ pub async fn change(
     if context.backend.version() >= BRANDS
         && (content.logo != known.logo || content.logo_colour.is_empty())
     {
-        content.logo_colour = logo_colour(context, content.logo).await?;
+        match logo_colour(context, content.logo).await {
+            Ok(colour) => content.logo_colour = colour,
+            // A lost file must not block other changes. The next one tries again.
+            Err(problem) if content.logo == known.logo => {
+                tracing::warn!(code = problem.code().error, "a logo is not measured");
+            }
+            Err(problem) => return Err(problem),
+        }
     }
     if content == known && request.revision == known.revision {
         return Ok(house_view(context, &rights, house));

@@ -14,6 +14,7 @@ use ticket_files::Logo;
 
 use super::colour::Colour;
 use crate::Context;
+use crate::caches::paper_logos::Paper;
 
 /// Pixels for a print with 230 dots an inch.
 const PAPER_SIZE_MAX: [u32; 2] = [480, 128];
@@ -26,13 +27,15 @@ const CLEAR_OPACITY_MAX: u8 = 100;
 const OUTLINE_WIDTH: u32 = 2;
 
 impl Context {
-    /// A logo for tickets and receipts. `read` returns its file, if this node has it.
-    pub fn logo_on_paper(
-        &self,
-        id: DocumentId,
-        read: impl FnOnce(DocumentId) -> Option<Bytes>,
-    ) -> Option<Arc<Logo>> {
-        self.paper_logos.get(id, read, for_paper)
+    /// The logo on printed tickets. `None` also if this node lacks its file.
+    pub(super) fn logo_on_tickets(&self, id: DocumentId) -> Option<Arc<Logo>> {
+        let read = || self.loaded_document(id);
+        self.paper_logos.get((id, Paper::Ticket), read, for_paper)
+    }
+
+    /// The logo on receipts. `file` is the picture with this id.
+    pub fn logo_on_receipts(&self, id: DocumentId, file: Bytes) -> Option<Arc<Logo>> {
+        self.paper_logos.get((id, Paper::Receipt), || Some(file), for_paper)
     }
 }
 
@@ -89,11 +92,14 @@ fn outline(image: &DynamicImage) -> Option<Colour> {
     (!fills_picture || drawn.count() * 50 < solid.len()).then_some(median)
 }
 
-/// Issued receipts are written again on request, so the result for a picture must not change (ADR 0123).
-fn for_paper(picture: &[u8]) -> Result<Logo, ImageError> {
+/// Only tickets have a backing: issued receipts are written again on request, and must not change (ADR 0123).
+fn for_paper(picture: &[u8], paper: Paper) -> Result<Logo, ImageError> {
     let original = decode(picture)?;
     let mut image = at_most(&original, PAPER_SIZE_MAX, FilterType::CatmullRom);
-    let backing = outline(&original).and_then(|it| it.backing_on(Colour::WHITE));
+    let backing = match paper {
+        Paper::Ticket => outline(&original).and_then(|it| it.backing_on(Colour::WHITE)),
+        Paper::Receipt => None,
+    };
     if let Some(Colour([red, green, blue])) = backing {
         let margin = image.height().min(image.width()).div_ceil(6);
         let [width, height] = [image.width(), image.height()].map(|side| side + 2 * margin);
@@ -150,18 +156,21 @@ mod tests {
             let backings = [Colour::WHITE, Colour::DARK].map(|it| colour?.backing_on(it));
             assert_eq!(backings, on_light_and_dark, "{name}");
         }
-        let paper = for_paper(&lettering(WHITE, CLEAR)).expect("a picture");
+        let paper = for_paper(&lettering(WHITE, CLEAR), Paper::Ticket).expect("a picture");
         assert_eq!((paper.width, paper.height), (130, 40));
         assert_eq!(paper.rgba[..4], BLACK);
         assert!(paper.rgba.chunks(4).any(|pixel| pixel == WHITE));
+        let issued = for_paper(&lettering(WHITE, CLEAR), Paper::Receipt).expect("a picture");
+        assert_eq!((issued.width, issued.height), (120, 30));
+        assert_eq!(issued.rgba[16..20], CLEAR);
     }
 
     #[test]
     fn a_wide_logo_keeps_its_shape_and_its_holes() {
-        let logo = for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0])).expect("a picture");
+        let logo = for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0]), Paper::Ticket).expect("a picture");
         assert_eq!((logo.width, logo.height), (480, 48));
         assert_eq!(logo.rgba.len(), 480 * 48 * 4);
         assert_eq!(logo.rgba[3], 0, "it is transparent");
-        assert!(for_paper(b"no picture").is_err());
+        assert!(for_paper(b"no picture", Paper::Ticket).is_err());
     }
 }

@@ -25,8 +25,7 @@ impl SaleContext {
 impl Context {
     /// The logo on printed tickets of an event.
     pub fn paper_logo(&self, event: &EventRecord) -> Option<Arc<Logo>> {
-        let id = self.house_of(event)?.logo?;
-        self.logo_on_paper(id, |id| self.loaded_document(id))
+        self.logo_on_tickets(self.house_of(event)?.logo?)
     }
 
     /// The logo on a receipt of that time. If no node has its file, the receipt is written without it.

@@ -172,7 +172,7 @@ pub async fn pdf(
         let shop = &context.config.shop.name;
         let name = buyer.name.as_ref().unwrap_or(&buyer.email);
         ticket_files::receipt_pdf(&Receipt {
-            logo: logo.and_then(|(id, file)| context.logo_on_paper(id, |_| Some(file))),
+            logo: logo.and_then(|(id, file)| context.logo_on_receipts(id, file)),
             ..print::receipt(&content, buyer.language, shop, name)
         })
     });
