@@ -69,7 +69,7 @@ async fn a_french_buyer_reads_french_from_the_list_to_the_email_until_the_origin
     let page = olga.open(&format!("{own}/translations?target=fr")).await;
     let french = [
         ("The Tempest", "La Tempête\nBcc: x"),
-        ("No refunds for rain.", "Pas de remboursement."),
+        ("No refunds for rain.", "Pas de\r\nremboursement."),
         ("Reduced", "Tarif réduit"),
         ("Lawn", "Pelouse"),
         ("Which meal?", "Quel repas ?"),
@@ -205,6 +205,7 @@ async fn translations_are_checked_merged_and_copied_and_a_text_has_a_preview() {
             json!({"Gala": {"de": "x".repeat(201)}}),
             "at most 200 printable characters",
         ),
+        (json!({"Gala": {"de": "Fest\nBcc: x"}}), "must be one line"),
         (json!({long.as_str(): {"de": long}}), "at most 256 KiB"),
     ] {
         let problem = server

@@ -3,8 +3,8 @@
 use api_types::problem::Problem;
 use api_types::translations::{Translations, to_map};
 use base::Context;
-use base::text_fields::{is_line, lines};
-use catalogue::{TranslatedText, version};
+use base::text_fields::lines;
+use catalogue::{EventDetails, TranslatedText, version};
 use ledger::ShardId;
 use locale::Language;
 
@@ -19,14 +19,37 @@ pub fn chars_max(original: &str) -> usize {
     SHORT_CHARS_MAX.max(original.chars().count() * GROWTH_MAX)
 }
 
-/// A translation as it is stored; `None` if it is not valid. A short line stays a line, because it can be a name in an email's subject.
+/// A translation as it is stored; `None` if it is not valid.
 pub fn read(original: &str, given: &str) -> Option<String> {
-    let text = lines(given, chars_max(original))?;
-    let fits = match is_line(original, SHORT_CHARS_MAX) {
-        true => is_line(&text, usize::MAX),
-        false => charts::is_visible(&text),
-    };
-    (fits || text.is_empty()).then_some(text)
+    lines(given, chars_max(original)).filter(|text| text.is_empty() || charts::is_visible(text))
+}
+
+/// Whether a translation can take the place of a name. Names appear in places of one line, such as an email's subject.
+pub fn fits_name(name: &str, translation: &str) -> bool {
+    name.contains('\n') || !translation.contains(char::is_control)
+}
+
+/// Checks the translations of an event's names with [`fits_name`]. `sections` are the names of its sections.
+pub(crate) fn check_names(name: &str, sections: &[String], details: &EventDetails) -> Result<(), Problem> {
+    let areas = details.areas.iter();
+    let tiers = areas.clone().flat_map(|it| it.all_tiers());
+    let questions = details.questions.iter();
+    let names = sections
+        .iter()
+        .chain(details.ticket_types.iter().map(|it| &it.name))
+        .chain(areas.map(|it| &it.name))
+        .chain(tiers.map(|it| &it.name))
+        .chain(details.days.iter().map(|it| &it.name))
+        .chain(questions.flat_map(|it| it.options.iter().chain([&it.text])));
+    for name in names.map(String::as_str).chain([name]) {
+        let known = TranslatedText::find(&details.translations, name);
+        let mut all = known.into_iter().flat_map(|it| &it.translations);
+        if let Some(it) = all.find(|it| !fits_name(name, &it.text)) {
+            let detail = format!("{name:?}: its translation into {} must be one line", it.language);
+            return Err(Problem::field("about.translations", detail));
+        }
+    }
+    Ok(())
 }
 
 /// Adds the given translations to the known ones, and removes those that are given as empty.
@@ -69,7 +92,7 @@ pub(crate) fn merge(
             }
             let valid = read(original, &it.text).ok_or_else(|| {
                 let max = chars_max(original);
-                refuse(format!("at most {max} printable characters, in one line if the original is a short line"))
+                refuse(format!("at most {max} printable characters"))
             })?;
             entry.insert(it.language.clone(), valid);
         }

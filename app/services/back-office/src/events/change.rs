@@ -260,6 +260,7 @@ fn changed_texts(
         hall,
     };
     areas::describe(&change, &mut details)?;
+    crate::translations::check_names(&name, names, &details)?;
     areas::check_taken(context, record, &request.areas, &details)?;
     if details.has_area_fields() {
         context.require_feature(&record.plan, AREAS)?;

@@ -157,6 +157,7 @@ pub async fn create(
         details,
         request_hash,
     };
+    crate::translations::check_names(&record.name, &record.section_names, &record.details)?;
     record.details.shop_name = facts::default_seller(context, house.0).unwrap_or_default();
     if let Some(original) = &request.date_of {
         super::production::inherit(context, caller, original, &mut record).await?;

@@ -7,7 +7,7 @@ mod originals;
 
 use api_types::translations::TranslationMap;
 use askama::Template;
-use back_office::translations::{chars_max, read};
+use back_office::translations::{chars_max, fits_name, read};
 use catalogue::version;
 use locale::format::fill;
 use serde::Deserialize;
@@ -17,13 +17,14 @@ use web::shop::{
     private_html,
 };
 
+use self::originals::Kind;
 pub use self::originals::Originals;
 use super::all_dates::DateChoice;
 use super::form_state::FormState;
 use super::owner::{Detail, Owner};
 use crate::texts::{OrganizerTexts, TranslationTexts};
 
-/// A longer original gets a field of several lines.
+/// A longer name gets a field of several lines.
 const LINE_CHARS_MAX: usize = 100;
 
 #[derive(Template)]
@@ -49,6 +50,7 @@ struct Row {
     original: String,
     original_field: String,
     field: String,
+    is_name: bool,
     is_long: bool,
     is_markdown: bool,
 }
@@ -199,10 +201,12 @@ impl TranslationsPage {
             let (original_field, field) = field_names(number);
             let original = Some(input.text(&original_field)).filter(|it| !it.is_empty())?;
             let known = originals.find(original);
+            let kind = known.map_or(Kind::Text, |it| it.kind);
             Some(Row {
                 label: known.map_or(t.earlier_text, |it| it.label),
-                is_markdown: known.is_some_and(|it| it.is_markdown),
-                is_long: original.contains('\n') || original.chars().count() > LINE_CHARS_MAX,
+                is_name: kind == Kind::Name,
+                is_markdown: kind == Kind::Markdown,
+                is_long: kind != Kind::Name || original.contains('\n') || original.chars().count() > LINE_CHARS_MAX,
                 original: original.to_owned(),
                 original_field,
                 field,
@@ -237,7 +241,8 @@ impl TranslationsPage {
     fn read(&mut self) -> TranslationMap {
         let mut changes = TranslationMap::new();
         for row in &self.rows {
-            match read(&row.original, self.input.get(&row.field)) {
+            let text = read(&row.original, self.input.get(&row.field));
+            match text.filter(|it| !row.is_name || fits_name(&row.original, it)) {
                 Some(text) => {
                     let texts = [(self.target.code().to_owned(), text)];
                     changes.insert(row.original.clone(), texts.into());

@@ -8,10 +8,18 @@ use web::shop::Language;
 
 use crate::texts::{HouseTexts, OrganizerTexts, TranslationTexts};
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// Its translation has one line.
+    Name,
+    Text,
+    Markdown,
+}
+
 pub struct Original {
     pub label: &'static str,
     pub text: String,
-    pub is_markdown: bool,
+    pub kind: Kind,
 }
 
 pub struct Originals {
@@ -26,33 +34,33 @@ impl Originals {
         let (o, t) = (OrganizerTexts::of(language), TranslationTexts::of(language));
         let about = &event["about"];
         let mut all = Self::with_stored(&about["translations"]);
-        all.add(o.name, &event["name"], false);
-        all.add(o.description, &about["description"], true);
-        all.add(o.refund_rules, &about["refund_rules"], false);
+        all.add(o.name, &event["name"], Kind::Name);
+        all.add(o.description, &about["description"], Kind::Markdown);
+        all.add(o.refund_rules, &about["refund_rules"], Kind::Text);
         for ticket_type in items(&event["ticket_types"]) {
-            all.add(t.ticket_type, &ticket_type["name"], false);
+            all.add(t.ticket_type, &ticket_type["name"], Kind::Name);
         }
         // Without seats, the shop lists sections like areas. Otherwise they have the names on the signs in the hall.
         let sections = items(&event["sections"]);
         if sections.iter().all(|it| it["rows"].is_null()) {
             for section in sections.iter().filter(|it| it["area"].is_null()) {
-                all.add(t.area, &section["name"], false);
+                all.add(t.area, &section["name"], Kind::Name);
             }
         }
         for area in items(&event["areas"]) {
-            all.add(t.area, &area["name"], false);
-            all.add(o.description, &area["description"], true);
+            all.add(t.area, &area["name"], Kind::Name);
+            all.add(o.description, &area["description"], Kind::Markdown);
             for tier in items(&area["tiers"]) {
-                all.add(t.tier, &tier["name"], false);
+                all.add(t.tier, &tier["name"], Kind::Name);
             }
         }
         for day in items(&event["days"]) {
-            all.add(t.day, &day["name"], false);
+            all.add(t.day, &day["name"], Kind::Name);
         }
         for question in items(&about["questions"]) {
-            all.add(t.question, &question["text"], false);
+            all.add(t.question, &question["text"], Kind::Name);
             for option in items(&question["options"]) {
-                all.add(t.choice, option, false);
+                all.add(t.choice, option, Kind::Name);
             }
         }
         all
@@ -62,12 +70,12 @@ impl Originals {
     pub fn of_house(language: Language, face: &Value) -> Self {
         let mut all = Self::with_stored(&face["translations"]);
         for page in LegalPage::ALL {
-            all.add(page.title(language), &face[page.name()], true);
+            all.add(page.title(language), &face[page.name()], Kind::Markdown);
         }
         all.add(
             HouseTexts::of(language).email_text,
             &face["email_text"],
-            true,
+            Kind::Markdown,
         );
         all
     }
@@ -80,14 +88,14 @@ impl Originals {
         }
     }
 
-    fn add(&mut self, label: &'static str, text: &Value, is_markdown: bool) {
+    fn add(&mut self, label: &'static str, text: &Value, kind: Kind) {
         let text = text.as_str().unwrap_or_default().trim();
         if !text.is_empty() && self.find(text).is_none() {
             let text = text.to_owned();
             self.texts.push(Original {
                 label,
                 text,
-                is_markdown,
+                kind,
             });
         }
     }
