@@ -25,6 +25,8 @@ pub struct Capacity {
     pub draft_bytes: usize,
     /// Bytes of the texts of all houses.
     pub house_bytes: usize,
+    /// Bytes of the translations of all events.
+    pub translation_bytes: usize,
     pub subscriptions: usize,
     pub audit_records: usize,
     /// A stored key takes about 200 bytes of memory.
@@ -44,6 +46,7 @@ impl Default for Capacity {
             drafts_per_house: DRAFTS_PER_ORGANIZER_MAX,
             draft_bytes: DRAFTS_BYTES_MAX,
             house_bytes: HOUSES_BYTES_MAX,
+            translation_bytes: 256 << 20,
             subscriptions: SUBSCRIPTIONS_MAX,
             audit_records: AUDIT_RECORDS_MAX,
             idempotency_keys: 100_000,

@@ -83,7 +83,7 @@ fn document_caps([all, house]: [&'static str; 2], cap: DocumentCap) -> [Cap; 2] 
 }
 
 fn event_caps(read: Reader<'_, Catalogue>, capacity: &Capacity) -> Vec<Cap> {
-    let [mut events, mut sections, mut seats] = <[Uses; 3]>::default();
+    let [mut events, mut sections, mut seats, mut translations] = <[Uses; 4]>::default();
     visit_in_pages(
         read,
         |it| &it.events,
@@ -91,6 +91,7 @@ fn event_caps(read: Reader<'_, Catalogue>, capacity: &Capacity) -> Vec<Cap> {
             events.add(record.organizer, 1);
             sections.add(record.organizer, record.plan.sections.len());
             seats.add(record.organizer, numbered_seats(record) as usize);
+            translations.add(record.organizer, record.details.translation_bytes());
         },
     );
     let seats = [
@@ -103,7 +104,8 @@ fn event_caps(read: Reader<'_, Catalogue>, capacity: &Capacity) -> Vec<Cap> {
     ];
     let events = events.with_share(["events", "house_events"], capacity.events);
     let sections = sections.with_share(["sections", "house_sections"], capacity.sections);
-    [events, sections, seats].concat()
+    let translations = translations.with_share(["translation_bytes", "house_translation_bytes"], capacity.translation_bytes);
+    [events, sections, seats, translations].concat()
 }
 
 /// `total` includes the deletions from before houses had shares.

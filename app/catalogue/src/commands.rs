@@ -568,6 +568,8 @@ pub enum CatalogueRejection {
     DateExists,
     #[error("another event has or had this slug")]
     SlugTaken,
+    #[error("the cluster has no room for more translations of this house; delete outdated ones, or archive past events")]
+    TranslationsMax,
     #[error("no such event")]
     EventUnknown,
     /// The rules were changed concurrently. The caller should read them and try again.

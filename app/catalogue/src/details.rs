@@ -137,6 +137,10 @@ pub struct ReturnDeadline {
 }
 
 impl EventDetails {
+    pub(crate) fn translation_bytes(&self) -> usize {
+        self.translations.iter().map(super::TranslatedText::bytes).sum()
+    }
+
     /// Whether the ticket types of `before` keep their numbers and meaning, and the ordinary one stays on sale.
     pub(crate) fn keeps_ticket_types(&self, before: &Self) -> bool {
         let (after, before) = (&self.ticket_types, &before.ticket_types);

@@ -52,6 +52,7 @@ impl Catalogue {
             self.check_totals(record)?;
             self.check_share(record)?;
         }
+        self.check_translations(record.organizer, record.details.translation_bytes())?;
         self.events
             .insert(record.plan.event, Arc::new(record.clone()));
         Ok(CatalogueAcceptance::EventSaved {
@@ -135,6 +136,28 @@ impl Catalogue {
         is_allowed
             .then_some(())
             .ok_or(CatalogueRejection::HouseShareMax)
+    }
+
+    /// Checks that a house can add this many bytes to the translations of its events.
+    fn check_translations(&self, house: u128, added: usize) -> Result<(), CatalogueRejection> {
+        if added == 0 {
+            return Ok(());
+        }
+        let mut usage = Usage {
+            own: added,
+            total: added,
+        };
+        for event in self.events.values() {
+            let bytes = event.details.translation_bytes();
+            usage.total += bytes;
+            if event.organizer == house {
+                usage.own += bytes;
+            }
+        }
+        let size = self.capacity.translation_bytes;
+        (usage.total <= size && self.allows(usage, size))
+            .then_some(())
+            .ok_or(CatalogueRejection::TranslationsMax)
     }
 
     pub(super) fn delete_event(&mut self, event: EventId, expected: u64) -> CatalogueOutcome {
@@ -251,6 +274,8 @@ impl Catalogue {
             self.check_date(change.event, &change.venue, after)?;
         }
         self.check_slugs(change.event, &after.slugs)?;
+        let added = after.translation_bytes().saturating_sub(before.translation_bytes());
+        self.check_translations(known.organizer, added)?;
         let version = next(version)?;
         let record = self.event_mut(change.event)?;
         record.name.clone_from(&change.name);

@@ -31,6 +31,7 @@ impl Catalogue {
         let new = || self.events().filter(|record| is_new(record.plan.event));
         let sections: usize = new().map(|event| event.plan.sections.len()).sum();
         let seats: u64 = new().map(|event| numbered_seats(event)).sum();
+        let translations: usize = new().map(|event| event.details.translation_bytes()).sum();
         let deleted_by_houses: u64 = self.deleted_by_house.values().sum();
         [
             (
@@ -53,9 +54,10 @@ impl Catalogue {
                     .all(|(event, ..)| self.event(event).is_some()),
             ),
             (
-                "events, sections and seats are within the capacity",
+                "events, sections, seats and translations are within the capacity",
                 new().count() <= self.capacity.events
                     && sections <= self.capacity.sections
+                    && translations <= self.capacity.translation_bytes
                     && seats <= SEATS_PER_CLUSTER_MAX,
             ),
             (

@@ -101,6 +101,39 @@ fn a_house_gets_seven_eighths_of_what_the_others_have_left() {
 }
 
 #[test]
+fn the_translations_of_all_events_share_one_store() {
+    let capacity = Capacity {
+        translation_bytes: 8_000,
+        ..Capacity::default()
+    };
+    let mut catalogue = catalogue(NEWEST, capacity);
+    let mut translate = |number: u128, expected: u64, bytes: usize| {
+        catalogue.apply(&event(number, number, None)).expect("it exists");
+        let mut details = EventDetails::default();
+        details.translations.push(catalogue::TranslatedText {
+            original: " ".repeat(bytes - catalogue::TranslatedText::default().bytes()),
+            translations: Vec::new(),
+        });
+        let change = catalogue::ChangeDetails {
+            event: EventId(number),
+            expected,
+            name: "Show".to_owned(),
+            venue: "Hall".to_owned(),
+            details,
+            is_announced: false,
+        };
+        let command = CatalogueCommand::ChangeDetails(Box::new(change));
+        catalogue.apply(&command).err()
+    };
+    let full = Some(CatalogueRejection::TranslationsMax);
+    assert_eq!(translate(1, 1, 7_001), full);
+    assert_eq!(translate(1, 1, 7_000), None);
+    assert_eq!(translate(2, 1, 876), full);
+    assert_eq!(translate(2, 1, 875), None);
+    assert_eq!(translate(1, 2, 6_999), None, "it is shorter");
+}
+
+#[test]
 fn drafts_above_the_share_stay_and_can_be_made_shorter() {
     let capacity = Capacity {
         draft_bytes: 800,

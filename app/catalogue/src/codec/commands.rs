@@ -179,6 +179,7 @@ numbered! { CatalogueRejection = CatalogueRejection {
     ClosingsMax = 45,
     ClosingTooLarge = 46,
     DateExists = 247,
+    TranslationsMax = 250,
     SlugTaken = 252,
     EventWasDeleted = 50,
     EventOnSale = 51,

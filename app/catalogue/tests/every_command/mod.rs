@@ -38,6 +38,7 @@ const CAPACITY: Capacity = Capacity {
     drafts_per_house: 2,
     draft_bytes: 40,
     house_bytes: 30,
+    translation_bytes: 80,
     subscriptions: 3,
     audit_records: 3,
     idempotency_keys: 4,

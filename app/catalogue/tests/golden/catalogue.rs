@@ -853,6 +853,7 @@ pub fn outcome_lines() -> Lines {
         Err(CatalogueRejection::RoleDiffers),
         Err(CatalogueRejection::ShardsBeingAdded),
         Err(CatalogueRejection::SlugTaken),
+        Err(CatalogueRejection::TranslationsMax),
     ];
     lines(
         "catalogue_outcomes",

@@ -147,6 +147,9 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
             return Problem::invalid("about.starts_at", FieldCause::DateExists);
         }
         CatalogueRejection::SlugTaken => return Problem::invalid("slug", FieldCause::SlugTaken),
+        CatalogueRejection::TranslationsMax => {
+            return Problem::field("about.translations", rejection.to_string());
+        }
         CatalogueRejection::EventUnknown => Code::EVENT_UNKNOWN,
         CatalogueRejection::VersionConflict { .. } => Code::VERSION_CONFLICT,
         CatalogueRejection::IdempotencyKeyReused => Code::IDEMPOTENCY_KEY_REUSED,
