@@ -104,7 +104,10 @@ fn event_caps(read: Reader<'_, Catalogue>, capacity: &Capacity) -> Vec<Cap> {
     ];
     let events = events.with_share(["events", "house_events"], capacity.events);
     let sections = sections.with_share(["sections", "house_sections"], capacity.sections);
-    let translations = translations.with_share(["translation_bytes", "house_translation_bytes"], capacity.translation_bytes);
+    let translations = translations.with_share(
+        ["translation_bytes", "house_translation_bytes"],
+        capacity.translation_bytes,
+    );
     [events, sections, seats, translations].concat()
 }
 

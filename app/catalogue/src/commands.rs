@@ -568,7 +568,9 @@ pub enum CatalogueRejection {
     DateExists,
     #[error("another event has or had this slug")]
     SlugTaken,
-    #[error("the cluster has no room for more translations of this house; delete outdated ones, or archive past events")]
+    #[error(
+        "the cluster has no room for more translations of this house; delete outdated ones, or archive past events"
+    )]
     TranslationsMax,
     #[error("no such event")]
     EventUnknown,

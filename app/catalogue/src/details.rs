@@ -138,7 +138,10 @@ pub struct ReturnDeadline {
 
 impl EventDetails {
     pub(crate) fn translation_bytes(&self) -> usize {
-        self.translations.iter().map(super::TranslatedText::bytes).sum()
+        self.translations
+            .iter()
+            .map(super::TranslatedText::bytes)
+            .sum()
     }
 
     /// Whether the ticket types of `before` keep their numbers and meaning, and the ordinary one stays on sale.

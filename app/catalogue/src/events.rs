@@ -274,7 +274,9 @@ impl Catalogue {
             self.check_date(change.event, &change.venue, after)?;
         }
         self.check_slugs(change.event, &after.slugs)?;
-        let added = after.translation_bytes().saturating_sub(before.translation_bytes());
+        let added = after
+            .translation_bytes()
+            .saturating_sub(before.translation_bytes());
         self.check_translations(known.organizer, added)?;
         let version = next(version)?;
         let record = self.event_mut(change.event)?;

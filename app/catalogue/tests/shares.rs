@@ -108,7 +108,9 @@ fn the_translations_of_all_events_share_one_store() {
     };
     let mut catalogue = catalogue(NEWEST, capacity);
     let mut translate = |number: u128, expected: u64, bytes: usize| {
-        catalogue.apply(&event(number, number, None)).expect("it exists");
+        catalogue
+            .apply(&event(number, number, None))
+            .expect("it exists");
         let mut details = EventDetails::default();
         details.translations.push(catalogue::TranslatedText {
             original: " ".repeat(bytes - catalogue::TranslatedText::default().bytes()),

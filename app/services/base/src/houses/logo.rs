@@ -35,7 +35,8 @@ impl Context {
 
     /// The logo on receipts. `file` is the picture with this id.
     pub fn logo_on_receipts(&self, id: DocumentId, file: Bytes) -> Option<Arc<Logo>> {
-        self.paper_logos.get((id, Paper::Receipt), || Some(file), for_paper)
+        self.paper_logos
+            .get((id, Paper::Receipt), || Some(file), for_paper)
     }
 }
 
@@ -167,7 +168,8 @@ mod tests {
 
     #[test]
     fn a_wide_logo_keeps_its_shape_and_its_holes() {
-        let logo = for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0]), Paper::Ticket).expect("a picture");
+        let logo =
+            for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0]), Paper::Ticket).expect("a picture");
         assert_eq!((logo.width, logo.height), (480, 48));
         assert_eq!(logo.rgba.len(), 480 * 48 * 4);
         assert_eq!(logo.rgba[3], 0, "it is transparent");

@@ -39,7 +39,7 @@ impl Document {
         let (language, currency) = (profile.language, currency(record));
         let t = InvoiceTexts::of(language);
         let mut facts = facts::facts(&record.name, &record.venue, &record.details);
-        // Unlike a receipt, it names the house before the shop.
+        // Unlike a receipt, it falls back to the present name of the house.
         facts.seller.clone_from(&record.details.seller);
         let money = |value| amount(language, value, &currency);
         let today = LocalTime::new(context.backend.now(), &facts.time_zone).date(language);

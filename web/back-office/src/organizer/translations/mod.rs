@@ -206,7 +206,9 @@ impl TranslationsPage {
                 label: known.map_or(t.earlier_text, |it| it.label),
                 is_name: kind == Kind::Name,
                 is_markdown: kind == Kind::Markdown,
-                is_long: kind != Kind::Name || original.contains('\n') || original.chars().count() > LINE_CHARS_MAX,
+                is_long: kind != Kind::Name
+                    || original.contains('\n')
+                    || original.chars().count() > LINE_CHARS_MAX,
                 original: original.to_owned(),
                 original_field,
                 field,

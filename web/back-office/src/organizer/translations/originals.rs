@@ -92,11 +92,7 @@ impl Originals {
         let text = text.as_str().unwrap_or_default().trim();
         if !text.is_empty() && self.find(text).is_none() {
             let text = text.to_owned();
-            self.texts.push(Original {
-                label,
-                text,
-                kind,
-            });
+            self.texts.push(Original { label, text, kind });
         }
     }
 
