@@ -47,6 +47,13 @@ async fn every_address_of_an_event_keeps_working_until_it_is_made_secret() {
     found.has("Events: 1");
     found.has_not("Gala");
 
+    // A title without Latin letters gives no address, so the next one does.
+    let play = server.event(|event| event["name"] = json!("歌舞伎")).await;
+    let details = olga.open(&format!("/organizer/events/{play}")).await;
+    assert_eq!(details.values("slug"), [""]);
+    olga.press(&details, "Save", &[("name", "Kabuki")]).await;
+    assert_eq!(ann.open("/e/kabuki").await.header("usher-event"), play);
+
     server.archive(&gala).await;
     ann.open("/e/gala").await.has("Opera");
 }

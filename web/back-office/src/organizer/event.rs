@@ -83,7 +83,7 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         let change = ChangeRequest {
             name: Some(input.text("name").to_owned()).filter(|it| it != before.name.trim()),
             venue: Some(input.text("venue").to_owned()).filter(|it| it != before.venue.trim()),
-            slug: Some(slug).filter(|it| it != before.slug.as_deref().unwrap_or_default()),
+            slug: Some(slug).filter(|it| before.slug.as_ref() != Some(it)),
             about: Some(about),
             all_dates: is_all(form.get("dates")),
             ..ChangeRequest::default()
