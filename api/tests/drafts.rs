@@ -120,7 +120,14 @@ async fn a_draft_need_not_be_finished_but_has_no_field_that_an_event_cannot_have
 /// Whether two events differ in their dates only.
 fn without_dates(event: &Value) -> Value {
     let mut event = event.clone();
-    for field in ["event_id", "production_id", "opens_at", "about", "sale"] {
+    for field in [
+        "event_id",
+        "slug",
+        "production_id",
+        "opens_at",
+        "about",
+        "sale",
+    ] {
         event[field] = Value::Null;
     }
     event
@@ -168,6 +175,7 @@ async fn a_copy_has_the_same_hall_and_prices_and_its_times_move_along() {
         let show = async |id| server.get(&format!("{EVENTS}/{id}"), "").await.expect(200);
         let (first, second) = (show(id).await, show(text(&again, "event_id")).await);
         assert_eq!(without_dates(&first), without_dates(&second));
+        assert_ne!(first["slug"], second["slug"]);
         assert!(first["counts"]["blocked"].as_u64() > Some(0));
         let seats = async |id| {
             let seats = server.get(&format!("{EVENTS}/{id}/seats"), "").await;

@@ -150,7 +150,7 @@ async function publishEvent(page) {
   await signIn(page, ORGANIZER);
   await heading(page, "Your events");
   await follow(page, "New event");
-  await page.getByLabel("Title").fill("The Tempest");
+  await page.getByLabel("Title", { exact: true }).fill("The Tempest");
   await page.getByLabel("Venue", { exact: true }).fill("Old Theatre");
   await page.getByLabel("Starts", { exact: true }).fill(`${inDays(40)}T19:30`);
   await page.locator("[name=description]").fill("A storm, an island and a duke who has lost his dukedom.");

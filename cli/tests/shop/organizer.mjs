@@ -66,7 +66,7 @@ export const checks = {
     await page.getByRole("link", { name: "New event" }).click();
     await heading(page, "New event");
     assert.equal(await page.getByLabel("Time zone").inputValue(), "Europe/Berlin");
-    await page.getByLabel("Title").fill("Antigone");
+    await page.getByLabel("Title", { exact: true }).fill("Antigone");
     await page.getByLabel("Venue", { exact: true }).fill("Village hall");
     const day = new Date(Date.now() + 60 * DAY_MS).toISOString().slice(0, 10);
     await page.getByLabel("Starts", { exact: true }).fill(`${day}T19:30`);
@@ -181,7 +181,9 @@ export const checks = {
 
     await openMenu(page, "Events");
     await page.getByText(/^\d sold$/).first().waitFor();
-    assert.equal(await page.getByRole("link", { name: "Antigone" }).count(), 2);
+    const production = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Antigone" }) });
+    assert.equal(await production.count(), 1);
+    assert.equal(await production.getByRole("listitem").count(), 2);
     await look("events");
   },
 };

@@ -59,7 +59,8 @@ export async function publishEvent(season) {
   await task("publish", async () => {
     await press(page, "Publish");
     const path = await page.getByRole("link", { name: "View in shop" }).getAttribute("href");
-    season.premiere = path.split("/").at(-1);
+    assert.match(path, /^\/e\/antigone/);
+    season.premiere = eventId(page.url());
     await season.guest.goto(path);
     await reloadUntil(season.guest, /Antigone/, /Front.*€26 €18/);
   });
@@ -189,7 +190,7 @@ export async function addSecondDate(season) {
     await press(page, "Publish all");
     await shows(page, "Dates published: 1.");
     await reloadUntil(page, /18:00/);
-    const path = await page.getByRole("listitem").filter({ hasText: "18:00" }).getByRole("link").getAttribute("href");
+    const path = await page.getByRole("link", { name: "18:00" }).getAttribute("href");
     season.secondDate = eventId(path);
     await guest.goto(`/e/${season.secondDate}`);
     await reloadUntil(guest, /18:00/, /Front.*€26 €18/);

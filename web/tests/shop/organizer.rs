@@ -525,12 +525,11 @@ async fn one_click_publishes_a_play_on_several_dates() {
         let events = olga.press(&more, "Publish all", &[]).await;
         events.has("Dates published: 2.");
         events.has_not("Drafts");
-        assert_eq!(
-            events.text().matches("Antigone <live>").count(),
-            3,
-            "also after a second click"
-        );
-        let on_sale = events.text().matches("On sale").count();
+        events.has("Events: 3 ");
+        let text = events.text();
+        let production = text.split_once("Antigone <live> Dates: 3 ");
+        let (_, dates) = production.expect("three dates, also after a second click");
+        let on_sale = dates.matches("On sale").count();
         assert_eq!(on_sale, 3, "their sale begins with that of the first");
     }
     let again = olga.open(&event.path).await;
