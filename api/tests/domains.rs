@@ -395,6 +395,24 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
 }
 
 #[tokio::test]
+async fn a_house_cannot_use_up_the_budget_that_a_buyer_has_elsewhere() {
+    let server = TestServer::with_config(with_domains).await;
+    let offer = json!({"ticket_ids": [], "email": "ben@example.org"});
+    let harbour = Site(&server, HARBOUR);
+    let token = harbour.sign_in(ANN).await;
+    let mut errors = Vec::new();
+    for _ in 0..30 {
+        errors.push(harbour.post(OFFERS, &token, &offer).await.error());
+    }
+    assert!(errors.iter().any(|it| it == "RATE_LIMITED"), "{errors:?}");
+    for site in [OPERATOR, RIVAL].map(|host| Site(&server, host)) {
+        let token = site.sign_in(ANN).await;
+        let answer = site.post(OFFERS, &token, &offer).await;
+        assert_eq!(answer.error(), "FIELD_INVALID", "{}", site.1);
+    }
+}
+
+#[tokio::test]
 async fn no_code_is_sent_for_a_house_while_earlier_releases_would_accept_its_session_everywhere() {
     let backend = LocalBackend::at_version(SHARDS, HOUSE_DOMAINS - 1);
     let server = TestServer::with_backend(backend, with_domains).await;

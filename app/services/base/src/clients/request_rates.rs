@@ -19,11 +19,12 @@ use crate::config::ClientLimits;
 use crate::identity::{Caller, Role};
 use crate::load_class::LoadClass;
 
-/// The owner of the budgets that a caller uses.
+/// The owner of the budgets that a caller uses. A buyer has separate ones at each house's domain, because that house can use them up
+/// (ADR 0141).
 pub fn sender_of(caller: &Caller) -> Sender {
     match caller.role {
         Role::Buyer if caller.is_program => Sender::Program(caller.person.0),
-        Role::Buyer => Sender::Person(caller.person.0),
+        Role::Buyer => Sender::Person(caller.person.0 ^ caller.house.map_or(0, |house| house.0)),
         _ => Sender::Staff(caller.person.0),
     }
 }
@@ -31,7 +32,7 @@ pub fn sender_of(caller: &Caller) -> Sender {
 /// The sender of a request, to which a budget belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sender {
-    /// A person's id, or a hash of their queue token.
+    /// A person at one domain, or a hash of their queue token.
     Person(u128),
     /// The person's id in a token that a program of the operator has signed.
     Program(u128),
