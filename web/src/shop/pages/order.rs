@@ -317,7 +317,7 @@ fn confirm(visitor: &Visitor, order: &OrderView, event: &EventView) -> Response 
     };
     let frame = visitor.frame(title).of_event(&visitor.shop, event);
     let frame = frame.with_script("order.js");
-    private_html(&ConfirmPage {
+    let page = private_html(&ConfirmPage {
         frame: frame.refreshed_without_scripts(CONFIRM_REFRESH_S),
         path: format!("/o/{}", order.order_id),
         event: EventFacts::of(visitor.language, event),
@@ -327,7 +327,8 @@ fn confirm(visitor: &Visitor, order: &OrderView, event: &EventView) -> Response 
         go,
         can_abandon: !is_redirect,
         lines: lines(visitor.language, order, event),
-    })
+    });
+    payment_return::begun(&visitor.shop, &order.order_id, page)
 }
 
 /// `/o/{order}/bank`: where a provider's script lets the buyer confirm the payment. The address contains the payment's
@@ -496,7 +497,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 }
                 paid => {
                     paid.map(|_| ()).or_else(shown_by_the_order)?;
-                    Ok(payment_return::begun(&visitor.shop, &id, redirect(&own)))
+                    Ok(redirect(&own))
                 }
             }
         }

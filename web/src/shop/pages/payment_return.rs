@@ -17,7 +17,7 @@ fn may_lead_on(shop: &Shop) -> bool {
     shop.domain.is_none() && !shop.state.config.shop.domains.is_empty()
 }
 
-/// Records in the response that the payment of an order has begun at this domain.
+/// Records in the page that leads to the provider that the buyer has left from this domain.
 pub fn begun(shop: &Shop, order_id: &str, mut response: Response) -> Response {
     if may_lead_on(shop)
         && let Some(cookie) = shop.cookies().write(COOKIE, order_id, COOKIE_LIFETIME_S)
