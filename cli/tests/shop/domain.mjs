@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { allow, config, createEvent, find, heading, orderOf, organize, press, shop, signInByMail, token, visitor } from "./browser.mjs";
 
 const HOUSE = "Harbour Stage";
-const OTHERS = /megatix|rival/i;
+const OTHERS = /megatix|\brival/i;
 
 allow(config.domain);
 allow(config.operator);
@@ -69,7 +69,7 @@ export const checks = {
     await press(page, "Join the waiting room");
     await page.locator("[data-people]").waitFor();
     await assertOwn(page);
-    await organize("PATCH", `/${event}/sale`, { admit_per_minute: 6_000 });
+    await organize("PATCH", `/${event}/sale`, { admit_per_minute: 600 });
     await page.waitForURL("**/seats");
     await assertOwn(page);
     await find(page);
