@@ -84,8 +84,8 @@ fn content(ledger: &Ledger, event: EventId) -> String {
         .collect();
     let tickets = ledger.tickets().of_event(event).map(|all| all.list());
     let (seats, invoices) = (ledger.counts(event), ledger.last_invoices(event));
-    let doors = ledger.doors().of(event);
-    format!("{orders:?} {tickets:?} {seats:?} {invoices:?} {doors:?}")
+    let (doors, visits) = (ledger.doors().of(event), ledger.visits_of(event));
+    format!("{orders:?} {tickets:?} {seats:?} {invoices:?} {doors:?} {visits:?}")
 }
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {

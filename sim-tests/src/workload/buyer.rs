@@ -278,6 +278,9 @@ impl<D: Endpoint> BuyerClient<D> {
         if !pass.is_empty() {
             body["queue_token"] = pass.into();
         }
+        // The nodes report these names with `CountVisits`. A blank one is no source.
+        let number: usize = self.name().bytes().map(usize::from).sum();
+        body["source"] = ["", "Poster", "news/email"][number % 3].into();
         let floor = |count: &u64| json!([{"section": "Floor", "count": count}]);
         match seats {
             SeatRequest::Nothing => {}
