@@ -2,6 +2,8 @@
 //!
 //! Pages do not deal with it: the middleware adds it to what they have rendered, for the visitors who have one.
 
+use std::borrow::Cow;
+
 use axum::body::to_bytes;
 use axum::response::{IntoResponse, Response};
 use base::sources::SourceName;
@@ -13,24 +15,17 @@ use crate::shop::own_path::encode;
 
 /// The parameter of tracking links. In the shop's own links, a mark follows the name after `~`: the event whose visit has been counted.
 pub const PARAMETER: &str = "src";
-const UTM: [&str; 3] = ["utm_source", "utm_medium", "utm_campaign"];
-
-/// The beginning of a tag, and the text before the address in it.
-const ADDRESSES: [(&str, &str); 5] = [
-    ("a ", " href=\""),
-    ("form ", " action=\""),
-    ("meta ", ";url="),
-    ("div ", " data-then=\""),
-    ("div ", " data-order-poll=\""),
-];
+const PARAMETERS: [&str; 4] = [PARAMETER, "utm_source", "utm_medium", "utm_campaign"];
 
 /// Beginnings of the paths at which no purchase continues.
 const ENDS: [&str; 5] = ["//", "/account", "/api/", "/my", "/organizer"];
 
 pub struct Source {
     pub name: SourceName,
-    /// The name with its mark. It has no character that HTML escapes.
-    value: String,
+    /// With its `~`; empty before the first visit of an event.
+    mark: String,
+    /// Name and mark as a field of a query. Neither has a character that HTML escapes.
+    field: String,
     /// The event for which this request is a new visit.
     visited: Option<EventId>,
 }
@@ -39,25 +34,25 @@ impl Source {
     /// The source in a path's query. That of a tracking link wins over `utm_` parameters, which advertising platforms append.
     pub(super) fn read(shop: &Shop, path: &str) -> Option<Self> {
         let (page, query) = path.split_once('?')?;
-        let field = |name: &str| {
-            let mut fields = form_urlencoded::parse(query.as_bytes());
-            let found = fields.find(|(known, _)| known == name);
-            found.map(|(_, value)| value).unwrap_or_default()
-        };
-        let own = field(PARAMETER);
-        let (name, mark) = own.split_once('~').unwrap_or((&own, ""));
+        let mut values = <[Cow<'_, str>; 4]>::default();
+        for (name, value) in form_urlencoded::parse(query.as_bytes()) {
+            if let Some(at) = PARAMETERS.iter().position(|it| *it == name) {
+                values[at] = value;
+            }
+        }
+        let [own, utm @ ..] = values.each_ref().map(|it| &**it);
+        let (name, mark) = own.split_once('~').unwrap_or((own, ""));
         let name = SourceName::parse(name)
-            .or_else(|| SourceName::of_parts(UTM.map(field).iter().map(|it| &**it)))
+            .or_else(|| SourceName::of_parts(utm))
             .filter(|_| shop.state.counts_sources())?;
         let counted = u16::from_str_radix(mark, 16).ok();
         let visited = event_at(shop, page).filter(|event| Some(mark_of(*event)) != counted);
-        let value = match visited.map(mark_of).or(counted) {
-            Some(mark) => format!("{}~{mark:x}", name.as_str()),
-            None => name.as_str().to_owned(),
-        };
+        let mark = visited.map(mark_of).or(counted);
+        let mark = mark.map(|it| format!("~{it:x}")).unwrap_or_default();
         Some(Self {
+            field: [PARAMETER, "=", &encode(name.as_str()), &mark].concat(),
             name,
-            value,
+            mark,
             visited,
         })
     }
@@ -79,17 +74,13 @@ impl Source {
             .split('&')
             .filter(|it| !is_source(it) && !it.starts_with("utm_"));
         let fields: String = others.flat_map(|it| [it, "&"]).collect();
-        format!("{page}?{fields}{}", self.field())
-    }
-
-    fn field(&self) -> String {
-        let (name, mark) = self.value.split_at(self.name.as_str().len());
-        format!("{PARAMETER}={}{mark}", encode(name))
+        [page, "?", &fields, &self.field].concat()
     }
 
     /// `None` if the address is no page of a purchase, or has a source.
     pub(super) fn added_to(&self, address: &str) -> Option<String> {
-        with_field(address, "&", &self.field())
+        let (at, separator) = end_of_query(address, "&")?;
+        Some([&address[..at], separator, &self.field, &address[at..]].concat())
     }
 
     /// Adds the source to a redirect, or to the links and forms of a page.
@@ -120,34 +111,39 @@ impl Source {
 
     /// Templates escape `<` and `>` in texts and values, so every `<` begins a tag.
     fn in_page(&self, html: &str) -> String {
-        let (field, mut page) = (self.field(), String::with_capacity(html.len() + 1_024));
-        for piece in html.split_inclusive('<') {
-            let is_form = piece.starts_with("form ") || piece.starts_with("form>");
-            let mut kinds = ADDRESSES
-                .iter()
-                .filter(|it| piece.starts_with(it.0))
-                .peekable();
-            if (is_form || kinds.peek().is_some())
-                && let Some(end) = piece.find('>')
-            {
-                let (tag, rest) = piece.split_at(end + 1);
-                let changed = kinds.find_map(|(_, before)| in_tag(tag, before, &field));
-                page.push_str(changed.as_deref().unwrap_or(tag));
-                // Such a form replaces the query of its address.
-                if is_form && !tag.contains(" method=\"post\"") {
-                    page.extend([
-                        "<input type=\"hidden\" name=\"",
-                        PARAMETER,
-                        "\" value=\"",
-                        &self.value,
-                        "\">",
-                    ]);
-                }
-                page.push_str(rest);
-                continue;
+        let (mut page, mut copied) = (String::with_capacity(html.len() + 1_024), 0);
+        let mut insert = |at: usize, texts: &[&str]| {
+            page.push_str(&html[copied..at]);
+            texts.iter().for_each(|text| page.push_str(text));
+            copied = at;
+        };
+        let mut next = 0;
+        while let Some(found) = html[next..].find('<') {
+            let start = next + found + 1;
+            next = start;
+            // The texts that can precede an address. Most tags have none, and cost only this test.
+            let befores: &[&str] = match &html.as_bytes()[start..] {
+                [b'a', b' ', ..] => &[" href=\""],
+                [b'f', b'o', b'r', b'm', b' ' | b'>', ..] => &[" action=\""],
+                [b'm', b'e', b't', b'a', b' ', b'h', ..] => &[";url="],
+                [b'd', b'i', b'v', b' ', ..] => &[" data-then=\"", " data-order-poll=\""],
+                _ => continue,
+            };
+            let Some((tag, _)) = html[start..].split_once('>') else {
+                break;
+            };
+            next += tag.len() + 1;
+            if let Some((at, separator)) = befores.iter().find_map(|it| in_tag(tag, it)) {
+                insert(start + at, &[separator, self.field.as_str()]);
             }
-            page.push_str(piece);
+            // Such a form replaces the query of its address.
+            if tag.starts_with("form") && !tag.contains(" method=\"post\"") {
+                let (name, mark) = (self.name.as_str(), &self.mark);
+                let input = format!("<input type=\"hidden\" name=\"{PARAMETER}\" value=\"{name}{mark}\">");
+                insert(next, &[input.as_str()]);
+            }
         }
+        insert(html.len(), &[]);
         page
     }
 }
@@ -167,27 +163,61 @@ fn is_source(field: &str) -> bool {
     field.split('=').next() == Some(PARAMETER)
 }
 
-/// The tag with `field` in the address that follows the text `before`.
-fn in_tag(tag: &str, before: &str, field: &str) -> Option<String> {
-    let (start, rest) = tag.split_at(tag.find(before)? + before.len());
-    let (address, end) = rest.split_at(rest.find('"')?);
-    Some([start, &with_field(address, "&#38;", field)?, end].concat())
+/// As [`end_of_query`], for the address that follows the text `before` in a tag.
+fn in_tag(tag: &str, before: &str) -> Option<(usize, &'static str)> {
+    let mut starts = tag.match_indices(before.chars().next()?).map(|(at, _)| at);
+    let start = starts.find(|at| tag[*at..].starts_with(before))? + before.len();
+    let (address, _) = tag[start..].split_once('"')?;
+    end_of_query(address, "&#38;").map(|(at, separator)| (start + at, separator))
 }
 
-/// `and` separates the fields of a query.
-fn with_field(address: &str, and: &str, field: &str) -> Option<String> {
+/// The position of a further field in an address, and the text before it. `and` separates the fields of a query.
+fn end_of_query(address: &str, and: &'static str) -> Option<(usize, &'static str)> {
+    if !address.starts_with('/') || ENDS.iter().any(|it| address.starts_with(it)) {
+        return None;
+    }
     // In HTML, `&#38;` is an ampersand.
     let mut hashes = address.match_indices('#').map(|(at, _)| at);
     let end = hashes.find(|at| !address[..*at].ends_with('&'));
-    let (target, fragment) = address.split_at(end.unwrap_or(address.len()));
-    let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let is_page = path.starts_with('/') && !path.contains('.');
-    if !is_page
-        || ENDS.iter().any(|it| path.starts_with(it))
-        || query.split(['&', ';']).any(is_source)
-    {
-        return None;
+    let target = &address[..end.unwrap_or(address.len())];
+    let (path, separator) = match target.split_once('?') {
+        Some((_, query)) if query.split(['&', ';']).any(is_source) => return None,
+        Some((path, "")) => (path, ""),
+        Some((path, _)) => (path, and),
+        None => (target, "?"),
+    };
+    (!path.contains('.')).then_some((target.len(), separator))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_addresses_of_a_purchase_get_the_source() {
+        let source = Source {
+            name: SourceName::parse("a/b").expect("a name"),
+            mark: "~1f".to_owned(),
+            field: "src=a%2Fb~1f".to_owned(),
+            visited: None,
+        };
+        // The source is expected between the brackets.
+        let page = concat!(
+            r#"<meta http-equiv="refresh" content="5;url=/e/x/queue[?]"><a class="ä" href="/?q=1&#38;p=2[&#38;]#top">"#,
+            r#"<div class="time" data-then="/o/1?[]"><form method="post" action="/language[?]"></form>"#,
+            r##"<a href="#main"><a href="//host/"><a href="https://host/"><a href="/my"><a href="/e/x/opening.ics">"##,
+            r#"<a href="/e/x?a=1&#38;src=own"><p> href="/e/x"</p><a "#,
+        );
+        let (mut plain, mut expected) = (page.to_owned(), page.to_owned());
+        for separator in ["?", "&#38;", ""] {
+            let gap = format!("[{separator}]");
+            plain = plain.replace(&gap, "");
+            expected = expected.replace(&gap, &format!("{separator}src=a%2Fb~1f"));
+        }
+        assert_eq!(source.in_page(&plain), expected);
+        assert_eq!(
+            source.in_page("<form><input>"),
+            r#"<form><input type="hidden" name="src" value="a/b~1f"><input>"#
+        );
     }
-    let and = if query.is_empty() { "" } else { and };
-    Some([path, "?", query, and, field, fragment].concat())
 }
