@@ -3,8 +3,9 @@
 mod count_sales;
 mod instruments;
 mod orders;
+mod sources;
 mod takings;
 mod visits;
 
+pub use sources::{OTHER_SOURCE, SourceVisits};
 pub use takings::{Sold, Takings};
-pub use visits::{OTHER_SOURCE, SourceVisits};

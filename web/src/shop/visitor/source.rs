@@ -139,7 +139,8 @@ impl Source {
             // Such a form replaces the query of its address.
             if tag.starts_with("form") && !tag.contains(" method=\"post\"") {
                 let (name, mark) = (self.name.as_str(), &self.mark);
-                let input = format!("<input type=\"hidden\" name=\"{PARAMETER}\" value=\"{name}{mark}\">");
+                let input =
+                    format!("<input type=\"hidden\" name=\"{PARAMETER}\" value=\"{name}{mark}\">");
                 insert(next, &[input.as_str()]);
             }
         }

@@ -1,0 +1,79 @@
+//! The rows in which nodes and the ledger add up visits by source, within the same limits.
+
+use crate::limits::{LINK_SOURCES_MAX, SOURCES_MAX};
+
+/// The name under which sources count that have no row of their own.
+pub const OTHER_SOURCE: &str = "other";
+
+/// The visits from one source: a row of an event's totals, or of a node's report.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct SourceVisits {
+    pub name: String,
+    /// Whether it is a tracking link of the house. These have rows that other sources cannot use up.
+    pub is_link: bool,
+    /// 0 if only an order has named the source.
+    pub visits: u64,
+    /// Random id of the report; in the totals, of the latest one that has added to the row.
+    pub report: u64,
+}
+
+impl SourceVisits {
+    /// Adds the visits to their row in `totals`, or to [`OTHER_SOURCE`] if there is no room for one.
+    pub fn add_to(mut self, totals: &mut Vec<Self>) {
+        let row_of = |name: &str| totals.iter().position(|it| it.name == name);
+        let mut row = row_of(&self.name);
+        if row.is_none() && !self.has_room_in(totals) {
+            (self.name, self.is_link) = (OTHER_SOURCE.to_owned(), false);
+            row = row_of(OTHER_SOURCE);
+        }
+        match row {
+            Some(row) => {
+                let becomes_link = self.is_link && !totals[row].is_link && self.has_room_in(totals);
+                let total = &mut totals[row];
+                total.visits = total.visits.saturating_add(self.visits);
+                total.is_link |= becomes_link;
+                total.report = self.report;
+            }
+            None => totals.push(self),
+        }
+    }
+
+    fn has_room_in(&self, totals: &[Self]) -> bool {
+        let alike = totals.iter().filter(|it| it.is_link == self.is_link);
+        let rows_max = match self.is_link {
+            true => LINK_SOURCES_MAX,
+            false => SOURCES_MAX,
+        };
+        alike.filter(|it| it.name != OTHER_SOURCE).count() < rows_max
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn junk_counts_as_other_and_leaves_room_for_tracking_links() {
+        let mut totals = Vec::new();
+        let mut visit = |name: String, is_link| {
+            let (visits, report) = (1, 0);
+            SourceVisits {
+                name,
+                is_link,
+                visits,
+                report,
+            }
+            .add_to(&mut totals);
+        };
+        (0..10_000).for_each(|number| visit(format!("junk-{number}"), false));
+        visit("junk-0".to_owned(), false);
+        (0..=LINK_SOURCES_MAX).for_each(|number| visit(format!("link-{number}"), true));
+        visit("junk-1".to_owned(), true);
+        visit("later-junk".to_owned(), false);
+        assert_eq!(totals.len(), SOURCES_MAX + 1 + LINK_SOURCES_MAX);
+        let visits = |name: &str| totals.iter().find(|it| it.name == name).map(|it| it.visits);
+        assert_eq!(visits("junk-0"), Some(2));
+        assert_eq!(visits("link-0"), Some(1));
+        assert_eq!(visits(OTHER_SOURCE), Some(10_000 - SOURCES_MAX as u64 + 2));
+    }
+}
