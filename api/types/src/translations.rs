@@ -7,8 +7,6 @@ use catalogue::{TranslatedText, Translation};
 use locale::Language;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::events::{EventSummary, EventView};
-
 /// The JSON form of [`Translations`]: for each original text, its translations by the code of their language.
 pub type TranslationMap = BTreeMap<String, BTreeMap<String, String>>;
 
@@ -22,9 +20,9 @@ pub fn translate<'a>(all: &'a [TranslatedText], language: Language, original: &'
 /// The translations of an event or a house. Copies share them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Translations {
-    texts: Arc<[TranslatedText]>,
-    /// Set by [`EventView::translate`]. It is not part of the JSON form.
-    reader: Option<Language>,
+    pub(crate) texts: Arc<[TranslatedText]>,
+    /// Set by `EventView::translate`. It is not part of the JSON form.
+    pub(crate) reader: Option<Language>,
 }
 
 impl Translations {
@@ -92,47 +90,5 @@ impl Serialize for Translations {
 impl<'de> Deserialize<'de> for Translations {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         TranslationMap::deserialize(deserializer).map(Self::from)
-    }
-}
-
-impl EventView {
-    /// Turns the view into a reader's language. Names that requests refer to stay as they are; pages show them with [`Self::label`].
-    pub fn translate(&mut self, language: Language) {
-        let about = &mut self.about;
-        let Some(translations) = &mut about.translations else {
-            return;
-        };
-        translations.reader = Some(language);
-        let areas = self
-            .areas
-            .iter_mut()
-            .filter_map(|it| it.description.as_mut());
-        let optional = [
-            &mut self.previous_name,
-            &mut about.description,
-            &mut about.refund_rules,
-        ];
-        let texts = optional.into_iter().flatten().chain([&mut self.name]);
-        for text in texts.chain(areas) {
-            Translations::replace(&about.translations, language, text);
-        }
-    }
-
-    /// A question, or the name of a ticket type, area, tier, day or option, in the language of [`Self::translate`], or else as it is.
-    pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
-        match &self.about.translations {
-            Some(Translations {
-                texts,
-                reader: Some(language),
-            }) => translate(texts, *language, name),
-            _ => name,
-        }
-    }
-}
-
-impl EventSummary {
-    /// Turns the name into a reader's language.
-    pub fn translate(&mut self, language: Language) {
-        Translations::replace(&self.translations, language, &mut self.name);
     }
 }

@@ -13,6 +13,7 @@ mod refunds;
 mod request;
 mod sale;
 mod seats;
+mod translate;
 
 pub use self::about::*;
 pub use self::amount::*;

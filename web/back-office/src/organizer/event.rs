@@ -19,7 +19,8 @@ use super::all_dates::{Change, DateChoice, is_all, is_changeable};
 use super::facts::{self, require};
 use super::form_state::FormState;
 use super::houses::{may, of_event};
-use super::translations::{Originals, OutdatedNotice};
+use super::translations::Originals;
+use super::translations::OutdatedNotice;
 use super::{archive, sale, series};
 use crate::texts::{OrganizerTexts, ProductionTexts};
 

@@ -21,7 +21,8 @@ use web::shop::{
 use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
-use super::translations::{Originals, OutdatedNotice};
+use super::translations::Originals;
+use super::translations::OutdatedNotice;
 use crate::texts::{AreaSetupTexts, OrganizerTexts, TimelineTexts};
 
 /// The buyers' page, with a strip above it and without its button.

@@ -86,12 +86,12 @@ impl SeasonFilter {
 
     /// Whether an event matches, apart from its state, which needs its seats.
     pub(super) fn contains(&self, event: &AnyEvent, now: Timestamp) -> bool {
-        let is_over = event.live().is_none_or(|record| {
+        let is_over = event.live_record().is_none_or(|record| {
             let end = record.details.over_at();
             end.map_or(record.plan.rules.sale.is_over(), |end| end <= now)
         });
         let is_in_period = match self.period {
-            Period::NotArchived => event.live().is_some(),
+            Period::NotArchived => event.live_record().is_some(),
             Period::Upcoming => !is_over,
             Period::Past => is_over,
             Period::All => true,

@@ -47,7 +47,7 @@ fn read(
     let (rights, now) = (context.rights(caller), context.backend.now());
     let mut events = context.any_events(rights.event_filter(Task::Figures, chosen));
     events.retain(|event| filter.contains(event, now));
-    let live = events.iter().filter(|event| event.live().is_some());
+    let live = events.iter().filter(|event| event.live_record().is_some());
     let Some(watch) = MoveWatch::begin(context, live.map(|event| event.id()).collect())? else {
         return Ok(None);
     };

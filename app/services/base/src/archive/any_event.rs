@@ -55,7 +55,7 @@ impl AnyEvent {
     }
 
     /// `None` if the event is archived.
-    pub fn live(&self) -> Option<&EventRecord> {
+    pub fn live_record(&self) -> Option<&EventRecord> {
         match self {
             Self::Live(record) => Some(record),
             Self::Archived(_) => None,

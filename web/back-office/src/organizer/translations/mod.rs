@@ -3,6 +3,7 @@
 //!
 //! The form carries the wording of each original. If that changes meanwhile, the translation is saved as an outdated one, and not lost.
 
+mod notice;
 mod originals;
 
 use api_types::translations::TranslationMap;
@@ -17,6 +18,7 @@ use web::shop::{
     private_html,
 };
 
+pub use self::notice::OutdatedNotice;
 use self::originals::Kind;
 pub use self::originals::Originals;
 use super::all_dates::DateChoice;
@@ -61,23 +63,7 @@ struct Outdated {
     text: String,
 }
 
-/// The warning on the pages that change originals. It is empty without outdated translations.
-#[derive(Template)]
-#[template(path = "organizer/outdated_translations.html")]
-pub struct OutdatedNotice {
-    t: &'static TranslationTexts,
-    path: Option<String>,
-}
-
 impl OutdatedNotice {
-    /// `root` is the path of the draft, the event or the house.
-    pub fn new(language: Language, originals: &Originals, root: &str) -> Self {
-        Self {
-            t: TranslationTexts::of(language),
-            path: (!originals.outdated().is_empty()).then(|| format!("{root}/translations")),
-        }
-    }
-
     pub fn of(language: Language, owner: &Owner) -> Self {
         let root = owner.path();
         Self::new(
