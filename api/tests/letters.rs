@@ -137,6 +137,28 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
 }
 
 #[tokio::test]
+async fn the_link_to_the_tickets_has_the_punctuation_of_its_language() {
+    let server = TestServer::with_config(|config| {
+        config.shop.public_url = Some("https://tickets.example".to_owned());
+    })
+    .await;
+    let event = server.event(with_types).await;
+    let french = Language::find("fr").expect("a language of the shop");
+    let ann = person(&server, "Ann Ost", french).await;
+    buy(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
+    let olga = server.token("olga", "organizer").await;
+    let letter = json!({"events": [event], "subject": "Il fait froid", "text": "Couvrez-vous."});
+    server.post(LETTERS, &olga, letter).await.expect(202);
+    let source = LetterMails {
+        context: server.context.clone(),
+    };
+    let due = source.due(10, &|_| true).ids;
+    let mail = source.message(due[0]).await.expect("it can be written");
+    let link = "Vos billets\u{a0}: https://tickets.example/my";
+    assert!(mail.text.contains(link), "{}", mail.text);
+}
+
+#[tokio::test]
 async fn letters_of_others_and_without_a_text_are_refused() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;

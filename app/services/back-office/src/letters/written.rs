@@ -18,6 +18,7 @@ pub struct Written {
     why: String,
     /// The title and the URL of the page with the recipient's tickets.
     tickets: Option<(&'static str, String)>,
+    labelled: locale::Message<2>,
     letterhead: Letterhead,
 }
 
@@ -43,6 +44,7 @@ impl Written {
             tickets: letterhead
                 .url(context, "/my")
                 .map(|url| (t.your_tickets, url)),
+            labelled: t.labelled,
             subject: content.subject,
             text: content.text,
             letterhead,
@@ -63,7 +65,8 @@ impl Written {
         let mut text = format!("{}\n\n--\n{}\n", self.text, self.why);
         let mut html = paragraphs(&self.text) + &small_print(&self.why);
         if let Some((title, url)) = &self.tickets {
-            let _ = write!(text, "\n{title}: {url}\n");
+            let line = fill(self.labelled, &[*title, url.as_str()]);
+            let _ = write!(text, "\n{line}\n");
             html += &link(title, url);
         }
         self.letterhead.wrap(Message {

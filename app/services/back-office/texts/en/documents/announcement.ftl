@@ -3,3 +3,5 @@
 # Variables: $organizer, $event
 why = { $organizer } sent this announcement to all ticket holders for { $event }.
 your-tickets = Your tickets
+# Variables: $label, $value
+labelled = { $label }: { $value }

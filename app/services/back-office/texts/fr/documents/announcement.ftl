@@ -1,2 +1,3 @@
 why = { $organizer } a envoyé ce message à toutes les personnes ayant un billet pour { $event }.
 your-tickets = Vos billets
+labelled = { $label } : { $value }
