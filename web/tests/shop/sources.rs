@@ -15,7 +15,7 @@ async fn lines(server: &TestServer, list: &str, event: &str) -> Value {
 
 fn order_of(page: &Page) -> &str {
     let id = page.path.strip_prefix("/o/").expect("an order's page");
-    id.split('?').next().expect("an id")
+    id.split(['?', '/']).next().expect("an id")
 }
 
 #[tokio::test]

@@ -43,7 +43,7 @@ async fn a_french_buyer_reads_french_from_the_list_to_the_email_until_the_origin
         event["ticket_types"] = json!([{"name": "Adult"}, {"name": "Reduced"}]);
         event["areas"] = json!([{"name": "Lawn", "capacity": 9, "tiers": [{"price": 2000, "type_prices": {"Reduced": 1000}}]}]);
         event["about"] = json!({
-            "starts_at": "2040-07-06T18:00:00Z", "description": DESCRIPTION, "refund_rules": "No refunds for rain.",
+            "starts_at": "2040-07-06T18:00:00Z", "time_zone": "Europe/Paris", "description": DESCRIPTION, "refund_rules": "No refunds for rain.",
             "questions": [{"kind": "choice", "text": "Which meal?", "options": ["Fish"], "per_order": true}],
         });
     };

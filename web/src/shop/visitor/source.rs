@@ -47,14 +47,19 @@ impl Source {
             .filter(|_| shop.state.counts_sources())?;
         let counted = u16::from_str_radix(mark, 16).ok();
         let visited = event_at(shop, page).filter(|event| Some(mark_of(*event)) != counted);
+        Some(Self::new(name, counted, visited))
+    }
+
+    /// `counted` is the mark that the request has brought.
+    pub fn new(name: SourceName, counted: Option<u16>, visited: Option<EventId>) -> Self {
         let mark = visited.map(mark_of).or(counted);
         let mark = mark.map(|it| format!("~{it:x}")).unwrap_or_default();
-        Some(Self {
+        Self {
             field: [PARAMETER, "=", &encode(name.as_str()), &mark].concat(),
             name,
             mark,
             visited,
-        })
+        }
     }
 
     /// Counts the visit of an event's page, unless the visitor comes from another page of the same event.
@@ -110,7 +115,7 @@ impl Source {
     }
 
     /// Templates escape `<` and `>` in texts and values, so every `<` begins a tag.
-    fn in_page(&self, html: &str) -> String {
+    pub fn in_page(&self, html: &str) -> String {
         let (mut page, mut copied) = (String::with_capacity(html.len() + 1_024), 0);
         let mut insert = |at: usize, texts: &[&str]| {
             page.push_str(&html[copied..at]);
@@ -188,37 +193,4 @@ fn end_of_query(address: &str, and: &'static str) -> Option<(usize, &'static str
         None => (target, "?"),
     };
     (!path.contains('.')).then_some((target.len(), separator))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_addresses_of_a_purchase_get_the_source() {
-        let source = Source {
-            name: SourceName::parse("a/b").expect("a name"),
-            mark: "~1f".to_owned(),
-            field: "src=a%2Fb~1f".to_owned(),
-            visited: None,
-        };
-        // The source is expected between the brackets.
-        let page = concat!(
-            r#"<meta http-equiv="refresh" content="5;url=/e/x/queue[?]"><a class="ä" href="/?q=1&#38;p=2[&#38;]#top">"#,
-            r#"<div class="time" data-then="/o/1?[]"><form method="post" action="/language[?]"></form>"#,
-            r##"<a href="#main"><a href="//host/"><a href="https://host/"><a href="/my"><a href="/e/x/opening.ics">"##,
-            r#"<a href="/e/x?a=1&#38;src=own"><p> href="/e/x"</p><a "#,
-        );
-        let (mut plain, mut expected) = (page.to_owned(), page.to_owned());
-        for separator in ["?", "&#38;", ""] {
-            let gap = format!("[{separator}]");
-            plain = plain.replace(&gap, "");
-            expected = expected.replace(&gap, &format!("{separator}src=a%2Fb~1f"));
-        }
-        assert_eq!(source.in_page(&plain), expected);
-        assert_eq!(
-            source.in_page("<form><input>"),
-            r#"<form><input type="hidden" name="src" value="a/b~1f"><input>"#
-        );
-    }
 }

@@ -1,8 +1,9 @@
-//! Unit tests of the checks of a visitor's request: origin, cookies, language and paths.
+//! Unit tests of the checks of a visitor's request: origin, cookies, language, paths and source.
 
+use base::sources::SourceName;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use locale::Language;
-use web::for_tests::{Area, Cookies, encode, is_same_origin, own_path, preferred};
+use web::for_tests::{Area, Cookies, Source, encode, is_same_origin, own_path, preferred};
 
 #[test]
 fn only_forms_of_the_shops_own_pages_are_accepted() {
@@ -136,4 +137,27 @@ fn only_paths_of_this_site_are_followed() {
 #[test]
 fn encoded_text_stays_one_segment() {
     assert_eq!(encode("Loge 1/2 & ü"), "Loge%201%2F2%20%26%20%C3%BC");
+}
+
+#[test]
+fn only_the_addresses_of_a_purchase_get_the_source() {
+    let source = Source::new(SourceName::parse("a/b").expect("a name"), Some(0x1f), None);
+    // The source is expected between the brackets.
+    let page = concat!(
+        r#"<meta http-equiv="refresh" content="5;url=/e/x/queue[?]"><a class="ä" href="/?q=1&#38;p=2[&#38;]#top">"#,
+        r#"<div class="time" data-then="/o/1?[]"><form method="post" action="/language[?]"></form>"#,
+        r##"<a href="#main"><a href="//host/"><a href="https://host/"><a href="/my"><a href="/e/x/opening.ics">"##,
+        r#"<a href="/e/x?a=1&#38;src=own"><p> href="/e/x"</p><a "#,
+    );
+    let (mut plain, mut expected) = (page.to_owned(), page.to_owned());
+    for separator in ["?", "&#38;", ""] {
+        let gap = format!("[{separator}]");
+        plain = plain.replace(&gap, "");
+        expected = expected.replace(&gap, &format!("{separator}src=a%2Fb~1f"));
+    }
+    assert_eq!(source.in_page(&plain), expected);
+    assert_eq!(
+        source.in_page("<form><input>"),
+        r#"<form><input type="hidden" name="src" value="a/b~1f"><input>"#
+    );
 }

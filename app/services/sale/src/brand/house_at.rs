@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::convert::Infallible;
 use std::sync::Arc;
 
+use api_types::problem::Problem;
 use base::SaleContext;
 use catalogue::backend::read_catalogue;
 use catalogue::text;
@@ -32,7 +33,11 @@ pub fn house_at(context: &SaleContext, path_and_query: &str) -> Option<HouseId> 
                 return context.organizer_of(text::parse_event(name).or_else(of_slug)?);
             }
             (Some("o"), Some(id)) => {
-                return context.organizer_of(event_of(context, text::parse_order(id)?)?);
+                // Without the replica, or for an archived order, the page takes the brand from the event that it has loaded.
+                let Ok(Some(event)) = event_of(context, text::parse_order(id)?) else {
+                    return None;
+                };
+                return context.organizer_of(event);
             }
             _ => {}
         }
@@ -70,11 +75,9 @@ fn parameter<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     (!value.is_empty()).then_some(value)
 }
 
-/// `None` also on a front, and for an archived order.
-fn event_of(context: &SaleContext, order: OrderId) -> Option<EventId> {
-    let found = context.read(order.home(), |ledger, _| match ledger.order(order) {
+fn event_of(context: &SaleContext, order: OrderId) -> Result<Option<EventId>, Problem> {
+    context.read(order.home(), |ledger, _| match ledger.order(order) {
         Some(open) => Some(open.event),
         None => ledger.closed_order(order).map(|closed| closed.event),
-    });
-    found.ok()?
+    })
 }
