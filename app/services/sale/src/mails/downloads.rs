@@ -30,7 +30,7 @@ pub async fn tickets(
     let invalid = |detail: &'static str| Problem::new(Code::QUERY_INVALID, detail).at("with");
     let others: Vec<&str> = query.further_orders().collect();
     if !others.is_empty() && caller.role == Role::Buyer {
-        return Err(invalid("only staff can combine orders"));
+        return Err(Problem::new(Code::FORBIDDEN, "only staff can combine orders").at("with"));
     }
     if others.len() >= ORDERS_PER_FILE_MAX {
         return Err(invalid("at most 23 further orders"));
