@@ -46,6 +46,7 @@ pub static FILES: &[File] = &[
     file!("team.css", CSS),
     file!("holder.css", CSS),
     file!("tickets.css", CSS),
+    file!("my.css", CSS),
     file!("navigation.css", CSS),
     file!("first-error.js", JS),
     file!("organizer.css", CSS),
