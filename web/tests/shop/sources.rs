@@ -134,12 +134,10 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     let page = olga.open(&figures).await;
     page.has("Sum 2 3 196.00 EUR");
     let file = format!("/organizer/events/{event}/lists/file?list=sources&format=en");
-    assert!(
-        olga.open(&file)
-            .await
-            .html
-            .contains("poster-a1,1,1,1,60.00,EUR")
-    );
+    let file = olga.open(&file).await.html;
+    for line in ["poster-a1,1,1,1,60.00,EUR", "Sum,10002,2,3,196.00,EUR"] {
+        assert!(file.contains(line), "{file}");
+    }
 }
 
 #[tokio::test]

@@ -23,6 +23,8 @@ use crate::texts::ColumnTexts;
 /// Orders count although they were refunded; tickets and revenue are after refunds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Sold {
+    /// 0 in a list without visits.
+    visits: i64,
     orders: i64,
     tickets: i64,
     /// Minor units.
@@ -79,9 +81,12 @@ pub fn by_source(
     });
     // Visits have no date.
     let has_visits = filter.from.is_none() && filter.to.is_none();
-    let named = named.into_iter().map(|(name, (visits, sold))| {
+    let named = named.into_iter().map(|(name, (visits, mut sold))| {
         let visits = match has_visits {
-            true => Cell::Whole(money::whole(visits)),
+            true => {
+                sold.visits = money::whole(visits);
+                Cell::Whole(sold.visits)
+            }
             false => Cell::from(""),
         };
         ([Cell::from(name), visits], sold)
@@ -133,6 +138,7 @@ fn sold_by<Key: Ord>(
                     .seat
                     .is_some_and(|it| record.plan.is_extra(it.section));
                 sold.entry(key(&paid.order)).or_default().add(Sold {
+                    visits: 0,
                     orders: i64::from(index == 0),
                     tickets: if is_extra { 0 } else { entry.tickets },
                     revenue: entry.amount,
@@ -145,6 +151,7 @@ fn sold_by<Key: Ord>(
 
 impl Sold {
     fn add(&mut self, other: Self) {
+        self.visits = self.visits.saturating_add(other.visits);
         self.orders += other.orders;
         self.tickets += other.tickets;
         self.revenue += other.revenue;
@@ -180,6 +187,9 @@ impl Sums {
         let line = |(currency, sold): (&String, &Sold)| {
             let mut cells = vec![Cell::from(""); before + 2];
             cells[0] = Cell::from(t.sum);
+            if sold.visits > 0 {
+                cells[before + 1] = Cell::Whole(sold.visits);
+            }
             cells.extend(sold.cells(currency));
             cells
         };
