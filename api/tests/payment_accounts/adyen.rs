@@ -278,7 +278,7 @@ async fn failed_captures_and_chargebacks_are_posted_in_any_order() {
 }
 
 #[tokio::test]
-async fn a_report_adds_the_chargeback_whose_webhook_is_lost_once() {
+async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
     let sale = Sale::start().await;
     let (ann, payment) = sale.buy(1, "visa").await;
     sale.account().charge_back(&payment, 4_000).unwrap();
@@ -296,6 +296,28 @@ async fn a_report_adds_the_chargeback_whose_webhook_is_lost_once() {
     assert_eq!(ann.money("charged_back").await, 5_000);
     sale.send(&[lost]).await;
     assert_eq!(ann.money("charged_back").await, 5_000);
+
+    // All webhooks of these payments are lost, so only the report can end their sales.
+    let (ben, page) = sale.open_page(2).await;
+    let payment = sale.pay(&page, "ideal").payment;
+    sale.account().charge_back(&payment, 10_000).unwrap();
+    let mut refunded = Vec::new();
+    for (row, amount) in [(3, 1_000), (4, 10_000)] {
+        let (order, page) = sale.open_page(row).await;
+        let payment = sale.pay(&page, "ideal").payment;
+        sale.account()
+            .refund_in_customer_area(&payment, amount)
+            .unwrap();
+        refunded.push((order, payment, amount));
+    }
+    sale.account().pay_out();
+    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut None).await;
+    reconciled.expect("the report can be read");
+    assert_eq!(ben.money("charged_back").await, 10_000);
+    for (order, payment, amount) in refunded {
+        assert_eq!(order.money("returned").await, amount);
+        assert_eq!(sale.books(&payment), (State::Captured, 10_000 - amount));
+    }
 }
 
 #[tokio::test]

@@ -8,7 +8,7 @@ use base::Context;
 use catalogue::restores::AWAIT_REPORT_ACTION;
 use catalogue::{Actor, AuditEntry, text};
 use ledger::Timestamp;
-use ledger::payments::PaymentStep;
+use ledger::payments::{PaymentStep, ReturnedSum};
 use payments::{Account, GatewayAnswer, PaymentCall, ResultNotice, payment_key};
 use sale::payment_notices::record_result;
 
@@ -72,9 +72,16 @@ async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
 }
 
 impl Returned {
-    /// Whether the provider has money for which the live ledger has no captured payment.
+    /// Whether the live ledger lacks the capture of money that the provider still has, or that a sale waits for.
     fn may_be_lost(&self, context: &Context) -> bool {
-        self.payment.captured > self.payment.disputed && !self.is_known(context).unwrap_or(false)
+        let has_money = self.payment.captured > self.payment.disputed;
+        (has_money || self.is_awaited(context).unwrap_or(true))
+            && !self.is_known(context).unwrap_or(false)
+    }
+
+    /// Whether a sale waits for this payment. Its webhook may have been acknowledged by a lost entry, and does not come again.
+    fn is_awaited(&self, context: &Context) -> Result<bool, Problem> {
+        Ok(self.judge(context)? == Some(ReturnedSum::Early) && !self.is_other_payment(context)?)
     }
 
     fn is_known(&self, context: &Context) -> Result<bool, Problem> {
@@ -96,7 +103,8 @@ impl Returned {
                     let known = it.attempt(self.order, name.number);
                     known.is_some_and(|it| *it.reference == *payment.reference)
                 })?;
-        if is_continued || payment.refunded == 0 && payment.disputed == 0 {
+        let is_whole = payment.refunded == 0 && payment.disputed == 0;
+        if is_continued || is_whole || self.is_awaited(context)? {
             let notice = ResultNotice {
                 order: payment.order.clone(),
                 key: payment.key.clone(),
@@ -106,6 +114,9 @@ impl Returned {
                 price: None,
             };
             return record_result(context, &notice).await;
+        }
+        if payment.captured <= payment.disputed {
+            return Ok(());
         }
         let key = payment_key(
             &context.config.cluster,
