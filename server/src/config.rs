@@ -759,7 +759,7 @@ pub(super) fn is_origin(text: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
 
     const VALID: &str = r#"
@@ -778,7 +778,7 @@ mod tests {
     "#;
 
     /// Validates the file after a replacement.
-    fn with(from: &str, to: &str) -> Result<(), String> {
+    pub(crate) fn with(from: &str, to: &str) -> Result<(), String> {
         assert!(VALID.contains(from), "{from}");
         let config: Config = toml::from_str(&VALID.replace(from, to)).map_err(|e| e.to_string())?;
         config.validate().map_err(|error| error.to_string())
@@ -792,47 +792,6 @@ mod tests {
             (config.shards, config.raft.heartbeat_ms, config.dev),
             (8, 150, false)
         );
-    }
-
-    #[test]
-    fn a_domain_belongs_to_one_house_and_a_refusal_names_the_cause() {
-        let [one, two] = [1, 2].map(catalogue::text::id);
-        let add = |own: &str, house: &str, url: &str| {
-            let first = format!("{{ house = '{one}', url = 'https://one.example' }}");
-            let domains = format!("domains = [{first}, {{ house = '{house}', url = '{url}' }}]");
-            with("node_id = 1", &format!("node_id = 1\n{own}\n{domains}"))
-        };
-        let own = "public_url = 'https://tickets.example'";
-        add(own, &two, "https://two.example:8443").expect("valid");
-        let taken = format!("one.example is already the domain of the house {one}");
-        for (own, house, url, cause) in [
-            (own, &*two, "https://ONE.example:8443", &*taken),
-            (
-                own,
-                &*one,
-                "https://two.example",
-                "already has the domain one.example",
-            ),
-            (
-                own,
-                &*two,
-                "https://tickets.example:444",
-                "the host of public_url",
-            ),
-            (own, &*two, "http://two.example", "must start with https://"),
-            (own, &*two, "https://two.example/", "without a path"),
-            (own, &*two, "https://user@two.example", "without a path"),
-            (own, &*two, "https://*.example", "without a path"),
-            (own, &*two, "https://bühne.example", "Punycode"),
-            (own, "two", "https://two.example", "the id of a house"),
-            ("", &*two, "https://two.example", "public_url must be set"),
-        ] {
-            let error = add(own, house, url).expect_err(url);
-            assert!(
-                error.contains("domains") && error.contains(cause),
-                "{error}"
-            );
-        }
     }
 
     #[test]

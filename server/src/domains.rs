@@ -48,3 +48,49 @@ impl Config {
         Err(why.to_owned())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::config::tests::with;
+
+    #[test]
+    fn a_domain_belongs_to_one_house_and_a_refusal_names_the_cause() {
+        let [one, two] = [1, 2].map(catalogue::text::id);
+        let add = |own: &str, house: &str, url: &str| {
+            let first = format!("{{ house = '{one}', url = 'https://one.example' }}");
+            let domains = format!("domains = [{first}, {{ house = '{house}', url = '{url}' }}]");
+            with("node_id = 1", &format!("node_id = 1\n{own}\n{domains}"))
+        };
+        let own = "public_url = 'https://tickets.example'";
+        add(own, &two, "https://two.example:8443").expect("valid");
+        let taken = format!("one.example is already the domain of the house {one}");
+        for (own, house, url, cause) in [
+            (own, &*two, "https://ONE.example:8443", &*taken),
+            (
+                own,
+                &*one,
+                "https://two.example",
+                "already has the domain one.example",
+            ),
+            (
+                own,
+                &*two,
+                "https://tickets.example:444",
+                "the host of public_url",
+            ),
+            (own, &*two, "http://two.example", "must start with https://"),
+            (own, &*two, "https://two.example/", "without a path"),
+            (own, &*two, "https://user@two.example", "without a path"),
+            (own, &*two, "https://*.example", "without a path"),
+            (own, &*two, "https://bühne.example", "Punycode"),
+            (own, "two", "https://two.example", "the id of a house"),
+            ("", &*two, "https://two.example", "public_url must be set"),
+        ] {
+            let error = add(own, house, url).expect_err(url);
+            assert!(
+                error.contains("domains") && error.contains(cause),
+                "{error}"
+            );
+        }
+    }
+}

@@ -11,8 +11,11 @@ const ENTRY_BYTES: usize = 256;
 /// A longer first paragraph of a description is not shown below the name.
 const LEAD_CHARS_MAX: usize = 100;
 
-/// The texts by their source, so that an entry is never out of date, and their bytes.
-static CACHE: Mutex<(BTreeMap<String, Arc<Text>>, usize)> = Mutex::new((BTreeMap::new(), 0));
+/// By source, so that an entry is never out of date.
+type Texts = BTreeMap<String, Arc<Text>>;
+
+/// The texts for each level of the first heading, and their bytes.
+static CACHE: Mutex<(BTreeMap<usize, Texts>, usize)> = Mutex::new((BTreeMap::new(), 0));
 
 pub struct Text {
     pub html: String,
@@ -21,15 +24,17 @@ pub struct Text {
     /// The content of a short first paragraph in one line, as HTML; otherwise empty.
     pub lead: String,
     rest_at: usize,
-    top_heading: usize,
 }
 
 impl Text {
     /// `top_heading` is the level of the text's first heading in the page.
     pub fn of(source: &str, top_heading: usize) -> Arc<Self> {
         let lock = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = lock().0.get(source).cloned();
-        if let Some(text) = known.filter(|it| it.top_heading == top_heading) {
+        let known = lock()
+            .0
+            .get(&top_heading)
+            .and_then(|it| it.get(source).cloned());
+        if let Some(text) = known {
             return text;
         }
         let text = Arc::new(Self::new(source, top_heading));
@@ -39,7 +44,8 @@ impl Text {
         if cache.1 + size > CACHE_BYTES_MAX {
             *cache = (BTreeMap::new(), 0);
         }
-        cache.0.insert(source.to_owned(), text.clone());
+        let texts = cache.0.entry(top_heading).or_default();
+        texts.insert(source.to_owned(), text.clone());
         cache.1 += size;
         text
     }
@@ -57,7 +63,6 @@ impl Text {
             rest_at: html.len() - rest.len(),
             html,
             words,
-            top_heading,
         }
     }
 

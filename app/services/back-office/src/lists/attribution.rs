@@ -66,30 +66,25 @@ pub fn by_source(
     let mut sold = sold_by(context, filter, record, |order| order.source)?;
     let without = sold.remove(&SourceId::NONE);
     let visited = sources.iter().filter(|it| it.visits > 0);
-    let mut named: BTreeMap<&str, (u64, Sold)> = visited
-        .map(|it| (it.name.as_str(), (it.visits, Sold::default())))
-        .collect();
+    let mut named = BTreeMap::<&str, Sold>::new();
+    for source in visited {
+        named.entry(source.name.as_str()).or_default().visits = money::whole(source.visits);
+    }
     for (id, sold) in sold {
-        named.entry(name_of(&sources, id)).or_default().1.add(sold);
+        named.entry(name_of(&sources, id)).or_default().add(sold);
     }
     let mut named = Vec::from_iter(named);
-    named.sort_by_key(|(name, (visits, sold))| {
+    named.sort_by_key(|(name, sold)| {
         (
             *name == OTHER_SOURCE,
-            std::cmp::Reverse((sold.revenue, *visits)),
+            std::cmp::Reverse((sold.revenue, sold.visits)),
         )
     });
     // Visits have no date.
     let has_visits = filter.from.is_none() && filter.to.is_none();
-    let named = named.into_iter().map(|(name, (visits, mut sold))| {
-        let visits = match has_visits {
-            true => {
-                sold.visits = money::whole(visits);
-                Cell::Whole(sold.visits)
-            }
-            false => Cell::from(""),
-        };
-        ([Cell::from(name), visits], sold)
+    let named = named.into_iter().map(|(name, sold)| match has_visits {
+        true => ([Cell::from(name), Cell::Whole(sold.visits)], sold),
+        false => ([name, ""].map(Cell::from), Sold { visits: 0, ..sold }),
     });
     let without = without.map(|sold| ([t.no_source, ""].map(Cell::from), sold));
     Ok(sums.add_lines(record, named.chain(without)))
