@@ -71,7 +71,7 @@ pub const MENU: &[Section] = &[
 #[rustfmt::skip]
 pub const EVENT: &[Section] = &[
     Section(|n| n.overview, &[
-        page("/live", |n| n.overview, &[]),
+        page("/live", |n| n.live, &[]),
         page("/sources", |n| n.sources, &[]),
     ]),
     Section(|n| n.counter, &[page(COUNTER, |n| n.counter, &[Right(Counter), NotArchived])]),

@@ -19,6 +19,7 @@ halls = Säle
 tax = Steuer
 webhooks = Webhooks
 overview = Übersicht
+live = Aktuelle Zahlen
 sources = Verkäufe nach Quelle
 counter = Kasse
 reservations = Reservierungen

@@ -21,6 +21,7 @@ halls = Halls
 tax = Tax
 webhooks = Webhooks
 overview = Overview
+live = Live figures
 sources = Sales by source
 counter = Counter
 reservations = Reservations
