@@ -216,6 +216,9 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         })
         .await;
     }
+    // The core nodes learn of this visit only from the front's report.
+    let visit = format!("/e/{event}?src=poster");
+    assert_eq!(get(front.http, &visit).await.0, 200);
     let unknown = "/api/v1/events/0190b1a0-0000-7000-8000-000000000001";
     for path in ["/openapi.json", "/no-such-page", unknown] {
         let answers = (lasting_answer(front.http, path), lasting_answer(core, path));
@@ -267,6 +270,15 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let mut ben = Buyer::sign_in(&[core], "ben", &event).await.unwrap();
     wait_and_reserve(&mut ben, core, "B-2-2").await;
     await_line(r#"["B-2-2","H"]"#).await;
+
+    let sources = format!("/api/v1/organizer/lists/sources?events={event}");
+    let sources = Request::get(&sources).with_headers(&gala.organizer_header);
+    eventually(async || {
+        let (_, list) = call(core, &sources).await;
+        let is_counted = list["lines"][0][0] == "poster" && list["lines"][0][1] == 1;
+        is_counted.then_some(()).ok_or(list.to_string())
+    })
+    .await;
 
     cluster.kill_node(0);
     let mut cem = Buyer::sign_in(&[front.http], "cem", &event).await.unwrap();

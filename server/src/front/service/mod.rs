@@ -38,8 +38,8 @@ pub(crate) struct CoreParts {
     pub(crate) forwarded: Arc<ForwardedRequests>,
 }
 
-/// Whether a command is one that a buyer's own reservation, release or join needs. A front can take no money, issue no ticket and
-/// change no event.
+/// Whether a command is one that a buyer's own visit, reservation, release or join needs. A front can take no money, issue no ticket
+/// and change no event.
 fn is_of_buyers(command: &Command) -> bool {
     match command {
         Command::OpenOrder(order) => {
@@ -49,6 +49,7 @@ fn is_of_buyers(command: &Command) -> bool {
         | Command::RecordHeld { .. }
         | Command::CloseOrder { .. }
         | Command::ClaimHomes { .. }
+        | Command::CountVisits { .. }
         | Command::JoinQueue { .. }
         | Command::JoinWithCodes { .. }
         | Command::JoinUnverified { .. } => true,
