@@ -126,7 +126,12 @@ async fn the_season_adds_up_live_and_archived_dates_by_currency() {
     let olga = server.token("olga", "organizer").await;
     let ann = server.token("ann", "buyer").await;
     let premiere = create(&server, 2, json!({"name": "Medea"})).await;
-    let guest = create(&server, 30, json!({"name": "Faust", "currency": "CHF"})).await;
+    let guest = create(
+        &server,
+        30,
+        json!({"name": "Œdipe à Colone", "currency": "CHF"}),
+    )
+    .await;
     let last = create(&server, 40, json!({"name": "Medea", "date_of": premiere})).await;
     buy(&server, &premiere, &ann, &["A-1-2", "A-1-3"]).await;
     buy(&server, &guest, &ann, &["A-1-2"]).await;
@@ -154,13 +159,14 @@ async fn the_season_adds_up_live_and_archived_dates_by_currency() {
     assert_eq!(first["next"], last);
     let second = read(&format!("period=all&after={last}"), &olga).await;
     let second = second.expect(200);
-    assert_eq!(second["productions"][0]["name"], "Faust");
+    assert_eq!(second["productions"][0]["name"], "Œdipe à Colone");
     assert_eq!(second["totals"], totals);
 
     let from_next_week = format!("first_day={}", &in_days(&server, 7)[..10]);
     for (query, events, tickets) in [
         ("", 2, 2),
         ("search=MED", 2, 3),
+        ("search=oedipe+%C3%A0", 1, 1),
         ("period=past", 1, 2),
         ("period=upcoming&search=medea", 1, 1),
         ("state=open", 2, 2),

@@ -35,6 +35,7 @@ pub mod read_model;
 pub mod rejections;
 pub mod short_cache;
 pub mod sources;
+pub mod spelling;
 mod tasks;
 pub mod text_fields;
 pub mod texts;

@@ -1,7 +1,7 @@
 //! Matching of a steward's search text against names and seats.
 
 use api_types::problem::Problem;
-use charts::formats::words;
+use base::spelling::{plain_words, replace_letters};
 
 /// Names such as `Li` and `林芳` have two characters.
 const CHARS_MIN: usize = 2;
@@ -140,35 +140,6 @@ fn spellings(text: &str) -> Vec<Vec<String>> {
         _ => None,
     });
     vec![plain_words(text), plain_words(&transcribed)]
-}
-
-/// Also replaces the letters that Unicode does not decompose into a base and an accent.
-fn plain_words(text: &str) -> Vec<String> {
-    words(&replace_letters(text, |letter| match letter {
-        'ł' => Some("l"),
-        'ø' => Some("o"),
-        'đ' | 'ð' => Some("d"),
-        'ħ' => Some("h"),
-        'ı' => Some("i"),
-        'ß' => Some("ss"),
-        'æ' => Some("ae"),
-        'œ' => Some("oe"),
-        'þ' => Some("th"),
-        'ς' => Some("σ"),
-        '\'' | '’' => Some(""),
-        _ => None,
-    }))
-}
-
-fn replace_letters(text: &str, replacement: fn(char) -> Option<&'static str>) -> String {
-    let mut replaced = String::with_capacity(text.len());
-    for letter in text.chars().flat_map(char::to_lowercase) {
-        match replacement(letter) {
-            Some(letters) => replaced.push_str(letters),
-            None => replaced.push(letter),
-        }
-    }
-    replaced
 }
 
 /// `F12`, `F 12` and `Row F, Seat 12` all become `f`, `12`.

@@ -3,13 +3,13 @@
 use api_types::problem::{FieldCause, Problem};
 use base::Context;
 use base::input::id_of_key;
+use base::spelling::plain_words;
 use catalogue::backend::read_catalogue;
 use catalogue::slugs::{SLUG_BYTES_MAX, SLUGS_PER_EVENT_MAX, is_slug};
 use catalogue::{EventDetails, EventRecord, ProductionId, text, version};
 use ledger::{EventId, ShardId};
 use locale::format::LocalTime;
 use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
 
 /// Leaves room for a date and a time.
 const NAME_BYTES_MAX: usize = SLUG_BYTES_MAX - 20;
@@ -103,24 +103,9 @@ fn defaults(event: EventId, name: &str, details: &EventDetails) -> Vec<String> {
 
 /// The first words of a name, in lower case and without accents, joined by hyphens.
 fn words(name: &str) -> String {
-    let mut plain = String::new();
-    for letter in name.nfkd().flat_map(char::to_lowercase) {
-        match letter {
-            'a'..='z' | '0'..='9' => plain.push(letter),
-            'ß' => plain.push_str("ss"),
-            'æ' => plain.push_str("ae"),
-            'œ' => plain.push_str("oe"),
-            'þ' => plain.push_str("th"),
-            'đ' | 'ð' => plain.push('d'),
-            'ı' => plain.push('i'),
-            'ł' => plain.push('l'),
-            'ø' => plain.push('o'),
-            '\'' | '’' => {}
-            _ if is_combining_mark(letter) => {}
-            _ => plain.push(' '),
-        }
-    }
-    let mut slug = Vec::from_iter(plain.split_whitespace()).join("-");
+    let plain = plain_words(&String::from_iter(name.nfkc())).join(" ");
+    let latin = plain.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let mut slug = Vec::from_iter(latin.filter(|word| !word.is_empty())).join("-");
     if slug.len() > NAME_BYTES_MAX {
         let last_hyphen = slug[..=NAME_BYTES_MAX].rfind('-');
         slug.truncate(last_hyphen.unwrap_or(NAME_BYTES_MAX));

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use api_types::events::ListQuery;
 use api_types::problem::{Code, Problem};
+use base::spelling::plain_words;
 use catalogue::{EventRecord, ProductionId, TranslatedText, text};
 use ledger::{EventId, Timestamp};
 use people::HouseId;
@@ -169,9 +170,12 @@ impl Filter {
             && self.has_words(&names)
     }
 
-    /// Whether each word of the search is in one of these names, which are in lower case.
+    /// Whether each word of the search is in one of these names, which are in lower case. A word may lack the name's accents.
     pub fn has_words(&self, names: &[String]) -> bool {
+        let has = |name: &str, word: &str| {
+            name.contains(word) || !name.is_ascii() && plain_words(name).join(" ").contains(word)
+        };
         let mut words = self.words.iter();
-        words.all(|word| names.iter().any(|name| name.contains(word)))
+        words.all(|word| names.iter().any(|name| has(name, word)))
     }
 }
