@@ -140,6 +140,9 @@ async fn after_a_failure_the_clerk_sees_what_was_paid_and_goes_on() {
     ] {
         partly.has(text);
     }
+    let lost = partly.path.replace("refused=", "refused=ORDER_OVER");
+    assert_ne!(lost, partly.path);
+    olga.open(&lost).await.has_not("Your reservation");
     let removed = [("remove", orders[1].as_str())];
     let partly = olga.press(&partly, "Remove", &removed).await;
     partly.has("Change €364");

@@ -238,7 +238,9 @@ impl PaymentResult {
         };
         let sold = basket.lines.iter().filter(|line| line.is_paid()).count();
         let is_complete = sold == basket.lines.len();
-        let refused = Code::named(&query.refused).filter(|_| !is_complete);
+        // The line of an order that has ended says so.
+        let ended = [Code::ORDER_OVER, Code::HOLD_EXPIRED];
+        let refused = Code::named(&query.refused).filter(|it| !is_complete && !ended.contains(it));
         Self {
             title: match sold {
                 _ if is_pending => k.processing,
