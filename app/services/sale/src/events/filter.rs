@@ -172,10 +172,12 @@ impl Filter {
 
     /// Whether each word of the search is in one of these names, which are in lower case. A word may lack the name's accents.
     pub fn has_words(&self, names: &[String]) -> bool {
-        let has = |name: &str, word: &str| {
-            name.contains(word) || !name.is_ascii() && plain_words(name).join(" ").contains(word)
-        };
+        if self.words.is_empty() {
+            return true;
+        }
+        let with_accents = names.iter().filter(|name| !name.is_ascii());
+        let plain = Vec::from_iter(with_accents.map(|name| plain_words(name).join(" ")));
         let mut words = self.words.iter();
-        words.all(|word| names.iter().any(|name| has(name, word)))
+        words.all(|word| names.iter().chain(&plain).any(|name| name.contains(word)))
     }
 }
