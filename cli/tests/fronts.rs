@@ -217,8 +217,15 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         .await;
     }
     // The core nodes learn of this visit only from the front's report.
-    let visit = format!("/e/{event}?src=poster");
-    assert_eq!(get(front.http, &visit).await.0, 200);
+    let mut visits = 0;
+    let source = eventually(async || {
+        visits += 1;
+        let (source, before) = (format!("poster{visits}"), forwarded(&front).await);
+        let (status, _) = get(front.http, &format!("/e/{event}?src={source}")).await;
+        let is_own = status == 200 && forwarded(&front).await == before;
+        is_own.then_some(source).ok_or(format!("status {status}"))
+    })
+    .await;
     let unknown = "/api/v1/events/0190b1a0-0000-7000-8000-000000000001";
     for path in ["/openapi.json", "/no-such-page", unknown] {
         let answers = (lasting_answer(front.http, path), lasting_answer(core, path));
@@ -275,7 +282,8 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let sources = Request::get(&sources).with_headers(&gala.organizer_header);
     eventually(async || {
         let (_, list) = call(core, &sources).await;
-        let is_counted = list["lines"][0][0] == "poster" && list["lines"][0][1] == 1;
+        let mut lines = list["lines"].as_array().into_iter().flatten();
+        let is_counted = lines.any(|line| line[0] == source && line[1] == 1);
         is_counted.then_some(()).ok_or(list.to_string())
     })
     .await;

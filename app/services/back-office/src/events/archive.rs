@@ -156,7 +156,7 @@ pub async fn list(
                 && !it.is_phase()
                 && chosen.0.is_none_or(|chosen| chosen == house)
                 && after.is_none_or(|after| key(it) > after)
-                && filter.has_words(&[it.name.to_lowercase(), it.venue.to_lowercase()])
+                && filter.has_words([&it.name, &it.venue])
         });
         events.sort_unstable_by_key(|it| key(it));
         let has_more = events.len() > filter.limit;

@@ -154,12 +154,14 @@ impl Filter {
         let translated = TranslatedText::find(&record.details.translations, &record.name);
         let translated = translated.into_iter().flat_map(|it| &it.translations);
         let names = names.into_iter().chain(translated.map(|it| &it.text));
-        let names: Vec<String> = names.map(|name| name.to_lowercase()).collect();
         self.from.is_none_or(|from| at.is_none_or(|at| at >= from))
             && self
                 .until
                 .is_none_or(|until| at.is_none_or(|at| at < until))
-            && self.town.as_ref().is_none_or(|town| *town == names[2])
+            && self
+                .town
+                .as_ref()
+                .is_none_or(|town| *town == record.details.town.to_lowercase())
             && self
                 .organizer
                 .as_ref()
@@ -167,14 +169,15 @@ impl Filter {
             && self
                 .ends_from
                 .is_none_or(|from| end.is_none_or(|end| end >= from))
-            && self.has_words(&names)
+            && self.has_words(names)
     }
 
-    /// Whether each word of the search is in one of these names, which are in lower case. A word may lack the name's accents.
-    pub fn has_words(&self, names: &[String]) -> bool {
+    /// Whether each word of the search is in one of these names. A word may lack the name's accents.
+    pub fn has_words<'a>(&self, names: impl IntoIterator<Item = &'a String>) -> bool {
         if self.words.is_empty() {
             return true;
         }
+        let names = Vec::from_iter(names.into_iter().map(|name| name.to_lowercase()));
         let with_accents = names.iter().filter(|name| !name.is_ascii());
         let plain = Vec::from_iter(with_accents.map(|name| plain_words(name).join(" ")));
         let mut words = self.words.iter();

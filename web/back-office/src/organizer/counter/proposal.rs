@@ -17,6 +17,9 @@ use super::Counter;
 use super::sale::Step;
 use crate::texts::OrganizerTexts;
 
+/// The refusals of a step with an order that has ended.
+pub(super) const ORDER_ENDED: [Code; 2] = [Code::ORDER_OVER, Code::HOLD_EXPIRED];
+
 fn digest(content: &str) -> String {
     text::hex(&Sha256::digest(content)[..16])
 }
@@ -37,7 +40,7 @@ fn is_usable(order: &OrderView, step: &Step) -> bool {
 }
 
 fn has_ended(refusal: &Refusal) -> bool {
-    refusal.is(Code::ORDER_OVER) || refusal.is(Code::HOLD_EXPIRED)
+    refusal.is_any(&ORDER_ENDED)
 }
 
 /// Releases the seats of an order if they are held.

@@ -15,6 +15,7 @@ use web::shop::{Failure, Frame, Language, PageResult, Params, Visitor, private_h
 
 use super::{Basket, BasketQuery, Line, ORDERS_MAX, OrderIds, sum};
 use crate::organizer::counter::cash::{self, PaymentKey};
+use crate::organizer::counter::proposal::ORDER_ENDED;
 use crate::organizer::counter::summary::Summary;
 use crate::organizer::form_state::FormState;
 use crate::texts::{CounterTexts, OrganizerTexts};
@@ -239,8 +240,8 @@ impl PaymentResult {
         let sold = basket.lines.iter().filter(|line| line.is_paid()).count();
         let is_complete = sold == basket.lines.len();
         // The line of an order that has ended says so.
-        let ended = [Code::ORDER_OVER, Code::HOLD_EXPIRED];
-        let refused = Code::named(&query.refused).filter(|it| !is_complete && !ended.contains(it));
+        let refused =
+            Code::named(&query.refused).filter(|it| !is_complete && !ORDER_ENDED.contains(it));
         Self {
             title: match sold {
                 _ if is_pending => k.processing,
