@@ -1,6 +1,7 @@
 //! Throughput of one core: commands through `Ledger::apply`, and the waiting room with two million buyers.
 //! Some benchmarks have a budget in a comment. `docs/internals/benchmarks.md` has the results.
 
+use std::cell::RefCell;
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
@@ -292,42 +293,42 @@ fn orders(c: &mut Criterion) {
     group.finish();
 }
 
-fn ticks(c: &mut Criterion) {
-    const HOLDS: u64 = 1_000_000;
-    let mut group = c.benchmark_group("ticks");
-    group.throughput(Throughput::Elements(limits::DEADLINES_PER_TICK_MAX as u64));
-    let mut full = installed(plan(
-        vec![Layout::Standing {
-            capacity: HOLDS as u32,
-        }],
-        None,
-    ));
-    for n in 0..HOLDS {
+/// A ledger with this number of holds, whose deadlines are in random order.
+fn with_holds(count: u32) -> Ledger {
+    let mut ledger = installed(plan(vec![Layout::Standing { capacity: count }], None));
+    for n in 0..u64::from(count) {
         let want = Want::Standing {
             section: SectionNo(0),
             count: 1,
         };
-        apply(
-            &mut full,
-            2_000,
-            &hold(n, want, 300_000 + spread(n) as u64 % 300_000),
-        );
+        let deadline = 300_000 + spread(n) as u64 % 300_000;
+        apply(&mut ledger, 2_000, &hold(n, want, deadline));
     }
+    ledger
+}
+
+fn ticks(c: &mut Criterion) {
+    const HOLDS: u32 = 1_000_000;
+    let per_tick = limits::DEADLINES_PER_TICK_MAX as u32;
+    let mut group = c.benchmark_group("ticks");
+    group.throughput(Throughput::Elements(per_tick.into()));
     // Holds of other home shards end this much after their deadlines.
     let late = 700_000 + limits::LEG_EXPIRY_MARGIN_MS;
-    let per_tick = limits::DEADLINES_PER_TICK_MAX as u64;
+    // Not a clone, which would share its records with the original: the ticks would spend their time copying them.
+    let ledger = RefCell::new(with_holds(HOLDS));
+    let held = || ledger.borrow().seats().counts(EVENT).held;
+    let refill = || {
+        if held() <= HOLDS / 2 {
+            ledger.replace(with_holds(HOLDS));
+        }
+        held()
+    };
+    let tick = |before: u32| {
+        black_box(apply(&mut ledger.borrow_mut(), late, &Command::Tick));
+        assert_eq!(before - held(), per_tick, "holds that the tick has ended");
+    };
     group.bench_function("Tick that ends 1,000 of 1,000,000 holds", |b| {
-        b.iter_custom(|iterations| {
-            on_fresh(&full, HOLDS / per_tick / 2, iterations, |ledger, n| {
-                black_box(apply(ledger, late, &Command::Tick));
-                let held = u64::from(ledger.seats().counts(EVENT).held);
-                assert_eq!(
-                    (HOLDS - held).div_ceil(per_tick),
-                    n + 1,
-                    "ticks that ended holds"
-                );
-            })
-        });
+        b.iter_batched(refill, tick, BatchSize::PerIteration);
     });
     group.finish();
 }
