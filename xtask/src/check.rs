@@ -42,7 +42,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     let is_simulated = |name: &String| !NOT_SIMULATED.contains(&name.as_str());
     if args.seeds > 0 && args.packages.iter().any(is_simulated) {
         sim::build(args.seeds)?;
-        sim::sweep(args.seeds)?;
+        sim::sweep(1, args.seeds, |_| true)?;
     }
     Ok(())
 }

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::process::Command;
+use std::time::Instant;
 
 /// Optional features that the manual offers are tested as well.
 pub const FEATURES: &str = "--features=usher/s3";
@@ -17,6 +18,14 @@ pub fn root() -> PathBuf {
 pub fn target() -> PathBuf {
     let elsewhere = std::env::var_os("CARGO_TARGET_DIR");
     root().join(elsewhere.unwrap_or_else(|| "target".into()))
+}
+
+#[expect(
+    clippy::disallowed_methods,
+    reason = "times the processes that simulate, from outside of all of them"
+)]
+pub fn now() -> Instant {
+    Instant::now()
 }
 
 /// `cargo` with these arguments, in the workspace's root directory.

@@ -4,10 +4,11 @@ use std::ffi::OsString;
 use std::io::{BufRead, BufReader, ErrorKind, Read};
 use std::path::PathBuf;
 use std::process::{Command, ExitStatus, Stdio};
+use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::run::{cargo, check, said, target};
+use crate::run::{cargo, check, now, said, target};
 use crate::shared_build::{require_clippy, shared_cargo};
 use crate::sim;
 
@@ -27,20 +28,24 @@ pub struct Args {
     /// Number of simulator seeds. Default: 20, and 100 with --long.
     #[arg(long)]
     seeds: Option<u64>,
-    /// Time limit for the simulator, in minutes. No new seed is started after it.
-    #[arg(long, default_value_t = 8)]
+    /// After the whole command has run for this many minutes, no seed beyond the first 20 is started. CI ends after 90.
+    #[arg(long, default_value_t = 80)]
     minutes: u64,
 }
 
-/// Stops at the first part that fails.
+/// Stops at the first part that fails. The seeds come last, because a slow machine can leave out some of them, but no test.
 pub fn run(args: &Args) -> Result<(), String> {
+    let (started, limit) = (now(), Duration::from_mins(args.minutes));
     let seeds = if args.long { LONG_SEEDS } else { QUICK_SEEDS };
     let seeds = args.seeds.unwrap_or(seeds);
     check(cargo(&["fmt", "--all", "--check"]))?;
     lint()?;
     sim::build(seeds)?;
-    sim::test(seeds, args.minutes)?;
-    tests(args.long, "all()")
+    sim::test()?;
+    tests(args.long, "all()")?;
+    sim::sweep(1, seeds, |seed| {
+        seed <= QUICK_SEEDS || started.elapsed() < limit
+    })
 }
 
 /// Runs cargo to its end, and calls `each` with every line of the output that is piped.

@@ -10,11 +10,13 @@ mod sweep;
 mod trace;
 
 use std::path::PathBuf;
+use std::time::Duration;
 
-use crate::run::check;
+use crate::run::{check, now};
 use process::{commit, planted_plans, sim, simulate};
 
 pub use process::build;
+pub use sweep::run as sweep;
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -90,7 +92,12 @@ pub fn run(args: &Args) -> Result<(), String> {
                 minutes,
             }),
             _,
-        ) => sweep::run(*from, named.unwrap_or(*seeds), *minutes),
+        ) => {
+            let (started, limit) = (now(), minutes.map_or(Duration::MAX, Duration::from_mins));
+            sweep(*from, named.unwrap_or(*seeds), |_| {
+                started.elapsed() < limit
+            })
+        }
         (Some(What::Replay { plan, entropy }), _) => {
             let plan = std::path::absolute(plan).map_err(|error| error.to_string())?;
             let mut command = sim(&["replay", "--plan"]);
@@ -113,16 +120,9 @@ pub fn run(args: &Args) -> Result<(), String> {
     }
 }
 
-/// Runs the first seeds.
-pub fn sweep(seeds: u64) -> Result<(), String> {
-    sweep::run(1, seeds, None)
-}
-
-/// The simulator's part of `cargo xtask test`: planted bugs of membership plans, equal traces, all regressions,
-/// and a bounded sweep.
-pub fn test(seeds: u64, minutes: u64) -> Result<(), String> {
+/// The simulator's part of `cargo xtask test`, without the sweep: planted bugs of membership plans, equal traces, and all regressions.
+pub fn test() -> Result<(), String> {
     planted_plans()?;
     trace::compare(1, 2, "debug")?;
-    regressions::run()?;
-    sweep::run(1, seeds, Some(minutes))
+    regressions::run()
 }

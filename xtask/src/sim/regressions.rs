@@ -2,9 +2,11 @@
 //! happened. A plan with a `planted` bug has to violate its property (`breaks`) again, which proves that the
 //! checker works. All other plans have to pass.
 
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
-use super::process::{Report, sim};
+use super::process::{Report, on_all_cores, sim};
 use crate::run::root;
 
 pub fn run() -> Result<(), String> {
@@ -15,15 +17,23 @@ pub fn run() -> Result<(), String> {
         .filter(|path| path.extension().is_some_and(|ending| ending == "json"))
         .collect();
     files.sort_unstable();
+    let mut reports = BTreeMap::new();
+    let replay = |number| {
+        let mut command = sim(&["replay", "--plan"]);
+        command.arg(&files[number as usize]);
+        command
+    };
+    let add = |reports: &mut BTreeMap<u64, Report>, number, report| {
+        reports.insert(number, report);
+    };
+    let count = files.len() as u64;
+    on_all_cores(0, &mut reports, |number, _| number < count, replay, add)?;
     let mut wrong = Vec::new();
-    for file in &files {
+    for (file, report) in files.iter().zip(reports.values()) {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         let text = std::fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
         let plan: Value =
             serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;
-        let mut command = sim(&["replay", "--plan"]);
-        command.arg(file);
-        let report = Report::of(command)?;
         let broken = report.broken();
         let as_it_should = match plan["planted"].is_string() {
             true => plan["breaks"]

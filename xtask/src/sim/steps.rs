@@ -2,10 +2,10 @@
 //! checked, and a table of the steps.
 
 use std::collections::BTreeMap;
-use std::time::Instant;
 
 use super::process::{Report, on_all_cores, simulate};
 use crate::run::check;
+use crate::run::now;
 
 /// Further failures would tell nothing new.
 const FAILURES_MAX: usize = 20;
@@ -93,11 +93,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     if let Some(seed) = args.seed {
         return check(simulate("steps", seed));
     }
-    #[expect(
-        clippy::disallowed_methods,
-        reason = "times the processes that simulate, from outside of all of them"
-    )]
-    let started = Instant::now();
+    let started = now();
     let mut sum = Sum::default();
     // If every seed fails, no order is checked, and the command has to end nevertheless.
     let wanted = |_, sum: &Sum| sum.judged() < args.orders && sum.failed.len() < FAILURES_MAX;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
-use std::time::Instant;
 
 use super::process::{Report, commit, on_all_cores, simulate};
+use crate::run::now;
 
 /// Number of seeds within which every route of the public API has to answer with a status 2xx.
 const SHORT_SWEEP: u64 = 100;
@@ -112,13 +112,9 @@ fn never(counts: &BTreeMap<String, u64>) -> impl Iterator<Item = &str> {
 }
 
 /// Runs seeds in parallel. Prints every failed seed with the command that repeats it, and how often each fault
-/// was injected and each marked branch was reached.
-pub fn run(from: u64, seeds: u64, minutes: Option<u64>) -> Result<(), String> {
-    #[expect(
-        clippy::disallowed_methods,
-        reason = "times the processes that simulate, from outside of all of them"
-    )]
-    let started = Instant::now();
+/// was injected and each marked branch was reached. `has_time` is asked before each seed.
+pub fn run(from: u64, seeds: u64, has_time: impl Fn(u64) -> bool + Sync) -> Result<(), String> {
+    let started = now();
     let mut sum = Sum::default();
     let progress = std::io::stderr().is_terminal();
     let commit = commit();
@@ -142,8 +138,7 @@ pub fn run(from: u64, seeds: u64, minutes: Option<u64>) -> Result<(), String> {
             );
         }
     };
-    let in_time = || minutes.is_none_or(|minutes| started.elapsed().as_secs() < 60 * minutes);
-    let wanted = |seed, _: &Sum| seed < from + seeds && in_time();
+    let wanted = |seed, _: &Sum| seed < from + seeds && has_time(seed);
     on_all_cores(from, &mut sum, wanted, |seed| simulate("run", seed), add)?;
     if progress {
         eprintln!();
@@ -157,6 +152,9 @@ pub fn run(from: u64, seeds: u64, minutes: Option<u64>) -> Result<(), String> {
         sum.simulated_s / 3_600.0,
         sum.simulated_s / sum.cpu_s.max(0.001)
     );
+    if sum.seeds < seeds {
+        println!("the time limit has left out {} seeds", seeds - sum.seeds);
+    }
     if let Some(seed) = sum.failed.first() {
         return Err(format!("repeat one with: cargo xtask sim --seed {seed}"));
     }
