@@ -3,6 +3,6 @@
 import { everyPage } from "./pages.mjs";
 
 export const checks = {
-  "all pages fit 320 pixels with letters of 24 pixels": () => everyPage("large-letters", "light"),
-  "all pages fit a small screen at 200 % with large letters": () => everyPage("zoomed", "light"),
+  "all pages fit 320 pixels with letters of 24 pixels": () => everyPage("large-letters", ["light"]),
+  "all pages fit a small screen at 200 % with large letters": () => everyPage("zoomed", ["light"]),
 };

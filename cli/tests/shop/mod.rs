@@ -153,40 +153,27 @@ async fn crowded_event(cluster: &Cluster) -> String {
     event
 }
 
-/// Creates the events that scripts expect, and returns their ids by name.
-async fn prepare_events(cluster: &Cluster) -> Vec<(&'static str, String)> {
-    vec![
-        (
-            "play",
-            event(cluster, "The Night Ferry", 600, -60_000, None).await,
-        ),
-        (
-            "short",
-            event(cluster, "Minute Waltz", 4, -60_000, None).await,
-        ),
-        (
-            "later",
-            event(
-                cluster,
-                "Ida Halden: All the Lights",
-                600,
-                3 * DAY_MS,
-                Some(600),
-            )
-            .await,
-        ),
-        ("types", event_with_ticket_types(cluster).await),
-        ("changing", event_with_changing_codes(cluster).await),
-        (
-            "theatre",
-            event_in_hall(cluster, "The Tempest", Example::Theatre).await,
-        ),
-        (
-            "stadium",
-            event_in_hall(cluster, "Cup Final", Example::Stadium).await,
-        ),
-        ("crowded", crowded_event(cluster).await),
-    ]
+/// The names of the events that scripts can ask for.
+const ALL_EVENTS: [&str; 8] = [
+    "play", "short", "later", "types", "changing", "theatre", "stadium", "crowded",
+];
+
+/// Creates one of [`ALL_EVENTS`], and returns its id.
+async fn prepare_event(cluster: &Cluster, name: &str) -> String {
+    match name {
+        "play" => event(cluster, "The Night Ferry", 600, -60_000, None).await,
+        "short" => event(cluster, "Minute Waltz", 4, -60_000, None).await,
+        "later" => {
+            let name = "Ida Halden: All the Lights";
+            event(cluster, name, 600, 3 * DAY_MS, Some(600)).await
+        }
+        "types" => event_with_ticket_types(cluster).await,
+        "changing" => event_with_changing_codes(cluster).await,
+        "theatre" => event_in_hall(cluster, "The Tempest", Example::Theatre).await,
+        "stadium" => event_in_hall(cluster, "Cup Final", Example::Stadium).await,
+        "crowded" => crowded_event(cluster).await,
+        _ => panic!("no event is named {name}"),
+    }
 }
 
 /// The folder for pictures, if they are wanted.
@@ -206,8 +193,8 @@ fn copy_scripts(folder: &Path) {
     }
 }
 
-/// Runs the checks of `file` in the browser.
-async fn run(file: &str, screenshots: Option<PathBuf>) {
+/// Runs the checks of `file` in the browser. They find the ids of `events` in their configuration.
+async fn run(file: &str, events: &[&str], screenshots: Option<PathBuf>) {
     let Some((packages, chromium)) = browser(PACKAGES).await else {
         return;
     };
@@ -243,11 +230,8 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
         "only": std::env::var("SHOP_CHECKS").unwrap_or_default(),
         "pdftotext": pdftotext,
     });
-    // The season creates its own events.
-    if file != "season" {
-        for (name, id) in prepare_events(&cluster).await {
-            config[name] = json!(id);
-        }
+    for name in events {
+        config[name] = json!(prepare_event(&cluster, name).await);
     }
     copy_scripts(&folder);
     let mut node = Command::new("node");
@@ -317,55 +301,55 @@ async fn kill_leader(cluster: &mut Cluster, group: u32) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_buy_tickets_whatever_happens() {
-    run("checks", None).await;
+    run("checks", &ALL_EVENTS, None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tickets_open_without_a_connection() {
-    run("phone", None).await;
+    run("phone", &["play", "changing"], None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tickets_change_hands_and_seats() {
-    run("after-sale", screenshots()).await;
+    run("after-sale", &["theatre"], screenshots()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ticket_office_gets_through_a_season() {
-    run("season", screenshots()).await;
+    run("season", &[], screenshots()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_choose_their_seats_on_a_map() {
-    run("hall", None).await;
+    run("hall", &["theatre", "stadium"], None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_organizer_comes_from_an_idea_to_the_first_sale() {
-    run("organizer", screenshots()).await;
+    run("organizer", &[], screenshots()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_page_of_the_organizer_is_accessible() {
-    run("organizer-pages", None).await;
+    run("organizer-pages", &ALL_EVENTS, None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn organizers_draw_their_halls() {
-    run("halls", None).await;
+    run("halls", &[], None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_organizer_watches_a_sale_and_tickets_appear_on_other_websites() {
-    run("live", None).await;
+    run("live", &["theatre"], None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_page_is_accessible_and_fits_every_screen() {
-    run("pages", screenshots()).await;
+    run("pages", &ALL_EVENTS, screenshots()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_page_has_room_for_large_letters() {
-    run("letters", None).await;
+    run("letters", &ALL_EVENTS, None).await;
 }

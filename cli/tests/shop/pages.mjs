@@ -205,23 +205,27 @@ async function save(png, path) {
   writeFileSync(path, file);
 }
 
-export async function everyPage(size, colorScheme, language) {
+/** Opens each page once, and checks it in each of the colour `schemes`. */
+export async function everyPage(size, schemes, language) {
   const isGuest = (name) => /^(signin|account)/.test(name);
-  const options = { ...SIZES[size], colorScheme, reducedMotion: "reduce" };
+  const options = { ...SIZES[size], reducedMotion: "reduce" };
   if (language) options.locale = language === "en" ? "en-GB" : language;
   const variant = language ? `${size}-${language}` : size;
-  const person = await visitor(`${variant}-${colorScheme}`, options);
+  const person = await visitor(variant, options);
   const guest = await visitor(null, options);
   if (LETTERS[size]) for (const page of [person, guest]) await setLetters(page, LETTERS[size]);
   for (const [name, open] of Object.entries(pages)) {
     const page = isGuest(name) ? guest : person;
     await open(page);
     await page.waitForLoadState("load");
-    const picture = `${name}-${variant}${colorScheme === "dark" ? "-dark" : ""}`;
-    if (language || /phone|desktop/.test(size)) await keepPicture(page, picture);
-    await check(page, picture);
-    if (name === "tickets") await checkSeats(page, picture);
-    if (language) await checkTexts(page, picture);
+    for (const colorScheme of schemes) {
+      await page.emulateMedia({ colorScheme });
+      const picture = `${name}-${variant}${colorScheme === "dark" ? "-dark" : ""}`;
+      if (language || /phone|desktop/.test(size)) await keepPicture(page, picture);
+      await check(page, picture);
+      if (name === "tickets") await checkSeats(page, picture);
+      if (language) await checkTexts(page, picture);
+    }
     if (name === "seats" && size === "small") {
       await page.evaluate(() => scrollTo(0, 0));
       const button = await page.locator("[value=find]").boundingBox();
@@ -294,15 +298,12 @@ async function bankTransferPages() {
 const bySize = {
   "a purchase by bank transfer is accessible on a phone": bankTransferPages,
   "the pages of a festival fit 320 pixels, in German": () => festivalPages("de"),
-  "all pages are accessible on a phone": () => everyPage("phone", "light"),
-  "all pages are accessible on a phone, dark": () => everyPage("phone", "dark"),
-  "all pages are accessible on a desktop": () => everyPage("desktop", "light"),
-  "all pages are accessible on a desktop, dark": () => everyPage("desktop", "dark"),
-  "all pages fit 320 pixels, in German": () => everyPage("small", "light"),
-  "all pages fit 320 pixels, in German, dark": () => everyPage("small", "dark"),
+  "all pages are accessible on a phone, light and dark": () => everyPage("phone", ["light", "dark"]),
+  "all pages are accessible on a desktop, light and dark": () => everyPage("desktop", ["light", "dark"]),
+  "all pages fit 320 pixels, in German, light and dark": () => everyPage("small", ["light", "dark"]),
 };
 
 const languages = process.env.SHOP_LANGUAGES?.match(/[\w-]+/g);
-const inLanguage = (language) => [`all pages fit 320 pixels, in ${language}`, () => everyPage("small", "light", language)];
+const inLanguage = (language) => [`all pages fit 320 pixels, in ${language}`, () => everyPage("small", ["light"], language)];
 
 export const checks = languages ? Object.fromEntries(languages.map(inLanguage)) : bySize;
