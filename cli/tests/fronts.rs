@@ -49,9 +49,14 @@ async fn lasting_answer(node: SocketAddr, path: &str) -> (u16, String) {
     (status, serde_json::Value::from(fields).to_string())
 }
 
-async fn forwarded(front: &FrontProcess) -> f64 {
-    let metrics = metrics(front.admin).await;
-    metrics.sum("usher_front_forwarded_total", &[])
+/// Returns the result of `work`, and the number of requests that the front has forwarded meanwhile.
+async fn with_forwarded<T>(front: &FrontProcess, work: impl Future<Output = T>) -> (T, f64) {
+    let total = async || {
+        let metrics = metrics(front.admin).await;
+        metrics.sum("usher_front_forwarded_total", &[])
+    };
+    let before = total().await;
+    (work.await, total().await - before)
 }
 
 /// Joins the waiting room, and reserves a seat as soon as the buyer is admitted. Returns the order's id.
@@ -206,9 +211,8 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     ];
     for path in &busy_paths {
         eventually(async || {
-            let before = forwarded(&front).await;
-            let own = lasting_answer(front.http, path).await;
-            let is_own = forwarded(&front).await == before;
+            let (own, count) = with_forwarded(&front, lasting_answer(front.http, path)).await;
+            let is_own = count == 0.0;
             let expected = lasting_answer(core, path).await;
             let difference =
                 format!("{path}, without a core node: {is_own}\n{own:?}\n{expected:?}");
@@ -220,9 +224,10 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let mut visits = 0;
     let source = eventually(async || {
         visits += 1;
-        let (source, before) = (format!("poster{visits}"), forwarded(&front).await);
-        let (status, _) = get(front.http, &format!("/e/{event}?src={source}")).await;
-        let is_own = status == 200 && forwarded(&front).await == before;
+        let source = format!("poster{visits}");
+        let path = format!("/e/{event}?src={source}");
+        let ((status, _), count) = with_forwarded(&front, get(front.http, &path)).await;
+        let is_own = status == 200 && count == 0.0;
         is_own.then_some(source).ok_or(format!("status {status}"))
     })
     .await;
@@ -236,9 +241,9 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let matinee = requests::event("Matinee", "Hall", 600, (4, 4), vec![section("A")]);
     open_event::submit(&[core], &matinee).await.unwrap();
     eventually(async || {
-        let before = forwarded(&front).await;
-        let (status, _) = call(front.http, &Request::get("/embed/e/matinee")).await;
-        let is_own = status == 200 && forwarded(&front).await == before;
+        let ((status, _), count) =
+            with_forwarded(&front, get(front.http, "/embed/e/matinee")).await;
+        let is_own = status == 200 && count == 0.0;
         is_own.then_some(()).ok_or(format!("status {status}"))
     })
     .await;
@@ -247,9 +252,8 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let (play, mut visitors) = (event_in_hall(core, &gala).await, 0);
     let linked = eventually(async || {
         visitors += 1;
-        let before = forwarded(&front).await;
-        let linked = arrive(front.http, core, &play, &format!("visitor{visitors}")).await;
-        let count = forwarded(&front).await - before;
+        let name = format!("visitor{visitors}");
+        let (linked, count) = with_forwarded(&front, arrive(front.http, core, &play, &name)).await;
         (count == 1.0)
             .then_some(linked)
             .ok_or(format!("{count} forwarded"))
