@@ -11,7 +11,7 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, Weak};
+use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
 use std::{fs, io};
 
 use proto::facts::Reader;
@@ -25,6 +25,8 @@ const CACHE_BYTES: u64 = 8 << 20;
 const OPENING_MARKER: &str = "opening";
 /// Locked by the process that uses the directory.
 const LOCK_FILE: &str = "lock";
+/// In a database's directory. sled keeps it locked.
+const SLED_FILE: &str = "db";
 
 /// Locks `root` for this process until the file is dropped. The lock of the data directory is not enough: the
 /// writer ends after the node has released it.
@@ -166,6 +168,12 @@ pub fn open(root: &Path, owner: Owner, given_up: u64) -> Result<Store, StoreErro
     Ok(store)
 }
 
+/// Whether readers or sled's own threads still have the database with this number open. Other errors show when it is opened.
+pub fn is_in_use(root: &Path, number: u64) -> bool {
+    let file = fs::File::open(database_path(root, number).join(SLED_FILE));
+    file.is_ok_and(|file| matches!(file.try_lock(), Err(fs::TryLockError::WouldBlock)))
+}
+
 fn remove(directory: &Path) {
     if let Err(error) = fs::remove_dir_all(directory)
         && error.kind() != io::ErrorKind::NotFound
@@ -235,19 +243,16 @@ impl Slot {
         result.ok()
     }
 
-    /// Replaces the database and returns the old one, which is closed when its last reader has finished.
-    pub fn replace(&self, store: Option<Store>) -> Weak<Store> {
+    /// Replaces the database. The old one is closed when its last reader has finished.
+    pub fn replace(&self, store: Option<Store>) {
         let store = store.map(Arc::new);
         let old = std::mem::replace(
             &mut *self.store.write().unwrap_or_else(PoisonError::into_inner),
             store,
         );
-        let Some(old) = old else {
-            return Weak::new();
-        };
-        let weak = Arc::downgrade(&old);
-        discard(old);
-        weak
+        if let Some(old) = old {
+            discard(old);
+        }
     }
 
     /// Whether the database was closed because the disk is full.

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::PathBuf;
-use std::sync::{Arc, Weak};
+use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::backend::SYSTEM;
@@ -24,6 +24,8 @@ use crate::machines::Replicas;
 
 /// Time between two attempts to open a database that was closed because the disk is full.
 const DISK_FULL_RETRY_INTERVAL: Duration = Duration::from_secs(1);
+/// Longest wait for the files of a closed database. If they are still in use then, a new database is built.
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Rounds for which the same group comes first. A busy group must not starve the others, and a writer that lags must not load another
 /// segment in every round.
 const ROUNDS_PER_TURN: usize = 10;
@@ -60,8 +62,8 @@ pub struct Writer {
     lock: Option<File>,
     /// Number of the newest database that this process has used.
     newest: u64,
-    /// The previous database, which readers may still use.
-    previous: Weak<Store>,
+    /// Since when the files of the closed database are waited for.
+    closing_since: Option<Duration>,
     /// The database is closed because the disk is full.
     disk_full: bool,
 }
@@ -88,7 +90,7 @@ impl Writer {
             opened_at: None,
             lock: None,
             newest: 0,
-            previous: Weak::new(),
+            closing_since: None,
             disk_full: false,
         }
     }
@@ -172,15 +174,15 @@ impl Writer {
         if !self.pacer.is_due(self.opened_at, interval) {
             return;
         }
-        let old = self.slot.replace(None);
-        if old.strong_count() > 0 {
-            self.previous = old;
-        }
-        if self.previous.strong_count() > 0 {
-            // The same directory must not be opened twice. Its readers will finish soon.
+        self.slot.replace(None);
+        let since = *self.closing_since.get_or_insert(self.pacer.now());
+        if store::is_in_use(&self.options.root, self.newest)
+            && !self.pacer.is_due(Some(since), CLOSE_TIMEOUT)
+        {
+            // The same directory cannot be opened twice, and the attempt would count as damage.
             return;
         }
-        self.opened_at = Some(self.pacer.now());
+        (self.opened_at, self.closing_since) = (Some(self.pacer.now()), None);
         match store::catch_panic(|| self.open()) {
             Ok(store) => {
                 self.disk_full = false;

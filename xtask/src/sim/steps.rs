@@ -4,8 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::process::{Report, on_all_cores, simulate};
-use crate::run::check;
-use crate::run::now;
+use crate::run::{check, now};
 
 /// Further failures would tell nothing new.
 const FAILURES_MAX: usize = 20;

@@ -114,8 +114,13 @@ async fn after_a_full_disk_the_same_database_continues() {
         replica.caught_up(&model).await;
         let disk_full =
             move |_: &Store| -> Result<(), StoreError> { Err(sled::Error::Io(full.into()).into()) };
-        assert!(model.slot.with(disk_full).is_none());
+        // sled's own threads can keep the files open like this, after the last reader has finished.
+        let still_open = model.slot.with(|store| Ok(store.db.clone()));
+        assert!(still_open.is_some() && model.slot.with(disk_full).is_none());
+        let closed_at = model.control.pauses();
         replica.open_orders(from..from + 10).await;
+        tokio::time::sleep(schedule.retry_interval).await;
+        eventually("some rounds", || model.control.pauses() > closed_at + 2).await;
     }
     replica.expect_consistent(&model).await;
     assert!(has_history(&model, bought));
