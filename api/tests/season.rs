@@ -129,7 +129,7 @@ async fn the_season_adds_up_live_and_archived_dates_by_currency() {
     let guest = create(
         &server,
         30,
-        json!({"name": "Œdipe à Colone", "currency": "CHF"}),
+        json!({"name": "L’Œdipe de Saint-Étienne", "currency": "CHF"}),
     )
     .await;
     let last = create(&server, 40, json!({"name": "Medea", "date_of": premiere})).await;
@@ -159,14 +159,17 @@ async fn the_season_adds_up_live_and_archived_dates_by_currency() {
     assert_eq!(first["next"], last);
     let second = read(&format!("period=all&after={last}"), &olga).await;
     let second = second.expect(200);
-    assert_eq!(second["productions"][0]["name"], "Œdipe à Colone");
+    assert_eq!(second["productions"][0]["name"], "L’Œdipe de Saint-Étienne");
     assert_eq!(second["totals"], totals);
 
     let from_next_week = format!("first_day={}", &in_days(&server, 7)[..10]);
     for (query, events, tickets) in [
         ("", 2, 2),
         ("search=MED", 2, 3),
-        ("search=oedipe+%C3%A0", 1, 1),
+        ("search=oedipe+%C3%A9tienne", 1, 1),
+        ("search=l'oedipe+saint-etienne", 1, 1),
+        ("search=m%C3%A9dea", 2, 3),
+        ("search=-", 1, 1),
         ("period=past", 1, 2),
         ("period=upcoming&search=medea", 1, 1),
         ("state=open", 2, 2),

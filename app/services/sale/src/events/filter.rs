@@ -27,8 +27,8 @@ pub struct Filter {
     pub limit: usize,
     /// The house whose domain shows the list.
     pub house: Option<HouseId>,
-    /// In lower case.
-    words: Vec<String>,
+    /// The [`spellings`] of each word.
+    words: Vec<Vec<String>>,
     town: Option<String>,
     organizer: Option<String>,
     production: Option<ProductionId>,
@@ -44,6 +44,16 @@ fn time_of(record: &EventRecord) -> Timestamp {
         .details
         .starts_at
         .unwrap_or(record.plan.rules.opens_at)
+}
+
+/// A text in lower case, and also without its accents and punctuation if it has any.
+fn spellings(text: &str) -> Vec<String> {
+    let is_plain = text
+        .chars()
+        .all(|it| it.is_ascii_alphanumeric() || it == ' ');
+    let plain = (!is_plain).then(|| plain_words(text).join(" "));
+    let plain = plain.filter(|plain| !plain.is_empty());
+    plain.into_iter().chain([text.to_lowercase()]).collect()
 }
 
 impl Filter {
@@ -92,13 +102,13 @@ impl Filter {
             Some("start") => true,
             Some(_) => return Err(invalid("order", "id or start".to_owned())),
         };
-        let search = query.search.unwrap_or_default().to_lowercase();
+        let search = query.search.unwrap_or_default();
         Ok(Self {
             after: after.transpose()?,
             production: production.transpose()?,
             limit,
             house: None,
-            words: search.split_whitespace().map(str::to_owned).collect(),
+            words: search.split_whitespace().map(spellings).collect(),
             town: query
                 .town
                 .map(|town| town.trim().to_lowercase())
@@ -172,15 +182,13 @@ impl Filter {
             && self.has_words(names)
     }
 
-    /// Whether each word of the search is in one of these names. A word may lack the name's accents.
+    /// Whether each word of the search is in one of these names. Accents and punctuation may differ.
     pub fn has_words<'a>(&self, names: impl IntoIterator<Item = &'a String>) -> bool {
         if self.words.is_empty() {
             return true;
         }
-        let names = Vec::from_iter(names.into_iter().map(|name| name.to_lowercase()));
-        let with_accents = names.iter().filter(|name| !name.is_ascii());
-        let plain = Vec::from_iter(with_accents.map(|name| plain_words(name).join(" ")));
-        let mut words = self.words.iter();
-        words.all(|word| names.iter().chain(&plain).any(|name| name.contains(word)))
+        let names = Vec::from_iter(names.into_iter().flat_map(|name| spellings(name)));
+        let is_found = |spelling: &String| names.iter().any(|name| name.contains(spelling));
+        self.words.iter().all(|word| word.iter().any(is_found))
     }
 }
