@@ -121,31 +121,30 @@ async fn after_a_failure_the_clerk_sees_what_was_paid_and_goes_on() {
 
     // A change that is known before the payment sells nothing.
     server.delete(&at_office(1), &token).await.expect(200);
-    let basket = olga.press(&basket, "Card", &[]).await;
-    basket.has("Not sold yet: the seats or the total have changed.");
-    basket.has("Not sold: the seats are no longer held.");
-    basket.has("Total €408");
+    let changed = olga.press(&basket, "Card", &[]).await;
+    changed.has("Not sold yet: the seats or the total have changed.");
+    changed.has("Not sold: the seats are no longer held.");
+    changed.has("Total €408");
 
     let (pay, transfer) = (at_office(2) + "/pay", json!({"method": "transfer"}));
     server.post(&pay, &token, transfer).await.expect(200);
     let types = format!("/api/v1/orders/{}/ticket-types", orders[3]);
     let cheaper = json!({"types": ["Full", "Reduced"]});
     server.post(&types, &token, cheaper).await.expect(200);
-    let partly = olga.press(&basket, "Cash", &[("given", "500")]).await;
+    let partly = olga.press(&basket, "Cash", &[("given", "600")]).await;
     for text in [
         "Partly sold €136",
-        "Change €364",
+        "Change €464",
         "Paid separately",
         "Still to pay €102",
     ] {
         partly.has(text);
     }
-    let lost = partly.path.replace("refused=", "refused=ORDER_OVER");
-    assert_ne!(lost, partly.path);
-    olga.open(&lost).await.has_not("Your reservation");
+    // The refusals of the ended order and the paid one come first, and must not hide this one.
+    partly.has("Not sold yet: the seats or the total have changed.");
     let removed = [("remove", orders[1].as_str())];
     let partly = olga.press(&partly, "Remove", &removed).await;
-    partly.has("Change €364");
+    partly.has("Change €464");
     partly.has_not("no longer held");
     let rest = olga.press(&partly, "Card", &[]).await;
     rest.has("Card terminal €102");

@@ -17,9 +17,6 @@ use super::Counter;
 use super::sale::Step;
 use crate::texts::OrganizerTexts;
 
-/// The refusals of a step with an order that has ended.
-pub(super) const ORDER_ENDED: [Code; 2] = [Code::ORDER_OVER, Code::HOLD_EXPIRED];
-
 fn digest(content: &str) -> String {
     text::hex(&Sha256::digest(content)[..16])
 }
@@ -39,8 +36,8 @@ fn is_usable(order: &OrderView, step: &Step) -> bool {
     is_held(order) || (is_paid && matches!(step, Step::Pay { .. }))
 }
 
-fn has_ended(refusal: &Refusal) -> bool {
-    refusal.is_any(&ORDER_ENDED)
+pub(super) fn has_ended(refusal: &Refusal) -> bool {
+    refusal.is_any(&[Code::ORDER_OVER, Code::HOLD_EXPIRED])
 }
 
 /// Releases the seats of an order if they are held.

@@ -15,7 +15,6 @@ use web::shop::{Failure, Frame, Language, PageResult, Params, Visitor, private_h
 
 use super::{Basket, BasketQuery, Line, ORDERS_MAX, OrderIds, sum};
 use crate::organizer::counter::cash::{self, PaymentKey};
-use crate::organizer::counter::proposal::ORDER_ENDED;
 use crate::organizer::counter::summary::Summary;
 use crate::organizer::form_state::FormState;
 use crate::texts::{CounterTexts, OrganizerTexts};
@@ -239,9 +238,6 @@ impl PaymentResult {
         };
         let sold = basket.lines.iter().filter(|line| line.is_paid()).count();
         let is_complete = sold == basket.lines.len();
-        // The line of an order that has ended says so.
-        let refused =
-            Code::named(&query.refused).filter(|it| !is_complete && !ORDER_ENDED.contains(it));
         Self {
             title: match sold {
                 _ if is_pending => k.processing,
@@ -253,7 +249,11 @@ impl PaymentResult {
             instruction,
             amount: price(language, amount, currency),
             pieces,
-            cause: refused.map_or("", |code| problem_text(language, code).title),
+            cause: match Code::named(&query.refused).filter(|_| !is_complete) {
+                None => "",
+                Some(Code::PRICE_CHANGED) => k.changed,
+                Some(code) => problem_text(language, code).title,
+            },
             is_pending,
         }
     }

@@ -6,6 +6,7 @@
 use api_types::client::calls;
 use api_types::office::OfficePayRequest;
 use api_types::orders::{ExpectedPrice, OrderState};
+use api_types::problem::Code;
 use api_types::tickets::PrintRequest;
 use catalogue::text;
 use locale::format::{fill, price};
@@ -13,7 +14,7 @@ use web::shop::{Caller, Failure, Form, Language, PageResult, Params, Refusal, Vi
 
 use super::{Basket, BasketQuery, Line, OrderIds, page, sum};
 use crate::organizer::amounts;
-use crate::organizer::counter::proposal::release;
+use crate::organizer::counter::proposal::{has_ended, release};
 use crate::organizer::form_state::FormState;
 use crate::texts::CounterTexts;
 
@@ -131,6 +132,8 @@ impl Payment {
                         rotating.push((id, answer.ticket_ids));
                     }
                 }
+                // The order's line says that it has ended, or has another payment.
+                Err(refusal) if has_ended(&refusal) || refusal.is(Code::ORDER_IN_PAYMENT) => {}
                 Err(refusal) => {
                     // The order's state decides whether it counts.
                     if !refusal.is_final() {
