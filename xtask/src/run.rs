@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 use std::process::Command;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 /// Optional features that the manual offers are tested as well.
 pub const FEATURES: &str = "--features=usher/s3";
@@ -26,6 +26,12 @@ pub fn target() -> PathBuf {
 )]
 pub fn now() -> Instant {
     Instant::now()
+}
+
+/// Starts a time limit. The returned function says whether time is left.
+pub fn time_limit(minutes: Option<u64>) -> impl Fn() -> bool {
+    let (started, limit) = (now(), minutes.map_or(Duration::MAX, Duration::from_mins));
+    move || started.elapsed() < limit
 }
 
 /// `cargo` with these arguments, in the workspace's root directory.

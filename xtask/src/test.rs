@@ -4,11 +4,10 @@ use std::ffi::OsString;
 use std::io::{BufRead, BufReader, ErrorKind, Read};
 use std::path::PathBuf;
 use std::process::{Command, ExitStatus, Stdio};
-use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::run::{cargo, check, now, said, target};
+use crate::run::{cargo, check, said, target, time_limit};
 use crate::shared_build::{require_clippy, shared_cargo};
 use crate::sim;
 
@@ -35,7 +34,7 @@ pub struct Args {
 
 /// Stops at the first part that fails. The seeds come last, because a slow machine can leave out some of them, but no test.
 pub fn run(args: &Args) -> Result<(), String> {
-    let (started, limit) = (now(), Duration::from_mins(args.minutes));
+    let has_time = time_limit(Some(args.minutes));
     let seeds = if args.long { LONG_SEEDS } else { QUICK_SEEDS };
     let seeds = args.seeds.unwrap_or(seeds);
     check(cargo(&["fmt", "--all", "--check"]))?;
@@ -43,9 +42,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     sim::build(seeds)?;
     sim::test()?;
     tests(args.long, "all()")?;
-    sim::sweep(1, seeds, |seed| {
-        seed <= QUICK_SEEDS || started.elapsed() < limit
-    })
+    sim::sweep(1, seeds, |seed| seed <= QUICK_SEEDS || has_time())
 }
 
 /// Runs cargo to its end, and calls `each` with every line of the output that is piped.

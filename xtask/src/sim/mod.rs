@@ -10,9 +10,8 @@ mod sweep;
 mod trace;
 
 use std::path::PathBuf;
-use std::time::Duration;
 
-use crate::run::{check, now};
+use crate::run::{check, time_limit};
 use process::{commit, planted_plans, sim, simulate};
 
 pub use process::build;
@@ -93,10 +92,8 @@ pub fn run(args: &Args) -> Result<(), String> {
             }),
             _,
         ) => {
-            let (started, limit) = (now(), minutes.map_or(Duration::MAX, Duration::from_mins));
-            sweep(*from, named.unwrap_or(*seeds), |_| {
-                started.elapsed() < limit
-            })
+            let has_time = time_limit(*minutes);
+            sweep(*from, named.unwrap_or(*seeds), |_| has_time())
         }
         (Some(What::Replay { plan, entropy }), _) => {
             let plan = std::path::absolute(plan).map_err(|error| error.to_string())?;

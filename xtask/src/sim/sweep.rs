@@ -155,6 +155,9 @@ pub fn run(from: u64, seeds: u64, has_time: impl Fn(u64) -> bool + Sync) -> Resu
     if sum.seeds < seeds {
         println!("the time limit has left out {} seeds", seeds - sum.seeds);
     }
+    if sum.seeds < SHORT_SWEEP {
+        println!("with fewer than {SHORT_SWEEP} seeds, a route without success is no failure");
+    }
     if let Some(seed) = sum.failed.first() {
         return Err(format!("repeat one with: cargo xtask sim --seed {seed}"));
     }
