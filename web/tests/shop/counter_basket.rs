@@ -142,6 +142,7 @@ async fn after_a_failure_the_clerk_sees_what_was_paid_and_goes_on() {
     }
     // The refusals of the ended order and the paid one come first, and must not hide this one.
     partly.has("Not sold yet: the seats or the total have changed.");
+    partly.has_not("Your reservation");
     let removed = [("remove", orders[1].as_str())];
     let partly = olga.press(&partly, "Remove", &removed).await;
     partly.has("Change €464");
