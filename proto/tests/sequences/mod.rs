@@ -13,8 +13,19 @@ use test_ledger::{Mix, Scenario, World, actions};
 
 use self::checks::Replica;
 
+/// A change of a shard's state that is no command.
+#[derive(Clone, Copy)]
+pub enum CopyStep {
+    /// A copy of the shard is kept, in place of an earlier one.
+    Keep(ShardId),
+    /// The copy replaces its shard, and begins the next generation.
+    Continue,
+}
+
 pub struct Sequence {
     pub world: World,
+    /// Each with the length of the log at that moment.
+    pub copy_steps: Vec<(usize, CopyStep)>,
     replicas: [Replica; 2],
     first_version: u16,
     /// Length of the log when the archive last tried to seal an event.
@@ -30,6 +41,7 @@ impl Sequence {
         world.shards.iter_mut().for_each(|it| it.keep_changes(true));
         Self {
             world,
+            copy_steps: Vec::new(),
             replicas: [1, 2].map(|number| Replica::new(ShardId(number))),
             first_version,
             archived_at: 0,
@@ -53,8 +65,13 @@ impl Sequence {
         }
     }
 
+    fn log_copy_step(&mut self, step: CopyStep) {
+        self.copy_steps.push((self.world.entries().len(), step));
+    }
+
     /// Continues a shard from another state.
     fn replace(&mut self, mut ledger: Ledger) {
+        self.log_copy_step(CopyStep::Continue);
         let at = usize::from(ledger.shard().0) - 1;
         self.replicas[at].replica = ledger.clone();
         ledger.keep_changes(true);

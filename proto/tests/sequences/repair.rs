@@ -5,12 +5,13 @@ use ledger::*;
 use test_ledger::commands::install;
 use test_ledger::{Action, Scenario};
 
-use super::Sequence;
+use super::{CopyStep, Sequence};
 
 pub const ACTIONS: &[(usize, Action<Sequence>)] = &[(1, keep_copy), (1, repair)];
 
 fn keep_copy(sequence: &mut Sequence) -> Option<()> {
     let shard = sequence.any_shard();
+    sequence.log_copy_step(CopyStep::Keep(shard));
     sequence.copy = Some(sequence.shard(shard).clone());
     Some(())
 }
