@@ -4,7 +4,8 @@ use std::error::Error;
 use std::path::PathBuf;
 
 fn main() -> Result<(), Box<dyn Error>> {
-    for release in ["version-2", "version-3", "version-4", "version-5"] {
+    for version in 2..=6 {
+        let release = format!("version-{version}");
         let folder = format!("releases/{release}");
         println!("cargo:rerun-if-changed={folder}");
         let files = std::fs::read_dir(format!("{folder}/usher/v1"))?;

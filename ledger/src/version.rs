@@ -11,7 +11,7 @@ pub const OLDEST: u16 = 1;
 /// one cannot decode [`Command::SetVersion`](crate::Command::SetVersion).
 pub const FIRST_SET: u16 = 3;
 /// The newest version whose decisions this release supports.
-pub const NEWEST: u16 = 6;
+pub const NEWEST: u16 = 7;
 
 /// Orders that are refused because their seats are taken are remembered, so that a late repetition gets the same
 /// answer.

@@ -39,9 +39,10 @@ schema!(version_2, "version-2");
 schema!(version_3, "version-3");
 schema!(version_4, "version-4");
 schema!(version_5, "version-5");
+schema!(version_6, "version-6");
 
 /// A release whose nodes can be upgraded to this one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EarlierRelease {
     /// Supports cluster version 2 at most.
     Version2,
@@ -51,6 +52,8 @@ pub enum EarlierRelease {
     Version4,
     /// Supports cluster version 5 at most.
     Version5,
+    /// Supports cluster version 6 at most.
+    Version6,
 }
 
 impl EarlierRelease {
@@ -61,12 +64,13 @@ impl EarlierRelease {
             3 => Some(Self::Version3),
             4 => Some(Self::Version4),
             5 => Some(Self::Version5),
+            6 => Some(Self::Version6),
             _ => None,
         }
     }
 
     pub fn has_feed(self) -> bool {
-        self == Self::Version5
+        self >= Self::Version5
     }
 
     /// What the release reads in a command of a group.
@@ -76,10 +80,12 @@ impl EarlierRelease {
             (Self::Version3, true) => read::<version_3::CatalogueCommand>(bytes),
             (Self::Version4, true) => system_command_4(bytes),
             (Self::Version5, true) => system_command_5(bytes),
+            (Self::Version6, true) => system_command_6(bytes),
             (Self::Version2, false) => read::<version_2::Command>(bytes),
             (Self::Version3, false) => read::<version_3::Command>(bytes),
             (Self::Version4, false) => read::<version_4::Command>(bytes),
             (Self::Version5, false) => read::<version_5::Command>(bytes),
+            (Self::Version6, false) => read::<version_6::Command>(bytes),
         }?;
         if group != SYSTEM_GROUP {
             let command = proto::decode_command(&read).map_err(|error| error.to_string())?;
@@ -95,10 +101,12 @@ impl EarlierRelease {
             (Self::Version3, true) => read::<version_3::CataloguePart>(bytes),
             (Self::Version4, true) => system_part_4(bytes),
             (Self::Version5, true) => system_part_5(bytes),
+            (Self::Version6, true) => system_part_6(bytes),
             (Self::Version2, false) => read::<version_2::SnapshotPart>(bytes),
             (Self::Version3, false) => read::<version_3::SnapshotPart>(bytes),
             (Self::Version4, false) => read::<version_4::SnapshotPart>(bytes),
             (Self::Version5, false) => read::<version_5::SnapshotPart>(bytes),
+            (Self::Version6, false) => read::<version_6::SnapshotPart>(bytes),
         }
     }
 
@@ -135,6 +143,7 @@ impl EarlierRelease {
             Self::Version3 => 45,
             Self::Version4 => 60,
             Self::Version5 => 68,
+            Self::Version6 => 74,
         };
         why.number() <= newest
     }
@@ -171,6 +180,7 @@ macro_rules! system_readers {
 
 system_readers!(version_4, system_command_4, system_part_4);
 system_readers!(version_5, system_command_5, system_part_5);
+system_readers!(version_6, system_command_6, system_part_6);
 
 /// The state machine of a group on a node of an earlier release.
 pub struct EarlierMachine {
@@ -207,7 +217,7 @@ impl Machine for EarlierMachine {
 
     fn reset_clock_command(&self) -> Option<Bytes> {
         let command = self.machine.reset_clock_command();
-        command.filter(|_| self.release == EarlierRelease::Version5)
+        command.filter(|_| self.release >= EarlierRelease::Version5)
     }
 
     fn next_due_ms(&self) -> Option<u64> {

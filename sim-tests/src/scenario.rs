@@ -293,7 +293,7 @@ pub struct Scenario {
     /// When each of the first nodes, which start with an earlier release, is upgraded; empty: all nodes start
     /// with this release. Reveals commands that some replica does not understand.
     pub upgrades_ms: Vec<u64>,
-    /// The cluster version that the earlier release supports: 2 to 5.
+    /// The cluster version that the earlier release supports: 2 to 6.
     pub upgraded_from: u16,
     /// For how long each of these nodes tries this release before it returns to the earlier one; as long again before its
     /// upgrade. 0: it never returns. Reveals logs and snapshots that the earlier release cannot read any more.
@@ -544,7 +544,8 @@ impl Scenario {
                 0..20 => 2,
                 20..40 => 3,
                 40..60 => 4,
-                _ => 5,
+                60..80 => 5,
+                _ => 6,
             },
             trials_ms: Self::trials(seed, nodes),
             operator_actions: Self::operator_actions(seed),
