@@ -75,6 +75,7 @@ mod sale_end;
 mod scanners;
 mod season;
 mod seating;
+mod services;
 mod shares;
 mod splitting;
 mod standby;

@@ -1,7 +1,7 @@
 //! `usher backup`: creates, verifies, shows, lists and restores backups, and reconciles payments after a
 //! restore.
 
-mod resources;
+pub(crate) mod resources;
 pub(crate) mod schedule;
 mod worker;
 

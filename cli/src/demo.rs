@@ -108,7 +108,8 @@ pub enum ProviderFaults {
 
 impl Args {
     /// Replaces the default size by that of a debug build. The declared defaults stay, so that all builds have the same help.
-    pub(super) fn shrink_defaults(&mut self, parsed: &clap::ArgMatches) {
+    #[doc(hidden)]
+    pub fn shrink_defaults(&mut self, parsed: &clap::ArgMatches) {
         let is_default = |option| parsed.value_source(option) == Some(ValueSource::DefaultValue);
         if is_default("seats") {
             self.seats = DEBUG_SEATS;
@@ -240,33 +241,4 @@ pub(super) fn directory(
     let temporary = tempfile::Builder::new().prefix(prefix).tempdir();
     let temporary = temporary.map_err(|source| Error::File { path, source })?;
     Ok((temporary.path().to_owned(), Some(temporary)))
-}
-
-#[cfg(test)]
-mod tests {
-    use clap::{Args as _, FromArgMatches as _};
-
-    use super::*;
-
-    #[test]
-    fn a_debug_build_shrinks_only_the_sizes_that_were_not_given_and_its_help_names_them() {
-        let command = Args::augment_args(clap::Command::new("demo"));
-        let size = |words: &str| {
-            let parsed = command.clone().get_matches_from(words.split(' '));
-            let mut args = Args::from_arg_matches(&parsed).unwrap();
-            args.shrink_defaults(&parsed);
-            (args.seats, args.buyers)
-        };
-        assert_eq!(size("demo"), (DEBUG_SEATS, DEBUG_BUYERS));
-        assert_eq!(size("demo --seats 70000"), (70_000, DEBUG_BUYERS));
-        assert_eq!(size("demo --buyers 2000"), (DEBUG_SEATS, 2_000));
-        assert_eq!(size("demo --festival").0, DEBUG_SEATS);
-        let festival = command.clone().get_matches_from(["demo", "--festival"]);
-        assert_eq!(festival.get_one("seats"), Some(&60_000_u32));
-        for (option, size) in [("seats", DEBUG_SEATS), ("buyers", DEBUG_BUYERS)] {
-            let argument = command.get_arguments().find(|it| it.get_id() == option);
-            let help = argument.unwrap().get_help().unwrap().to_string();
-            assert!(help.contains(&format!("takes {size} instead")), "{help}");
-        }
-    }
 }

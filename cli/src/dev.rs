@@ -40,7 +40,8 @@ pub struct Args {
 }
 
 /// An `Idempotency-Key` that leads to an event in the lower or in the upper half of all ids.
-fn key_in_half(is_upper: bool) -> String {
+#[doc(hidden)]
+pub fn key_in_half(is_upper: bool) -> String {
     let organizer = person_id(OWN_ISSUER, open_event::ORGANIZER);
     let is_wanted = |key: &String| event_of_key(organizer.0, key).0 >> 127 == is_upper.into();
     let mut keys = std::iter::repeat_with(|| random_hex(8));
@@ -152,19 +153,4 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     cluster.stop().await;
     drop(temporary);
     Ok(ExitCode::SUCCESS)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The purchase in the first release's README met the event with a waiting room in half of all cases.
-    #[test]
-    fn the_event_on_sale_is_the_first_of_the_list() {
-        let organizer = person_id(OWN_ISSUER, open_event::ORGANIZER);
-        let id = |is_upper| event_of_key(organizer.0, &key_in_half(is_upper));
-        for _ in 0..100 {
-            assert!(id(false) < id(true));
-        }
-    }
 }

@@ -158,7 +158,7 @@ async fn revoke(args: Revoke) -> Result<ExitCode, CliError> {
 }
 
 /// Parses a duration such as `30d` into seconds.
-pub(super) fn parse_duration_s(text: &str) -> Result<u64, String> {
+pub fn parse_duration_s(text: &str) -> Result<u64, String> {
     let wrong = || "expected a number followed by s, m, h or d, for example 30d".to_owned();
     let unit = text.chars().last().ok_or_else(wrong)?;
     let seconds = match unit {
@@ -171,27 +171,4 @@ pub(super) fn parse_duration_s(text: &str) -> Result<u64, String> {
     let number: u64 = text[..text.len() - 1].parse().map_err(|_| wrong())?;
     let whole = number.checked_mul(seconds).filter(|&whole| whole > 0);
     whole.ok_or_else(wrong)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::parse_duration_s;
-
-    #[test]
-    fn durations_need_a_number_and_a_unit() {
-        assert_eq!(parse_duration_s("90s"), Ok(90));
-        assert_eq!(parse_duration_s("30d"), Ok(30 * 86_400));
-        for wrong in [
-            "",
-            "d",
-            "30",
-            "0d",
-            "-1d",
-            "1w",
-            "1é",
-            "99999999999999999999d",
-        ] {
-            assert!(parse_duration_s(wrong).is_err(), "{wrong}");
-        }
-    }
 }

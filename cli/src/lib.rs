@@ -47,6 +47,21 @@ mod verify_draw;
 
 pub use error::CliError;
 
+/// Private parts that `cli/tests/parts/` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::backup::resources::memory_percent;
+    pub use crate::backup::schedule::guard_bootstrap;
+    pub use crate::cluster::upgrade::table;
+    pub use crate::debug::bundle::{directory_name, missing, readme};
+    pub use crate::debug::collect::CollectedNode;
+    pub use crate::debug::tar_gz::Archive;
+    pub use crate::key::parse_duration_s;
+    pub use crate::systemd::ServiceManager;
+    pub use crate::top::sample::{NodeSample, Sample, pairs};
+    pub use crate::verify_draw::event_in;
+}
+
 /// Ticketing engine for on-sales in which demand exceeds supply.
 ///
 /// Try it:         usher dev        one node with a shop to buy tickets in; prints its address

@@ -18,7 +18,7 @@ pub struct ServiceManager {
     socket: Arc<UnixDatagram>,
     /// After this time without a notification the service manager restarts the node. `None`: it has no
     /// watchdog.
-    watchdog_timeout: Option<Duration>,
+    pub watchdog_timeout: Option<Duration>,
 }
 
 impl ServiceManager {
@@ -39,7 +39,8 @@ impl ServiceManager {
         Some(manager)
     }
 
-    fn connect(name: &[u8]) -> std::io::Result<Self> {
+    /// `name` is the value of `NOTIFY_SOCKET`: a path, or `@` and an abstract name.
+    pub fn connect(name: &[u8]) -> std::io::Result<Self> {
         let address = match name.strip_prefix(b"@") {
             Some(name) => SocketAddr::from_abstract_name(name)?,
             None => SocketAddr::from_pathname(std::ffi::OsStr::from_bytes(name))?,
@@ -87,42 +88,5 @@ pub struct Watchdog(JoinHandle<()>);
 impl Drop for Watchdog {
     fn drop(&mut self) {
         self.0.abort();
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn receive(socket: &UnixDatagram) -> String {
-        let mut bytes = [0; 256];
-        let length = socket.recv(&mut bytes).expect("a notification");
-        String::from_utf8_lossy(&bytes[..length]).into_owned()
-    }
-
-    #[tokio::test]
-    async fn the_service_manager_is_notified_when_the_node_is_ready_alive_and_stopping() {
-        let dir = tempfile::tempdir().expect("a directory");
-        let path = dir.path().join("notify");
-        let socket = UnixDatagram::bind(&path).expect("a socket");
-        let mut manager = ServiceManager::connect(path.as_os_str().as_bytes()).expect("connected");
-        assert!(manager.start_watchdog().is_none(), "no watchdog is set");
-        manager.notify(ServerState::Serving);
-        assert!(receive(&socket).starts_with("READY=1\n"));
-        manager.watchdog_timeout = Some(Duration::from_millis(3));
-        let watchdog = manager.start_watchdog().expect("a watchdog is set");
-        let receiving = tokio::task::spawn_blocking(move || {
-            assert_eq!(receive(&socket), "WATCHDOG=1");
-            assert_eq!(receive(&socket), "WATCHDOG=1");
-            socket
-        });
-        let socket = receiving.await.expect("two notifications");
-        drop(watchdog);
-        tokio::task::yield_now().await;
-        socket.set_nonblocking(true).expect("a socket");
-        while socket.recv(&mut [0; 256]).is_ok() {}
-        manager.notify(ServerState::Stopping);
-        assert!(receive(&socket).starts_with("STOPPING=1\n"));
-        assert!(ServiceManager::connect(b"/does/not/exist").is_err());
     }
 }

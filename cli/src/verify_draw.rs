@@ -110,7 +110,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
 }
 
 /// The event in the address of a draw file.
-fn event_in(url: &str) -> Option<EventId> {
+pub fn event_in(url: &str) -> Option<EventId> {
     let path = url.split(['?', '#']).next()?.strip_suffix("/queue/draw")?;
     text::parse_event(path.rsplit('/').next()?)
 }
@@ -196,33 +196,6 @@ async fn download(url: &str) -> Result<Vec<u8>, Error> {
             let body = String::from_utf8_lossy(reply.body);
             let body: String = body.escape_debug().take(500).collect();
             Err(failed(format!("status {status}: {body}")))
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_address_of_a_draw_names_its_event() {
-        let id = text::id(7);
-        for (url, event) in [
-            (
-                format!("https://shop.example/api/v1/events/{id}/queue/draw"),
-                Some(EventId(7)),
-            ),
-            (
-                format!("https://shop.example/api/v1/events/{id}/queue/draw?x=1"),
-                Some(EventId(7)),
-            ),
-            (
-                format!("https://shop.example/api/v1/events/{id}/queue"),
-                None,
-            ),
-            ("https://shop.example/queue/draw".to_owned(), None),
-        ] {
-            assert_eq!(event_in(&url), event, "{url}");
         }
     }
 }

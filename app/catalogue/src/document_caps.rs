@@ -50,7 +50,7 @@ impl Sums {
 }
 
 /// The bytes that a house can have in a store of `size` of which others use `others`.
-fn house_bytes_max(size: u64, others: u64) -> u64 {
+pub fn house_bytes_max(size: u64, others: u64) -> u64 {
     let (share, available) = (size / SHARES, size.saturating_sub(others));
     available.min(share).max(available.saturating_sub(share))
 }
@@ -180,23 +180,6 @@ impl Catalogue {
                 true => self.documents.unarchived.insert(document),
                 false => self.documents.unarchived.remove(&document),
             };
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Replicas of cluster version 4 decide by this formula.
-    #[test]
-    fn the_bytes_of_a_house_are_limited_as_in_earlier_releases() {
-        for (size, others, own) in (0..24).flat_map(|size| {
-            (0..30).flat_map(move |others| (1..30).map(move |own| (size, others, own)))
-        }) {
-            let share = size / SHARES;
-            let max = if own > share { size - share } else { size };
-            assert_eq!(own <= house_bytes_max(size, others), own + others <= max);
         }
     }
 }

@@ -100,6 +100,12 @@ pub use self::tax::{Fee, InvoiceFacts, InvoicedArea, Seller, Tax, TaxRate};
 pub use self::tours::{AccessFile, ListKind, PhaseAccess};
 pub use self::translations::{TranslatedText, Translation};
 
+/// Private parts that `app/catalogue/tests/documents.rs` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::document_caps::house_bytes_max;
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Catalogue {
     /// Number of ledger shards; 0 until the cluster is initialized.

@@ -1,5 +1,6 @@
 //! Tests of the catalogue. One program, because each takes seconds to build.
 
+mod caps;
 mod changed_bytes;
 mod closings;
 mod documents;
@@ -12,6 +13,10 @@ mod members;
 mod model;
 mod operators;
 mod plan;
+#[cfg(debug_assertions)]
+mod planted;
 mod scanners;
+mod seat_ids;
 mod shares;
+mod text;
 mod versions;

@@ -69,3 +69,9 @@ pub use standby_list::{StandbyEntry, StandbyList, StandbyOffer, StandbyRules, St
 pub use state::People;
 pub use typed_address::NotAnAddress;
 pub use wallet_pass::{PassNotice, WalletDeviceId, WalletPass};
+
+/// Private parts that `app/people/tests/table.rs` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::table::{Row, Table};
+}

@@ -56,23 +56,3 @@ pub fn in_turns<Queue: Iterator>(
         }
     })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_long_queue_does_not_delay_a_short_one() {
-        let order = |start| in_turns([0..4, 9..9, 10..12], start).collect::<Vec<_>>();
-        assert_eq!(order(0), [0, 10, 1, 11, 2, 3]);
-        assert_eq!(order(5), [10, 0, 11, 1, 2, 3]);
-        assert_eq!(in_turns([0..1; 0], 7).next(), None);
-    }
-
-    #[test]
-    fn a_store_can_be_sized_for_a_share() {
-        for own in (0..100).chain([20_000]) {
-            assert_eq!(Usage::share(Usage::size_for(own), 0), own);
-        }
-    }
-}

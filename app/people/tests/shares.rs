@@ -3,15 +3,16 @@
 use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
-use people::caps::Cap;
 use people::codec::{restore, save};
 use people::limits::Limits;
+use people::shares::{Usage, in_turns};
 use people::{
     HouseId, InvoiceAddress, LetterId, LetterPart, People, PeopleCommand, PeopleOutcome, Reminder,
     StandbyWish, WalletDeviceId, WalletPass,
 };
 
-const NOW: Timestamp = Timestamp(1_000);
+use crate::common::{NOW, cap};
+
 const LATER: Timestamp = Timestamp(9_000);
 const TEXT: Bytes = Bytes::from_static(b"text");
 const SIZE: usize = 16;
@@ -112,12 +113,6 @@ fn add(cap: &str, id: u128) -> PeopleCommand {
     }
 }
 
-fn cap(people: &People, name: &str) -> Cap {
-    let caps = People::caps(&|look| look(people), ledger::version::NEWEST);
-    let cap = caps.into_iter().find(|cap| cap.name == name);
-    cap.expect("a cap of this name")
-}
-
 #[test]
 fn a_house_leaves_room_in_every_table() {
     type Size = fn(&mut Limits) -> &mut usize;
@@ -190,4 +185,19 @@ fn each_house_has_its_own_queues() {
     let reminders = reminders.map(|queue| queue.map(|it| it.person.0).collect::<Vec<_>>());
     assert_eq!(reminders.collect::<Vec<_>>(), expected);
     assert_eq!(people.reminder_queues(NOW).flatten().count(), 0);
+}
+
+#[test]
+fn a_long_queue_does_not_delay_a_short_one() {
+    let order = |start| in_turns([0..4, 9..9, 10..12], start).collect::<Vec<_>>();
+    assert_eq!(order(0), [0, 10, 1, 11, 2, 3]);
+    assert_eq!(order(5), [10, 0, 11, 1, 2, 3]);
+    assert_eq!(in_turns([0..1; 0], 7).next(), None);
+}
+
+#[test]
+fn a_store_can_be_sized_for_a_share() {
+    for own in (0..100).chain([20_000]) {
+        assert_eq!(Usage::share(Usage::size_for(own), 0), own);
+    }
 }

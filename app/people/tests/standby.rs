@@ -5,8 +5,8 @@ use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, Timestamp};
 use people::{
-    People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, StandbyResult,
-    StandbyRules, StandbyWish,
+    People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, StandbyEnd,
+    StandbyResult, StandbyRules, StandbyWish,
 };
 
 const EVENT: EventId = EventId(7);
@@ -238,4 +238,50 @@ fn nobody_joins_a_closed_list_and_an_empty_one_can_be_forgotten() {
     leave(&mut people, ANN);
     set(&mut people, None);
     assert!(people.standby_list(EVENT).is_none());
+}
+
+/// The leader did not hear that its command was applied, and repeats it. Somebody had an offer meanwhile, and somebody had left.
+#[test]
+fn whoever_has_waited_in_vain_gets_one_mail() {
+    let (event, mut people) = (EventId(1), People::default());
+    let mut apply = |command: &PeopleCommand| {
+        let saved = people.apply(Timestamp(1_000), NEWEST, command);
+        assert_eq!(saved, Ok(PeopleAcceptance::StandbySaved), "{command:?}");
+        people.mails_waiting()
+    };
+    let wish = StandbyWish {
+        count: 1,
+        is_together: false,
+        is_accessible: false,
+        sections: Vec::new(),
+    };
+    for person in [1, 2, 3] {
+        apply(&PeopleCommand::JoinStandby {
+            event,
+            person: BuyerId(person),
+            wish: wish.clone(),
+        });
+    }
+    apply(&PeopleCommand::OfferStandby {
+        event,
+        person: BuyerId(2),
+        order: OrderId(9),
+        until: Timestamp(9_000),
+    });
+    let persons = vec![BuyerId(3)];
+    apply(&PeopleCommand::LeaveStandby { event, persons });
+    let end = |person| StandbyEnd {
+        person: BuyerId(person),
+        mail: Bytes::from_static(b"in vain"),
+    };
+    let ended = PeopleCommand::EndStandby {
+        event,
+        ended: vec![end(1), end(2), end(3)],
+        until: Timestamp(5_000),
+    };
+    assert_eq!([apply(&ended), apply(&ended)], [1, 1]);
+    let (_, mail) = people.mails().next().expect("a mail");
+    assert_eq!(mail.person, BuyerId(1));
+    let list = people.standby_list(event).expect("a list");
+    assert!(list.len() == 1 && list.entry(BuyerId(2)).is_some());
 }

@@ -29,29 +29,7 @@ impl Database {
     /// # Errors
     /// [`Error::Invalid`], without a part of the text that could be the password.
     pub fn new(url: &str, root_cert: Option<&Path>) -> Result<Self, Error> {
-        Self::with_environment(url, root_cert, |name| std::env::var(name).ok())
-    }
-
-    fn with_environment(
-        url: &str,
-        root_cert: Option<&Path>,
-        variable: impl Fn(&str) -> Option<String>,
-    ) -> Result<Self, Error> {
-        let invalid =
-            |why: String| Error::Invalid(format!("the connection to the database: {why}"));
-        let parameters = Parameters::read(url, &variable).map_err(invalid)?;
-        let mut config = config_with_defaults(&parameters).map_err(invalid)?;
-        let in_home = variable("HOME").map(|home| PathBuf::from(home).join(".postgresql/root.crt"));
-        let root = root_cert.or(parameters.get("sslrootcert").map(Path::new));
-        let root = root.or(in_home.as_deref().filter(|file| file.exists()));
-        let is_socket = |host: &Host| !matches!(host, Host::Tcp(_));
-        let (ssl_mode, verification) =
-            match config.get_hosts().iter().all(is_socket) && config.get_hostaddrs().is_empty() {
-                true => (SslMode::Disable, Verification::None),
-                false => tls_level(&parameters, root).map_err(|why| invalid(why.to_owned()))?,
-            };
-        config.ssl_mode(ssl_mode);
-        let tls = MakeRustlsConnect::new(tls::client_config(verification)?);
+        let (config, tls) = configure(url, root_cert, |name| std::env::var(name).ok())?;
         Ok(Self { config, tls })
     }
 
@@ -84,6 +62,29 @@ impl Database {
         });
         Ok(client)
     }
+}
+
+/// The settings of the driver and of TLS for [`Database::new`]. `variable` reads the environment.
+pub fn configure(
+    url: &str,
+    root_cert: Option<&Path>,
+    variable: impl Fn(&str) -> Option<String>,
+) -> Result<(Config, MakeRustlsConnect), Error> {
+    let invalid = |why: String| Error::Invalid(format!("the connection to the database: {why}"));
+    let parameters = Parameters::read(url, &variable).map_err(invalid)?;
+    let mut config = config_with_defaults(&parameters).map_err(invalid)?;
+    let in_home = variable("HOME").map(|home| PathBuf::from(home).join(".postgresql/root.crt"));
+    let root = root_cert.or(parameters.get("sslrootcert").map(Path::new));
+    let root = root.or(in_home.as_deref().filter(|file| file.exists()));
+    let is_socket = |host: &Host| !matches!(host, Host::Tcp(_));
+    let (ssl_mode, verification) =
+        match config.get_hosts().iter().all(is_socket) && config.get_hostaddrs().is_empty() {
+            true => (SslMode::Disable, Verification::None),
+            false => tls_level(&parameters, root).map_err(|why| invalid(why.to_owned()))?,
+        };
+    config.ssl_mode(ssl_mode);
+    let tls = MakeRustlsConnect::new(tls::client_config(verification)?);
+    Ok((config, tls))
 }
 
 fn config_with_defaults(parameters: &Parameters) -> Result<Config, String> {
@@ -146,134 +147,4 @@ fn tls_level<'a>(
             );
         }
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// `environment` is `NAME=value` pairs, separated by spaces.
-    fn open(url: &str, environment: &str) -> Result<Config, String> {
-        let variable = |name: &str| {
-            let mut pairs = environment
-                .split(' ')
-                .filter_map(|pair| pair.split_once('='));
-            Some(pairs.find(|pair| pair.0 == name)?.1.to_owned())
-        };
-        let database = Database::with_environment(url, None, variable);
-        database
-            .map(|database| database.config)
-            .map_err(|error| error.to_string())
-    }
-
-    #[test]
-    fn variables_are_the_defaults_of_the_connection_string() {
-        let environment =
-            r"PGHOST=other PGPORT=1 PGPASSWORD=a'\ PGSSLMODE=require PGSSLCERT=ignored";
-        let config = open(
-            "postgres://u@db/x?tcp_user_timeout=1500&keepalives_count=2",
-            environment,
-        )
-        .expect("it is valid");
-        assert_eq!(config.get_hosts(), [Host::Tcp("db".to_owned())]);
-        assert_eq!(
-            (config.get_ports(), config.get_dbname()),
-            (&[1][..], Some("x"))
-        );
-        assert_eq!(config.get_password(), Some(&br"a'\"[..]));
-        assert_eq!(
-            config.get_tcp_user_timeout(),
-            Some(&Duration::from_millis(1_500))
-        );
-        assert_eq!(config.get_keepalives_retries(), Some(2));
-        for (url, environment, expected) in [
-            ("postgres://db", "", SslMode::Prefer),
-            ("postgres://db", environment, SslMode::Require),
-            ("host=db sslmode=disable", environment, SslMode::Disable),
-            (
-                "postgres://db?ssl=true",
-                "PGSSLMODE=disable",
-                SslMode::Require,
-            ),
-            ("postgres://db", "PGREQUIRESSL=1", SslMode::Require),
-            (
-                "postgres://db",
-                "PGREQUIRESSL=1 PGSSLMODE=prefer",
-                SslMode::Prefer,
-            ),
-            ("host=/run/postgresql", environment, SslMode::Disable),
-            (
-                "hostaddr=127.0.0.1 gssencmode=disable",
-                "PGSSLMODE=require",
-                SslMode::Require,
-            ),
-        ] {
-            assert_eq!(
-                open(url, environment).expect(url).get_ssl_mode(),
-                expected,
-                "{url} {environment}"
-            );
-        }
-    }
-
-    #[test]
-    fn an_invalid_url_is_explained_without_its_password() {
-        for (url, environment, expected) in [
-            ("mysql://u:hunter2@db/x", "", "expected postgres://"),
-            ("postgres://u:a@hunter2@db/x", "", "%40"),
-            ("postgres://u:hunter2@db:port/x", "", "port"),
-            ("postgres://u:hunter2@/x", "", "no host"),
-            (
-                "postgres://u:hunter2@db/x?sslmode=yes",
-                "",
-                "sslmode must be",
-            ),
-            (
-                "postgres://u:hunter2@db/x?sslmode=verify-ca",
-                "",
-                "--root-cert",
-            ),
-            (
-                "postgres://u:hunter2@db/x?sslmode=require&sslrootcert=system",
-                "",
-                "verify-full",
-            ),
-            (
-                "postgres://u:hunter2@db/x?sslrootcert=/no/such.pem",
-                "",
-                "/no/such.pem",
-            ),
-            (
-                "postgres://u:hunter2@db/x",
-                "PGSSLROOTCERT=/no/such.pem",
-                "/no/such.pem",
-            ),
-            (
-                "postgres://u:hunter2@db/x?sslcert=a",
-                "",
-                "sslcert is not supported",
-            ),
-            (
-                "host=db sslpassword=hunter2",
-                "",
-                "sslpassword is not supported",
-            ),
-            (
-                "postgres://u:hunter2@db/x",
-                "PGSSLCRL=a",
-                "PGSSLCRL is not supported",
-            ),
-            (
-                "postgres://u:hunter2@db/x",
-                "PGGSSENCMODE=require",
-                "disable or prefer",
-            ),
-        ] {
-            let error = open(url, environment).expect_err(url);
-            assert!(
-                error.contains(expected) && !error.contains("hunter2"),
-                "{url}: {error}"
-            );
-        }
-    }
 }

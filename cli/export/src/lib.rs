@@ -36,3 +36,11 @@ mod tls;
 pub use database::Database;
 pub use error::Error;
 pub use exporter::{Options, run};
+
+/// Private parts that `cli/tests/parts/` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::connection_string::parse;
+    pub use crate::database::configure;
+    pub use crate::tables::lines;
+}

@@ -102,7 +102,7 @@ async fn delete_places(client: &Client, rows: &Rows) -> Result<(), Error> {
 }
 
 /// A table's rows in the text format of `COPY`.
-fn lines(rows: &Rows, table: &Table) -> String {
+pub fn lines(rows: &Rows, table: &Table) -> String {
     let mut lines = String::new();
     rows.visit(table, &mut |cells| {
         for (at, cell) in cells.iter().enumerate() {
@@ -129,25 +129,5 @@ fn push_text(lines: &mut String, text: &str) {
             '\0' => lines.push(char::REPLACEMENT_CHARACTER),
             other => lines.push(other),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use api_types::record::CustomerRow;
-
-    use super::*;
-
-    #[test]
-    fn text_cannot_end_its_column_or_row() {
-        let mut rows = Rows::default();
-        rows.customers.push(CustomerRow {
-            id: "\\N".to_owned(),
-            email: "a\tb\r\n\\.\n".to_owned(),
-            name: Some("O'\"\0🎭".to_owned()),
-            news_consent_at: None,
-        });
-        let expected = "\\\\N\ta\\tb\\r\\n\\\\.\\n\tO'\"\u{fffd}🎭\t\\N\n";
-        assert_eq!(lines(&rows, &CustomerRow::TABLE), expected);
     }
 }

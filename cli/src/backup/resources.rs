@@ -66,23 +66,11 @@ fn cgroup_memory_percent() -> Option<u64> {
 }
 
 /// Leaves out the page cache, which the kernel can reclaim.
-fn memory_percent(max: &str, stat: &str) -> Option<u64> {
+pub fn memory_percent(max: &str, stat: &str) -> Option<u64> {
     let counters = stat.lines().filter_map(|line| line.split_once(' '));
     let used = counters.filter(|(name, _)| matches!(*name, "anon" | "shmem" | "sock"));
     let used: u64 = used
         .filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
         .sum();
     (used * 100).checked_div(max.trim().parse().ok()?)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_page_cache_does_not_count_towards_the_memory_limit() {
-        let stat = "anon 500\nfile 400\nshmem 100\nanon_thp 200\n";
-        assert_eq!(memory_percent("1000\n", stat), Some(60));
-        assert_eq!(memory_percent("max\n", stat), None);
-    }
 }

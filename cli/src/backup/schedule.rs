@@ -36,7 +36,7 @@ pub(crate) fn check(config: &Config) -> Result<(), CliError> {
 }
 
 /// Keeps an empty node from forming a cluster that has existed before. Buyers would find an empty shop.
-pub(crate) async fn guard_bootstrap(config: &mut Config) {
+pub async fn guard_bootstrap(config: &mut Config) {
     // A restored node has only the second.
     let has_data = config.data_dir.join("admitted").exists()
         || config
@@ -124,29 +124,6 @@ async fn run(admin: Arc<Admin>) {
             retry_pause = retry_pause.saturating_mul(2);
         } else {
             retry_pause = RETRY_PAUSE_MIN;
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn a_cluster_that_has_backups_is_not_formed_again() {
-        let dir = tempfile::tempdir().expect("a directory");
-        let store = dir.path().join("backups");
-        let mut config: Config =
-            toml::from_str(server::settings::DEFAULTS).expect("valid settings");
-        (config.bootstrap, config.data_dir) = (true, dir.path().join("data"));
-        config.backup.to = Some(store.display().to_string());
-        guard_bootstrap(&mut config).await;
-        assert!(config.bootstrap, "the store does not exist yet");
-        for (cluster, forms) in [(uuid::Uuid::max(), true), (config.cluster_id, false)] {
-            std::fs::create_dir_all(store.join(format!("{cluster}_20260101T000000Z-n1_full")))
-                .expect("created");
-            guard_bootstrap(&mut config).await;
-            assert_eq!(config.bootstrap, forms);
         }
     }
 }

@@ -98,16 +98,3 @@ fn set_validity(params: &mut CertificateParams, Validity { from, to }: Validity)
     params.not_before = at(from);
     params.not_after = at(to);
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The library's default curve differs between its releases.
-    #[test]
-    fn keys_are_on_p256() {
-        let issued = issue_authority(Validity::from_now(0, 1)).expect("an authority");
-        let key = KeyPair::from_pem(&issued.key).expect("its key");
-        assert_eq!(key.algorithm(), &PKCS_ECDSA_P256_SHA256);
-    }
-}

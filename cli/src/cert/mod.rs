@@ -2,8 +2,6 @@
 
 mod cluster;
 mod issue;
-#[cfg(test)]
-mod tests;
 
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};

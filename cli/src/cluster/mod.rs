@@ -8,7 +8,7 @@ mod reset_clock;
 mod scrub;
 mod skip_entry;
 mod status;
-mod upgrade;
+pub(crate) mod upgrade;
 mod watch;
 
 use std::process::ExitCode;

@@ -97,7 +97,7 @@ fn write_archive(file: File, nodes: &[CollectedNode], now_s: u64) -> std::io::Re
 }
 
 /// The directory of a node in the archive. It is unique also if two addresses lead to the same node.
-fn directory_name(id: u64, used_ids: &mut Vec<u64>) -> String {
+pub fn directory_name(id: u64, used_ids: &mut Vec<u64>) -> String {
     let before = used_ids.iter().filter(|used| **used == id).count();
     used_ids.push(id);
     match before {
@@ -107,7 +107,7 @@ fn directory_name(id: u64, used_ids: &mut Vec<u64>) -> String {
 }
 
 /// Files that a node did not deliver, and members that were not asked.
-fn missing(nodes: &[CollectedNode]) -> Vec<String> {
+pub fn missing(nodes: &[CollectedNode]) -> Vec<String> {
     let mut lines = Vec::new();
     for node in nodes {
         let name = match node.id {
@@ -129,7 +129,7 @@ fn missing(nodes: &[CollectedNode]) -> Vec<String> {
     lines
 }
 
-fn readme(nodes: &[CollectedNode], now_s: u64) -> String {
+pub fn readme(nodes: &[CollectedNode], now_s: u64) -> String {
     let mut text = String::from("Information about the nodes of an Usher cluster.\n\n");
     let at = catalogue::text::time(ledger::Timestamp(now_s * 1_000));
     let release = env!("CARGO_PKG_VERSION");
@@ -150,46 +150,4 @@ fn readme(nodes: &[CollectedNode], now_s: u64) -> String {
          data about buyers and payments, except counts and the ids of refunded orders (audit-log.json)\n",
     );
     text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn node(address: &str, id: Option<u64>, missing: &[&str], members: &[u64]) -> CollectedNode {
-        CollectedNode {
-            address: address.to_owned(),
-            id,
-            files: Vec::new(),
-            missing: missing.iter().map(ToString::to_string).collect(),
-            members: members.to_vec(),
-        }
-    }
-
-    #[test]
-    fn missing_information_is_listed_with_the_reason_and_a_remedy() {
-        let nodes = [
-            node("a:1", Some(1), &["log.txt: 404"], &[1, 2, 3]),
-            node("b:1", None, &["everything: b:1: refused"], &[]),
-        ];
-        let lines = missing(&nodes);
-        assert_eq!(lines.len(), 4, "{lines:?}");
-        assert_eq!(lines[0], "node 1 at a:1: log.txt: 404");
-        assert!(lines[1].starts_with("b:1: everything"));
-        assert!(lines[2].starts_with("node 2:") && lines[3].contains("--admin"));
-        let readme = readme(&nodes, 1_700_000_000);
-        assert!(
-            readme.contains("2023-11-14T22:13:20") && readme.contains(&lines[3]),
-            "{readme}"
-        );
-        assert!(missing(&[node("a:1", Some(1), &[], &[1])]).is_empty());
-    }
-
-    #[test]
-    fn a_node_with_two_addresses_has_two_directories() {
-        let mut used_ids = Vec::new();
-        assert_eq!(directory_name(1, &mut used_ids), "node-1");
-        assert_eq!(directory_name(2, &mut used_ids), "node-2");
-        assert_eq!(directory_name(1, &mut used_ids), "node-1-again-1");
-    }
 }

@@ -52,17 +52,17 @@ const OTHER_FILES: [(&str, &str); 5] = [
     ),
 ];
 
-pub(super) struct CollectedNode {
+pub struct CollectedNode {
     /// The requested address.
-    pub(super) address: String,
+    pub address: String,
     /// `None`: the node did not answer.
-    pub(super) id: Option<u64>,
+    pub id: Option<u64>,
     /// Names and contents.
-    pub(super) files: Vec<(String, Vec<u8>)>,
+    pub files: Vec<(String, Vec<u8>)>,
     /// Names of missing files, with the reason.
-    pub(super) missing: Vec<String>,
+    pub missing: Vec<String>,
     /// Ids of all members of the cluster, as this node knows them.
-    pub(super) members: Vec<u64>,
+    pub members: Vec<u64>,
 }
 
 /// Every file that a bundle can have for a node, with its description.

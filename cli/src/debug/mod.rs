@@ -1,8 +1,8 @@
 //! `usher debug`: collects information for a problem report.
 
-mod bundle;
-mod collect;
-mod tar_gz;
+pub(crate) mod bundle;
+pub(crate) mod collect;
+pub(crate) mod tar_gz;
 
 use std::process::ExitCode;
 

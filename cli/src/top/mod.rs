@@ -1,7 +1,7 @@
 //! `usher top`: load, latency and replication of a running cluster, continuously.
 
 mod page;
-mod sample;
+pub(crate) mod sample;
 
 use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;

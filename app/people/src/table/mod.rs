@@ -17,13 +17,13 @@ use self::order::{Order, Position, START};
 const CHUNK_ROWS: usize = 1 << 8;
 
 /// A value in a [`Table`].
-pub(crate) trait Row: Clone + 'static {
+pub trait Row: Clone + 'static {
     /// The secondary indexes. Each sorts by this number, and then by key.
     const INDEXES: &'static [fn(&Self) -> u128] = &[];
 }
 
 #[derive(Clone)]
-pub(crate) struct Table<K, V> {
+pub struct Table<K, V> {
     /// All but the last are full, and none is empty.
     chunks: Vec<Arc<Vec<(K, V)>>>,
     /// One for each of [`Row::INDEXES`], and then the one by key.
@@ -45,6 +45,10 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
     pub fn len(&self) -> usize {
         let last = self.chunks.last();
         last.map_or(0, |last| (self.chunks.len() - 1) * CHUNK_ROWS + last.len())
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.chunks.is_empty()
     }
 
     pub fn contains_key(&self, key: &K) -> bool {
@@ -226,63 +230,5 @@ impl<K: Ord + Copy, V: Row + Eq> Eq for Table<K, V> {}
 impl<K: Ord + Copy + fmt::Debug, V: Row + fmt::Debug> fmt::Debug for Table<K, V> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_map().entries(self.iter()).finish()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use super::*;
-
-    impl Row for u64 {
-        const INDEXES: &'static [fn(&Self) -> u128] = &[|value| (value % 3).into()];
-    }
-
-    fn assert_equal(table: &Table<u64, u64>, model: &BTreeMap<u64, u64>) {
-        assert!(table.is_consistent() && table.iter().eq(model));
-        assert!(table.range(700..4_000).eq(model.range(700..4_000)));
-        let bounds = (Bound::Excluded(700), Bound::Included(4_000));
-        assert!(table.range(bounds).rev().eq(model.range(bounds).rev()));
-        let ones = model.iter().filter(|(_, value)| *value % 3 == 1);
-        assert_eq!(table.count_with(0, 1), ones.clone().count());
-        assert!(table.with(0, 1).eq(ones));
-    }
-
-    /// The table grows to several runs and shrinks to nothing. A copy from each round must stay as it was.
-    #[test]
-    fn a_table_and_its_copies_agree_with_a_map() {
-        let (mut table, mut model) = (Table::default(), BTreeMap::new());
-        let mut random = 7u64;
-        for inserted_of_8 in [8, 7, 4, 1, 0] {
-            let before = (table.clone(), model.clone());
-            for _ in 0..4_000 {
-                random = random.wrapping_mul(6_364_136_223_846_793_005);
-                let key = (random >> 32) % 5_000;
-                match random >> 61 < inserted_of_8 {
-                    true => assert_eq!(table.insert(key, random), model.insert(key, random)),
-                    false => assert_eq!(table.remove(&key), model.remove(&key)),
-                }
-                assert_eq!(table.get(&(key + 1)), model.get(&(key + 1)));
-            }
-            assert_equal(&table, &model);
-            assert_equal(&before.0, &before.1);
-        }
-        for (key, value) in model {
-            assert_eq!(table.remove(&key), Some(value));
-        }
-        assert_equal(&table, &BTreeMap::new());
-        assert!(table.chunks.is_empty());
-    }
-
-    #[test]
-    fn new_records_copy_only_the_last_chunk() {
-        let mut table = Table::default();
-        (0..900u64).for_each(|key| _ = table.insert(key * 2, key));
-        let copy = table.clone();
-        (0..900).for_each(|key| _ = table.insert(key * 2 + 1, key));
-        let chunks = table.chunks.iter().zip(&copy.chunks);
-        let shared: Vec<bool> = chunks.map(|(a, b)| Arc::ptr_eq(a, b)).collect();
-        assert_eq!(shared, [true, true, true, false]);
     }
 }

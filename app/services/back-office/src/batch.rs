@@ -12,11 +12,15 @@ use tokio::time::Instant;
 /// No item is started later, so that the answer arrives before a proxy gives up.
 const START_WITHIN: Duration = Duration::from_secs(20);
 
-pub(crate) struct TimeBudget(Instant);
+pub struct TimeBudget(Instant);
 
 impl TimeBudget {
     pub fn start() -> Self {
-        Self(Instant::now() + START_WITHIN)
+        Self::until(Instant::now() + START_WITHIN)
+    }
+
+    pub fn until(end: Instant) -> Self {
+        Self(end)
     }
 
     pub fn is_over(&self) -> bool {
@@ -49,7 +53,7 @@ impl TimeBudget {
     }
 }
 
-pub(crate) struct ItemResult<T> {
+pub struct ItemResult<T> {
     pub status: ItemStatus,
     pub value: Option<T>,
     pub refusal: Option<ItemRefusal>,
@@ -81,37 +85,5 @@ pub(crate) fn check_key(key: Option<&str>) -> Result<(), Problem> {
             "batch_key",
             format!("1 to {KEY_CHARS_MAX} characters"),
         )),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use api_types::problem::Code;
-
-    use super::*;
-
-    #[tokio::test]
-    async fn no_item_is_started_after_the_time_budget() {
-        let early = TimeBudget::start().attempt(async { Ok(()) }).await;
-        assert_eq!((early.status, early.value), (ItemStatus::Done, Some(())));
-        let spent = TimeBudget(Instant::now() - Duration::from_millis(1));
-        let late = spent.attempt(async { Ok(()) }).await;
-        assert_eq!((late.status, late.value), (ItemStatus::Unfinished, None));
-    }
-
-    #[tokio::test]
-    async fn an_item_is_unfinished_if_a_repetition_can_help_or_its_outcome_is_unknown() {
-        for (code, status) in [
-            (Code::RATE_LIMITED, ItemStatus::Unfinished),
-            (Code::ORDER_NOT_HELD_YET, ItemStatus::Unfinished),
-            (Code::OUTCOME_UNKNOWN, ItemStatus::Unfinished),
-            (Code::INTERNAL, ItemStatus::Unfinished),
-            (Code::TOO_MANY_UNPAID, ItemStatus::Refused),
-            (Code::ORDER_UNKNOWN, ItemStatus::Refused),
-        ] {
-            let item = async move { Err::<(), _>(Problem::new(code, "")) };
-            let result = TimeBudget::start().attempt(item).await;
-            assert_eq!(result.status, status, "{}", code.error);
-        }
     }
 }

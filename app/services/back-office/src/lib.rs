@@ -28,3 +28,27 @@ pub mod tax;
 pub mod texts;
 pub mod translations;
 pub mod vouchers;
+
+/// Private parts that `api/tests/services/back_office/` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::batch::TimeBudget;
+    pub use crate::events::slug::words as slug_words;
+    pub use crate::halls::scale::prepare as prepare_picture;
+    pub use crate::list_import::guests::read as read_guests;
+    pub use crate::list_import::tickets::read as read_tickets;
+    pub use crate::list_import::{Choices, ListKind};
+    pub use crate::live::days::SoldOverTime;
+    pub use crate::live::forecast::{Span, sold_out};
+    pub use crate::office::named::{SeatName, typed_code};
+    pub use crate::office::people_index::{Source, Stored};
+    pub use crate::office::reservations::together::Cells;
+    pub use crate::reseating::placing::{Chair, Placed, Room};
+    pub use crate::review::addresses::{Owner, Parts};
+    pub use crate::review::groups::groups;
+    pub use crate::review::paid_orders::{KnownEvent, PaidOrder, PaidOrders};
+    pub use crate::review::scores::scored;
+    pub use crate::review::signals::signals;
+    pub use crate::review::weights::{SCORE_MAX, defaults};
+    pub use crate::statement::month::{Month, first_day};
+}

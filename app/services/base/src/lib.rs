@@ -41,3 +41,11 @@ pub mod text_fields;
 pub mod texts;
 
 pub use context::{Context, Resources, SaleContext, Scope};
+
+/// Private parts that `api/tests/services/base/` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::caches::paper_logos::Paper;
+    pub use crate::identity::jwt::sign as sign_jwt;
+    pub use crate::identity::session_token::SessionTokens;
+}

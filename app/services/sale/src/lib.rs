@@ -15,3 +15,16 @@ pub mod reserve;
 pub mod texts;
 pub mod tickets;
 pub mod vouchers;
+
+/// Private parts that `api/tests/services/sale/` tests on their own. Inline tests would make cargo compile this crate twice.
+#[doc(hidden)]
+pub mod parts {
+    pub use crate::accounts::passkeys::ceremony::{Ceremony, RelyingParty, is_public_key};
+    pub use crate::bank_transfer::offer::last_minute;
+    pub use crate::queue::joins::JoinKind;
+    pub use crate::queue::position::Position;
+    pub use crate::receipts::amounts::{Amounts, Line, Sold, amounts};
+    pub use crate::receipts::remainder::{Remainder, Ticket};
+    pub use crate::receipts::sequence::{Step, steps};
+    pub use crate::reserve::orphan_rule::{Cell, check as check_orphan_rule};
+}

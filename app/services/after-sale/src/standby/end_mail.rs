@@ -14,7 +14,7 @@ use sale::tickets::words::{dated_name, event_name};
 
 use crate::texts::WaitingListEndTexts;
 
-fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool) -> Message {
+pub fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool) -> Message {
     let t = WaitingListEndTexts::of(language);
     let text = match is_cancelled {
         true => t.cancelled,
@@ -47,18 +47,4 @@ pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -
         )
     };
     seal_text(context, record, profile.language, message)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_mail_says_why_nobody_has_to_wait() {
-        let closed = message(Language::EN, ["Gala", "Gala, 1 May"], false);
-        assert_eq!(closed.subject, "Waiting list closed: Gala, 1 May");
-        assert!(closed.text.contains("The waiting list is now closed"));
-        let cancelled = message(Language::DE, ["Gala", "Gala, 1 May"], true);
-        assert!(cancelled.text.starts_with("Gala ist abgesagt"));
-    }
 }

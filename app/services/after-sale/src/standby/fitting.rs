@@ -132,7 +132,7 @@ pub(crate) fn accepts(record: &EventRecord, wish: &StandbyWish, section: Section
 }
 
 /// Whether seats are side by side, in a hall whose row has `seats_per_row` cells. Places without numbers always are.
-pub(crate) fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
+pub fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
     let LegSeats::Numbered(seats) = seats else {
         return true;
     };
@@ -174,7 +174,7 @@ fn one_leg(shard: ShardId, sections: Vec<SectionNo>, count: u8, accessible: bool
 }
 
 /// Takes `count` seats from as few sections as possible. `None` if there are not enough.
-fn spread(mut free: Vec<(SectionNo, u32)>, count: u8) -> Option<Vec<(SectionNo, u8)>> {
+pub fn spread(mut free: Vec<(SectionNo, u32)>, count: u8) -> Option<Vec<(SectionNo, u8)>> {
     free.sort_by_key(|(_, free)| std::cmp::Reverse(*free));
     let (mut parts, mut left) = (Vec::new(), count);
     for (section, free) in free.into_iter().take(LEGS_PER_ORDER_MAX) {
@@ -185,34 +185,4 @@ fn spread(mut free: Vec<(SectionNo, u32)>, count: u8) -> Option<Vec<(SectionNo, 
         }
     }
     (left == 0).then_some(parts)
-}
-
-#[cfg(test)]
-mod tests {
-    use ledger::SeatNo;
-    use ledger::seat_list::SeatList;
-
-    use super::*;
-
-    #[test]
-    fn friends_who_do_not_mind_get_seats_of_several_sections() {
-        let free = |seats: &[u32]| (0..).map(SectionNo).zip(seats.iter().copied()).collect();
-        let parts = spread(free(&[1, 0, 3, 1]), 5);
-        let expected = [(SectionNo(2), 3), (SectionNo(0), 1), (SectionNo(3), 1)];
-        assert_eq!(parts.as_deref(), Some(&expected[..]));
-        assert_eq!(spread(free(&[1, 1]), 3), None);
-        assert_eq!(spread(free(&[1; 20]), 9), None, "too many for one order");
-    }
-
-    #[test]
-    fn seats_at_the_end_and_at_the_beginning_of_rows_are_not_side_by_side() {
-        let seats = |cells: &[u16]| {
-            let cells: Vec<SeatNo> = cells.iter().copied().map(SeatNo).collect();
-            LegSeats::Numbered(SeatList::new(&cells).expect("few seats"))
-        };
-        assert!(are_together(&seats(&[5, 4, 3]), 10));
-        assert!(!are_together(&seats(&[3, 5]), 10));
-        assert!(!are_together(&seats(&[9, 10]), 10));
-        assert!(are_together(&LegSeats::Standing(3), 1));
-    }
 }

@@ -2,14 +2,14 @@
 //!
 //! Code and routes call them standby lists. They are not the waiting room, in which buyers wait before they choose seats themselves (ADR 0058).
 
-mod end_mail;
-mod fitting;
+pub(crate) mod end_mail;
+pub(crate) mod fitting;
 pub mod join;
 mod kept;
 pub mod manage;
-mod offer_mail;
-mod offers;
-mod terms;
+pub(crate) mod offer_mail;
+pub(crate) mod offers;
+pub(crate) mod terms;
 mod waiting;
 
 pub use offers::{process_standby_list, serve_standby_lists};

@@ -18,22 +18,22 @@ use sale::tickets::words::{Words, event_name};
 
 use crate::texts::WaitingListOfferTexts;
 
-struct Offered<'a> {
-    to: String,
-    language: Language,
-    count: u8,
-    event: &'a str,
+pub struct Offered<'a> {
+    pub to: String,
+    pub language: Language,
+    pub count: u8,
+    pub event: &'a str,
     /// The event's name with its date.
-    dated: &'a str,
-    until: String,
+    pub dated: &'a str,
+    pub until: String,
     /// Date, place, seats and price, one in each line.
-    facts: Vec<String>,
+    pub facts: Vec<String>,
     /// Address of the order, if that of the shop is configured.
-    link: Option<String>,
+    pub link: Option<String>,
 }
 
 impl Offered<'_> {
-    fn message(self) -> Message {
+    pub fn message(self) -> Message {
         let t = WaitingListOfferTexts::of(self.language);
         let tickets = fill(t.several, &[&self.count.to_string()]);
         let opening = fill(t.opening, &[self.event, &tickets, &self.until]);
@@ -123,30 +123,4 @@ fn clock(context: &Context, record: &EventRecord, at: Timestamp, language: Langu
         true => at.clock(language),
         false => at.short(language, now.civil_date().year()),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_subject_says_what_there_is_for_whom_and_until_when() {
-        let mail = |language, count| {
-            let offered = Offered {
-                to: "ann@example.org".to_owned(),
-                language,
-                count,
-                event: "The Night {1} Ferry",
-                dated: "The Night {1} Ferry, 1 May",
-                until: "18:40".to_owned(),
-                facts: Vec::new(),
-                link: None,
-            };
-            offered.message().subject
-        };
-        let english = "2 tickets for The Night {1} Ferry, 1 May (reserved until 18:40)";
-        assert_eq!(mail(Language::EN, 2), english);
-        let german = "1 Ticket für The Night {1} Ferry, 1 May (reserviert bis 18:40)";
-        assert_eq!(mail(Language::DE, 1), german);
-    }
 }

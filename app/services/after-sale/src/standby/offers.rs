@@ -212,7 +212,7 @@ struct List<'a> {
 
 /// An order as far as an offer depends on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum OfferOrder {
+pub enum OfferOrder {
     Nothing,
     /// The ledger had no such seats when the order was to be opened.
     Refused,
@@ -408,7 +408,7 @@ impl List<'_> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
+pub enum Step {
     Wait,
     /// The order has to be opened, even if the person has left the list: this ensures that no earlier request can open it later.
     Open,
@@ -416,7 +416,7 @@ enum Step {
     Record(StandbyResult),
 }
 
-fn next_step(found: OfferOrder, offer: StandbyOffer, is_leaving: bool) -> Step {
+pub fn next_step(found: OfferOrder, offer: StandbyOffer, is_leaving: bool) -> Step {
     let (phase, is_fitting) = match found {
         OfferOrder::Nothing if !offer.is_announced => return Step::Open,
         // Closed orders are forgotten after some time.
@@ -437,41 +437,5 @@ fn next_step(found: OfferOrder, offer: StandbyOffer, is_leaving: bool) -> Step {
         OrderPhase::Closed(_) if !offer.is_announced => Step::Record(StandbyResult::Refused),
         OrderPhase::Closed(_) => Step::Record(StandbyResult::Over),
         _ => Step::Wait,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use ledger::Timestamp;
-
-    use super::*;
-
-    #[test]
-    fn each_state_in_which_a_leader_can_stop_has_a_next_step() {
-        let step = |found, is_announced| {
-            let offer = StandbyOffer {
-                order: OrderId(1),
-                until: Timestamp(1),
-                is_announced,
-            };
-            next_step(found, offer, false)
-        };
-        let order = |phase| {
-            let is_fitting = true;
-            OfferOrder::Order { phase, is_fitting }
-        };
-        let expired = order(OrderPhase::Closed(CloseReason::Expired));
-        let declined = order(OrderPhase::Closed(CloseReason::Cancelled));
-        let held = order(OrderPhase::Held);
-        assert_eq!(step(OfferOrder::Nothing, false), Step::Open);
-        assert_eq!(step(held, false), Step::Record(StandbyResult::Held));
-        assert_eq!(step(held, true), Step::Wait);
-        // A person who was not notified keeps their position.
-        assert_eq!(step(expired, false), Step::Record(StandbyResult::Refused));
-        assert_eq!(step(expired, true), Step::Record(StandbyResult::Over));
-        assert_eq!(step(declined, false), Step::Record(StandbyResult::Over));
-        assert_eq!(step(order(OrderPhase::Paying), true), Step::Wait);
-        let paid = order(OrderPhase::Paid);
-        assert_eq!(step(paid, true), Step::Record(StandbyResult::Bought));
     }
 }

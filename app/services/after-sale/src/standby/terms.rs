@@ -30,11 +30,7 @@ pub(crate) fn is_open(record: &EventRecord, rules: StandbyRules, now: Timestamp)
 }
 
 /// The end of the hold for seats that are offered now. `None`: the list is closed, or the sale pauses.
-pub(crate) fn offer_until(
-    record: &EventRecord,
-    rules: StandbyRules,
-    now: Timestamp,
-) -> Option<Timestamp> {
+pub fn offer_until(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> Option<Timestamp> {
     if !is_open(record, rules, now) || !is_selling(record, now) {
         return None;
     }
@@ -54,89 +50,14 @@ fn is_selling(record: &EventRecord, now: Timestamp) -> bool {
 }
 
 /// Whether the list makes no more offers. Until a day before the event, the organizer can open a closed list again.
-pub(crate) fn has_ended(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
+pub fn has_ended(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
     let is_soon = |start: Timestamp| start.since_ms(now) <= DAY_MS;
     let is_closed = closes_at(record, rules).is_some_and(|closes_at| closes_at <= now);
     is_over(record, now) || is_closed && record.details.starts_at.is_some_and(is_soon)
 }
 
 /// Whether the list is no longer needed: the event has begun, or nothing more is sold.
-pub(crate) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
+pub fn is_over(record: &EventRecord, now: Timestamp) -> bool {
     let has_begun = record.details.starts_at.is_some_and(|start| start <= now);
     has_begun || record.plan.rules.sale.is_over()
-}
-
-#[cfg(test)]
-mod tests {
-    use catalogue::EventDetails;
-    use ledger::events::Layout;
-    use ledger::{EventId, ShardId, examples};
-
-    use super::*;
-
-    const HOUR: u64 = 3_600_000;
-    const START: Timestamp = Timestamp(1_000 * HOUR);
-
-    fn record(starts_at: Option<Timestamp>) -> EventRecord {
-        let layout = Layout::Standing { capacity: 10 };
-        let section = examples::section(ShardId(1), layout, 1);
-        EventRecord {
-            plan: examples::event(EventId(7), vec![section]),
-            name: "Gala".to_owned(),
-            venue: "Opera".to_owned(),
-            section_names: vec!["Floor".to_owned()],
-            organizer: 1,
-            created_at: Timestamp(1),
-            request_hash: None,
-            details: EventDetails {
-                starts_at,
-                ..EventDetails::default()
-            },
-        }
-    }
-
-    /// How long an offer lasts, by the hours until the event begins.
-    fn minutes(hours: u64) -> Option<u64> {
-        let now = Timestamp(START.0 - hours * HOUR);
-        let until = offer_until(&record(Some(START)), StandbyRules::default(), now);
-        until.map(|until| until.since_ms(now) / MINUTE_MS)
-    }
-
-    #[test]
-    fn offers_get_shorter_before_the_event_and_end_with_the_list() {
-        assert_eq!(minutes(500), Some(720));
-        assert_eq!(minutes(26), Some(360));
-        assert_eq!(minutes(3), Some(30));
-        assert_eq!(minutes(2), None, "the list closes two hours before");
-        let now = Timestamp(1);
-        let undated = offer_until(&record(None), StandbyRules::default(), now);
-        assert_eq!(undated, Some(Timestamp(12 * HOUR + MINUTE_MS)));
-    }
-
-    #[test]
-    fn nothing_is_offered_while_the_organizer_has_closed_the_list_or_paused_the_sale() {
-        let is_closed = true;
-        let closed = StandbyRules {
-            is_closed,
-            ..StandbyRules::default()
-        };
-        let now = Timestamp(START.0 - 50 * HOUR);
-        let mut event = record(Some(START));
-        assert_eq!(offer_until(&event, closed, now), None);
-        event.plan.rules.sale = Sale::Paused;
-        assert_eq!(offer_until(&event, StandbyRules::default(), now), None);
-        assert!(!is_over(&event, now));
-        assert!(is_over(&event, START));
-        event.plan.rules.sale = Sale::Open;
-        let early = StandbyRules {
-            closes_before_ms: 48 * HOUR,
-            ..StandbyRules::default()
-        };
-        for (hours, usual, closed_early) in [(47, false, false), (24, false, true), (2, true, true)]
-        {
-            let now = Timestamp(START.0 - hours * HOUR);
-            assert_eq!(has_ended(&event, StandbyRules::default(), now), usual);
-            assert_eq!(has_ended(&event, early, now), closed_early, "{hours} h");
-        }
-    }
 }

@@ -8,7 +8,7 @@ pub mod manage;
 mod message;
 mod receiver;
 pub mod replay;
-mod retry;
+pub(crate) mod retry;
 mod scanner;
 mod sender;
 mod settings;

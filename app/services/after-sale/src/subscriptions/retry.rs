@@ -16,12 +16,7 @@ const PAUSE_MS_MAX: u64 = 3_600_000;
 const OVERLOAD_PAUSE_MS_MIN: u64 = 1_000;
 
 /// The pause after this number of consecutive failures. `random` shortens it by up to a fifth, but not below `Retry-After`.
-pub(super) fn pause_ms(
-    failures: u32,
-    answer: Option<&WebhookAnswer>,
-    now: Timestamp,
-    random: u64,
-) -> u64 {
+pub fn pause_ms(failures: u32, answer: Option<&WebhookAnswer>, now: Timestamp, random: u64) -> u64 {
     let grown = (1..failures.min(64)).fold(PAUSE_MS_MIN, |pause, _| pause + pause / 2);
     let grown = grown.min(PAUSE_MS_MAX);
     let requested = answer.map_or(0, |answer| {
@@ -43,32 +38,4 @@ fn retry_after_ms(header: &str, now: Timestamp) -> Option<u64> {
     let date = jiff::fmt::rfc2822::DateTimeParser::new().parse_timestamp(header);
     let at = u64::try_from(date.ok()?.as_millisecond()).ok()?;
     Some(at.saturating_sub(now.0))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pauses_grow_to_an_hour_and_respect_the_receiver() {
-        let now = Timestamp(1_790_000_000_000);
-        let pauses = [1, 2, 3, 40, u32::MAX].map(|failures| pause_ms(failures, None, now, 0));
-        assert_eq!(pauses, [10, 15, 22, PAUSE_MS_MAX, PAUSE_MS_MAX]);
-        assert_eq!(pause_ms(40, None, now, 719_999), 2_880_001);
-        for (status, header, expected) in [
-            (503, Some("120"), 120_000),
-            (503, Some("18446744073709551615"), PAUSE_MS_MAX),
-            (503, Some("Mon, 21 Sep 2026 14:14:20 GMT"), 60_000),
-            (503, Some("Mon, 21 Sep 2026 14:00:00 GMT"), 10),
-            (503, Some("soon"), 10),
-            (429, None, 1_000),
-        ] {
-            let retry_after = header.map(str::to_owned);
-            let answer = WebhookAnswer {
-                status,
-                retry_after,
-            };
-            assert_eq!(pause_ms(1, Some(&answer), now, 0), expected, "{header:?}");
-        }
-    }
 }

@@ -95,24 +95,3 @@ pub(super) fn accepts(settings: &Settings, kind: &str, event: EventId) -> bool {
     };
     has_type && settings.event.is_none_or(|only| only == event)
 }
-
-#[cfg(test)]
-mod tests {
-    use api_types::feed::FACT_TYPES;
-    use catalogue::subscriptions::NAME_BYTES_MAX;
-
-    use super::*;
-
-    #[test]
-    fn a_filter_can_name_all_types_and_the_default_types_exist() {
-        assert!(FACT_TYPES.len() <= TYPES_MAX);
-        assert!(
-            FACT_TYPES
-                .iter()
-                .all(|known| known.name.len() <= NAME_BYTES_MAX)
-        );
-        for name in DEFAULT_TYPES {
-            assert!(FactType::named(name).is_some(), "{name}");
-        }
-    }
-}

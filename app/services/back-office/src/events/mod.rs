@@ -24,6 +24,6 @@ pub mod resale_laws;
 mod reschedule;
 pub mod sale;
 pub(crate) mod shift;
-mod slug;
+pub(crate) mod slug;
 pub(crate) mod ticket_types;
 pub mod timed_release;

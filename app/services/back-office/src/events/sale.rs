@@ -175,7 +175,8 @@ fn changed_rules(
 /// The state after an action. Repeating an action changes nothing; `Closed` and `Cancelled` are final.
 ///
 /// `was_scheduled`: the repair of a shard has paused a scheduled sale.
-fn next_state(
+#[doc(hidden)]
+pub fn next_state(
     rules: &EventRules,
     action: &str,
     was_scheduled: bool,
@@ -209,24 +210,5 @@ pub(crate) fn answer(rules: &EventRules, version: u64, now: Timestamp) -> SaleAn
         sale: state(rules, now).into(),
         admit_per_minute: rules.queue.as_ref().map(|queue| queue.admit_per_minute),
         version,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn resuming_does_not_open_a_sale_early_that_a_repair_has_paused() {
-        let mut rules = ledger::examples::rules();
-        (rules.sale, rules.opens_at) = (Sale::Paused, Timestamp(2));
-        for (was_scheduled, now, expected) in [
-            (true, 1, Sale::Scheduled),
-            (true, 2, Sale::Open),
-            (false, 1, Sale::Open),
-        ] {
-            let resumed = next_state(&rules, "resume", was_scheduled, Timestamp(now));
-            assert_eq!(resumed.ok(), Some(expected));
-        }
     }
 }

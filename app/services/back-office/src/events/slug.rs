@@ -102,7 +102,7 @@ fn defaults(event: EventId, name: &str, details: &EventDetails) -> Vec<String> {
 }
 
 /// The first words of a name, in lower case and without accents, joined by hyphens.
-fn words(name: &str) -> String {
+pub fn words(name: &str) -> String {
     let plain = plain_words(&String::from_iter(name.nfkc())).join(" ");
     let latin = plain.split(|letter: char| !letter.is_ascii_alphanumeric());
     let mut slug = Vec::from_iter(latin.filter(|word| !word.is_empty())).join("-");
@@ -111,23 +111,4 @@ fn words(name: &str) -> String {
         slug.truncate(last_hyphen.unwrap_or(NAME_BYTES_MAX));
     }
     slug
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_name_becomes_its_first_words_without_accents() {
-        for (name, slug) in [
-            ("A Midsummer Night’s Dream!", "a-midsummer-nights-dream"),
-            ("Großes Café – Łódź 2027", "grosses-cafe-lodz-2027"),
-            ("../<script>", "script"),
-            ("歌舞伎", ""),
-        ] {
-            assert_eq!(words(name), slug);
-        }
-        assert_eq!(words(&"seven77 ".repeat(20)), ["seven77"; 7].join("-"));
-        assert_eq!(words(&"a".repeat(200)).len(), NAME_BYTES_MAX);
-    }
 }

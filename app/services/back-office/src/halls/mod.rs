@@ -4,5 +4,5 @@ pub mod charts;
 pub mod files;
 pub mod import;
 pub mod pictures;
-mod scale;
+pub(crate) mod scale;
 pub mod upload;

@@ -28,6 +28,11 @@ const IMPORTED_BYTES_MAX: usize = 1 << 30;
 pub struct ImportedBytes(BTreeMap<Option<HouseId>, usize>);
 
 impl ImportedBytes {
+    #[doc(hidden)]
+    pub fn new(by_house: BTreeMap<Option<HouseId>, usize>) -> Self {
+        Self(by_house)
+    }
+
     /// # Errors
     /// This node lacks a shard.
     pub fn read(backend: &dyn Backend) -> Result<Self, NoReplica> {
@@ -41,7 +46,7 @@ impl ImportedBytes {
                 *by_house.entry(house).or_default() += bytes;
             }
         }
-        Ok(Self(by_house))
+        Ok(Self::new(by_house))
     }
 
     /// The total, and the share of the fullest house.
@@ -59,7 +64,8 @@ impl ImportedBytes {
     }
 
     /// The bytes that a house can add.
-    fn room(&self, house: HouseId, is_only_house: bool) -> usize {
+    #[doc(hidden)]
+    pub fn room(&self, house: HouseId, is_only_house: bool) -> usize {
         let own = self.0.get(&Some(house)).copied().unwrap_or(0);
         let others = self.0.values().sum::<usize>() - own;
         let max = match is_only_house {
@@ -109,20 +115,5 @@ pub(super) async fn require_room(
     match needed <= room {
         true => Ok(()),
         false => Err(Problem::new(Code::IMPORTED_TICKETS_MAX, detail)),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_house_leaves_room_for_others_unless_it_is_alone() {
-        let (eighth, [full, other]) = (IMPORTED_BYTES_MAX / 8, [1, 2].map(HouseId));
-        let used = ImportedBytes([(Some(full), 7 * eighth)].into());
-        assert_eq!((used.room(full, false), used.room(full, true)), (0, eighth));
-        assert_eq!(used.room(other, false), eighth / 8 * 7);
-        let [_, share] = used.caps();
-        assert_eq!(share.used, share.max);
     }
 }

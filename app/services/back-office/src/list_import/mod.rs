@@ -42,11 +42,9 @@ mod status_words;
 mod subheadings;
 mod table;
 mod terms;
-#[cfg(test)]
-mod tests;
 pub(crate) mod tickets;
 mod titles;
 mod unclear_columns;
 mod validity;
 
-pub(crate) use choices::{Choices, ListKind};
+pub use choices::{Choices, ListKind};

@@ -15,8 +15,8 @@
 mod areas;
 mod attention;
 mod cache;
-mod days;
+pub(crate) mod days;
 mod figures;
-mod forecast;
+pub(crate) mod forecast;
 
 pub use cache::LiveSales;

@@ -192,7 +192,8 @@ fn sections(record: &EventRecord, names: &[String]) -> Result<Sections, Problem>
 }
 
 /// The guests of each order, by their indexes in the list.
-fn groups(guests: &[GuestRequest]) -> Vec<Range<usize>> {
+#[doc(hidden)]
+pub fn groups(guests: &[GuestRequest]) -> Vec<Range<usize>> {
     let mut groups: Vec<Range<usize>> = Vec::new();
     for at in 0..guests.len() {
         let has_room = |group: &&mut Range<usize>| {
@@ -344,26 +345,5 @@ impl GuestList<'_> {
             places >= count.into()
         };
         Ok(standing.iter().find(has_room).or(standing.first()).copied())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn printed_tickets_are_in_orders_of_up_to_sixteen() {
-        let guest = |email: Option<&str>| GuestRequest {
-            name: "Noor".to_owned(),
-            email: email.map(str::to_owned),
-            quantity: None,
-        };
-        let mut guests = vec![guest(None); 18];
-        guests.insert(1, guest(Some("a@example.org")));
-        guests.push(guest(Some("b@example.org")));
-        guests.push(guest(Some("c@example.org")));
-        assert_eq!(groups(&guests), [0..1, 1..2, 2..18, 18..19, 19..20, 20..21]);
-        guests[17].quantity = Some(2);
-        assert_eq!(groups(&guests)[2..4], [2..17, 17..19]);
     }
 }

@@ -72,7 +72,7 @@ pub(super) fn archive_keys(context: &Context, text: &str) -> Vec<ArchiveKey> {
 }
 
 /// A name of 16 letters could be read as a code too, and to look at every ticket is slow.
-fn typed_code(text: &str) -> Option<ShortCode> {
+pub fn typed_code(text: &str) -> Option<ShortCode> {
     let is_code =
         text.contains(|letter: char| letter.is_ascii_digit()) || text.matches('-').count() > 2;
     let code = ShortCode::parse(text).or_else(|| Some(typed_with_digits(text)?.0));
@@ -106,11 +106,11 @@ fn ticket_with(context: &Context, code: ShortCode) -> Result<Option<TicketId>, P
 
 /// A seat as people say or type it, in small letters.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct SeatName {
+pub struct SeatName {
     /// Beginnings of words in the name of the hall's part.
-    block: Vec<String>,
-    row: String,
-    seat: String,
+    pub block: Vec<String>,
+    pub row: String,
+    pub seat: String,
 }
 
 impl SeatName {
@@ -148,42 +148,5 @@ impl SeatName {
             })?;
         }
         Ok(orders)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_seat_is_read_as_people_say_it_and_a_name_is_none() {
-        let read = |text: &str| {
-            let name = SeatName::read(&words(text))?;
-            Some(format!(
-                "{}/{}/{}",
-                name.block.join(" "),
-                name.row,
-                name.seat
-            ))
-        };
-        for text in ["F 12", "f12", "F-12", "Row F, seat 12", "Reihe F Platz 12"] {
-            assert_eq!(read(text).as_deref(), Some("/f/12"), "{text}");
-        }
-        assert_eq!(
-            read("Upper Circle 3 12a").as_deref(),
-            Some("upper circle/3/12a")
-        );
-        assert_eq!(read("stalls aa7").as_deref(), Some("stalls/aa/7"));
-        assert_eq!(
-            [read("Meike Olsen"), read("12"), read("row")],
-            [None, None, None]
-        );
-    }
-
-    #[test]
-    fn a_long_name_is_no_code() {
-        assert_eq!(typed_code("Margarethe Meiers"), None);
-        assert!(typed_code("k7qm 2pxr 9tab cdef").is_some());
-        assert!(typed_code("KAQM-BPXR-GTAB-CDEF").is_some());
     }
 }

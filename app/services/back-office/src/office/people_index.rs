@@ -61,7 +61,7 @@ struct IndexedPerson {
 
 /// A person's data as it is in the people's store. A change replaces it.
 #[derive(PartialEq, Eq)]
-pub(super) struct Stored {
+pub struct Stored {
     /// The person's own profile and those that box offices have entered, encrypted.
     pub profiles: Vec<Bytes>,
     /// The person's answers for tickets, encrypted.
@@ -71,7 +71,7 @@ pub(super) struct Stored {
 }
 
 /// Where the index gets its content from.
-pub(super) trait Source {
+pub trait Source {
     /// Some people after this one, in the order of their ids. Empty after the last one.
     fn people_after(&self, after: Option<BuyerId>) -> Vec<(BuyerId, Stored)>;
     /// Name and addresses of a person, and the names on their tickets, as far as they can be decrypted.
@@ -81,7 +81,8 @@ pub(super) trait Source {
 impl PeopleIndex {
     /// People of whom each wanted word begins a word of their name, their address or a name on their tickets. Takes a while the first time.
     /// A large index stays outdated until [`PeopleIndex::update_unless_running`] is called.
-    pub(super) fn find(&self, source: &impl Source, wanted: &[String]) -> Vec<BuyerId> {
+    #[doc(hidden)]
+    pub fn find(&self, source: &impl Source, wanted: &[String]) -> Vec<BuyerId> {
         if self.is_outdated() && self.lock().is_quick() {
             let _updating = self.updating.lock().unwrap_or_else(PoisonError::into_inner);
             self.update(source);
@@ -92,6 +93,12 @@ impl PeopleIndex {
 
     pub(super) fn is_outdated(&self) -> bool {
         !self.lock().is_current()
+    }
+
+    /// Makes the next search update the index, so that a test need not wait.
+    #[doc(hidden)]
+    pub fn mark_outdated(&self) {
+        self.lock().updated_at = None;
     }
 
     /// Returns at once while another thread does it.
@@ -201,58 +208,5 @@ impl Everybody {
             from = known.words.end;
         }
         found
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::cell::Cell;
-
-    use super::*;
-
-    /// People with even numbers, and how many of them were decrypted.
-    struct Numbers {
-        count: u128,
-        opened: Cell<usize>,
-    }
-
-    impl Source for Numbers {
-        fn people_after(&self, after: Option<BuyerId>) -> Vec<(BuyerId, Stored)> {
-            let from = after.map_or(0, |after| after.0 / 2 + 1);
-            let part = (from..self.count).take(1_000);
-            let stored = |number: u128| Stored {
-                profiles: Vec::new(),
-                answers: vec![Bytes::from(format!("Mei {number}"))],
-                mail_to: Vec::new(),
-            };
-            part.map(|number| (BuyerId(number * 2), stored(number)))
-                .collect()
-        }
-
-        fn open(&self, stored: &Stored) -> Vec<String> {
-            self.opened.set(self.opened.get() + 1);
-            vec![String::from_utf8_lossy(&stored.answers[0]).into_owned()]
-        }
-    }
-
-    #[test]
-    fn everybody_is_read_once_however_many_there_are() {
-        let source = Numbers {
-            count: 4_321,
-            opened: Cell::default(),
-        };
-        let index = PeopleIndex::default();
-        let find = |text: &str| {
-            let wanted: Vec<String> = words(text).into_iter().collect();
-            index.find(&source, &wanted).len()
-        };
-        assert_eq!([find("mei"), find("mei 4320"), find("mai")], [4_321, 1, 0]);
-        index.lock().updated_at = None;
-        assert_eq!(find("MEI 1000"), 1);
-        assert_eq!(
-            source.opened.get(),
-            4_321,
-            "who has not changed stays known"
-        );
     }
 }

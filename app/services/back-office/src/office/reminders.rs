@@ -189,28 +189,3 @@ impl MailSource for ReminderMails {
         self.context.backend.changed(SYSTEM, applied)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_reminder_comes_on_the_morning_of_the_day_before() {
-        let time = |text| text::parse_time(text).expect("a time");
-        let at = |now, until| {
-            let at = due_at(time(until), "Europe/Berlin", time(now));
-            at.map(text::time)
-        };
-        let now = "2027-03-01T12:00:00Z";
-        let before = Some("2027-03-04T09:00:00.000Z".to_owned());
-        assert_eq!(at(now, "2027-03-05T22:59:00Z"), before, "in the evening");
-        assert_eq!(at(now, "2027-03-05T23:00:00Z"), before, "at midnight");
-        assert_eq!(at(now, "2027-03-05T09:00:00Z"), before, "in the morning");
-        let summer = Some("2027-03-28T08:00:00.000Z".to_owned());
-        assert_eq!(at(now, "2027-03-29T12:00:00Z"), summer);
-        // Reserved on the 3rd at one, or an hour before that.
-        assert_eq!(at("2027-03-03T10:00:00Z", "2027-03-05T22:59:00Z"), None);
-        assert_eq!(at("2027-03-03T09:00:00Z", "2027-03-05T22:59:00Z"), before);
-        assert_eq!(at(now, "2027-03-01T12:10:00Z"), None);
-    }
-}

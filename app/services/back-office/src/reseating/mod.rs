@@ -8,7 +8,7 @@ pub mod apply;
 mod exchange;
 pub mod moves;
 mod new_seats;
-mod placing;
+pub(crate) mod placing;
 mod sitting;
 
 use std::collections::BTreeSet;

@@ -15,21 +15,19 @@
 //!
 //! Tickets are held back in [`sale::tickets::delivery`].
 
-mod addresses;
+pub(crate) mod addresses;
 pub mod decide;
-mod groups;
+pub(crate) mod groups;
 mod growth;
 pub mod list;
-mod paid_orders;
+pub(crate) mod paid_orders;
 mod patterns;
 mod read;
 pub mod rules;
-mod scores;
-mod signals;
-#[cfg(test)]
-mod tests;
+pub(crate) mod scores;
+pub(crate) mod signals;
 pub mod trial;
 mod view;
-mod weights;
+pub(crate) mod weights;
 
 pub use scores::ReviewCache;

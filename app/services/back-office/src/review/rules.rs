@@ -23,7 +23,8 @@ pub(super) fn present_rules(context: &Context, record: &EventRecord) -> (u64, Re
 }
 
 /// The rules with a change of some of them.
-pub(super) fn changed(
+#[doc(hidden)]
+pub fn changed(
     known: &ReviewRules,
     threshold: Option<u8>,
     signs: &[ReviewSignPoints],
@@ -118,28 +119,5 @@ pub(crate) fn review_rules_view(context: &Context, record: &EventRecord) -> Revi
         revision,
         threshold: rules.threshold,
         signs: ReviewSign::ALL.map(view).into(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_signs_of_a_reseller_never_exceed_the_highest_score() {
-        let points = |sign: &str, points| ReviewSignPoints {
-            sign: sign.to_owned(),
-            points,
-        };
-        let known = defaults();
-        let same = changed(&known, None, &[]).expect("valid rules");
-        assert_eq!(same, known);
-        let refused = |signs: &[ReviewSignPoints]| changed(&known, None, signs).is_err();
-        assert!(refused(&[points("fast", 9)]));
-        assert!(refused(&[points("slow", 1)]));
-        assert!(!refused(&[points("fast", 9), points("at_once", 9)]));
-        assert!(!refused(&[points("regular", 100)]));
-        assert!(changed(&known, Some(0), &[]).is_err());
-        assert!(changed(&known, Some(101), &[]).is_err());
     }
 }

@@ -65,16 +65,3 @@ pub fn name(sign: ReviewSign) -> &'static str {
         ReviewSign::Regular => "regular",
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_signs_against_a_buyer_add_up_to_the_highest_score() {
-        let rules = defaults();
-        let against = rules.weights.iter();
-        let against = against.filter(|weight| !weight.sign.speaks_for_buyer());
-        assert_eq!(against.map(|weight| weight.points).sum::<u8>(), SCORE_MAX);
-    }
-}

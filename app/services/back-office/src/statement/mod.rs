@@ -9,7 +9,7 @@
 
 mod books;
 mod file;
-mod month;
+pub(crate) mod month;
 mod reader;
 
 use std::ops::Range;

@@ -44,7 +44,7 @@ impl Month {
             .ok_or_else(|| Problem::new(Code::QUERY_INVALID, "a month such as 2027-03").at("month"))
     }
 
-    fn beginning(first: Date, time_zone: &str) -> Option<Self> {
+    pub fn beginning(first: Date, time_zone: &str) -> Option<Self> {
         let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);
         let midnight = |day: Date| {
             let ms = day
@@ -62,25 +62,7 @@ impl Month {
     }
 }
 
-fn first_day(month: &str) -> Option<Date> {
+pub fn first_day(month: &str) -> Option<Date> {
     let day: Date = format!("{month}-01").parse().ok()?;
     (month.len() == 7 && (2000..9000).contains(&day.year())).then_some(day)
-}
-
-#[cfg(test)]
-mod tests {
-    use catalogue::text;
-
-    use super::*;
-
-    #[test]
-    fn a_month_follows_the_clocks_of_its_time_zone() {
-        let first = first_day("2027-03").expect("a month");
-        let month = Month::beginning(first, "Europe/Berlin").expect("it is in range");
-        assert_eq!(text::time(month.period.start), "2027-02-28T23:00:00.000Z");
-        assert_eq!(text::time(month.period.end), "2027-03-31T22:00:00.000Z");
-        for wrong in ["", "2027", "2027-3", "2027-13", "2027-03-01", "1999-12"] {
-            assert_eq!(first_day(wrong), None, "{wrong}");
-        }
-    }
 }

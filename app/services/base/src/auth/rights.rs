@@ -84,7 +84,8 @@ impl Task {
     }
 
     /// Whether a member with this role may do it.
-    fn is_of(self, role: HouseRole) -> bool {
+    #[doc(hidden)]
+    pub fn is_of(self, role: HouseRole) -> bool {
         match role {
             HouseRole::Everything => true,
             HouseRole::Sale => {
@@ -346,36 +347,5 @@ impl ChosenHouse {
     /// Whether a list of events contains this one. Without the header it contains those of all houses.
     pub fn has(self, event: &EventRecord) -> bool {
         self.0.is_none_or(|house| house.0 == event.organizer)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_role_has_its_tasks() {
-        let tasks = |role| {
-            let tasks = Task::ALL.into_iter().filter(move |task| task.is_of(role));
-            tasks.map(Task::name).collect::<Vec<_>>().join(" ")
-        };
-        let table = [
-            (
-                HouseRole::Everything,
-                "figures sale orders people tickets doors house counter customers",
-            ),
-            (HouseRole::Sale, "figures sale orders counter"),
-            (
-                HouseRole::BoxOffice,
-                "figures orders people tickets counter customers",
-            ),
-            (HouseRole::Gate, "figures tickets doors"),
-            (HouseRole::Numbers, "figures"),
-            (HouseRole::Cashier, "figures tickets counter customers"),
-        ];
-        assert_eq!(table.map(|(role, _)| role), HouseRole::ALL);
-        for (role, expected) in table {
-            assert_eq!(tasks(role), expected, "{role:?}");
-        }
     }
 }

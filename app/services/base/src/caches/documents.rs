@@ -39,7 +39,8 @@ struct Cached {
 }
 
 impl DocumentCache {
-    pub(crate) fn get(&self, id: DocumentId) -> Option<DocumentPin> {
+    #[doc(hidden)]
+    pub fn get(&self, id: DocumentId) -> Option<DocumentPin> {
         let mut cached = self.lock();
         let pin = DocumentPin(cached.all.get(&id)?.upgrade()?);
         let position = cached
@@ -75,30 +76,5 @@ impl DocumentCache {
 
     fn lock(&self) -> MutexGuard<'_, Cached> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_pinned_and_recently_used_documents_stay_in_memory() {
-        let cache = DocumentCache::default();
-        let quarter = Bytes::from(vec![0; RECENT_BYTES_MAX / 4]);
-        let insert = |id| cache.insert(DocumentId(id), quarter.clone());
-        let is_kept = |id| cache.get(DocumentId(id)).is_some();
-        let (first, second) = (insert(0), insert(0));
-        drop(first);
-        for id in 1..10 {
-            insert(id);
-            assert!(is_kept(1), "it is used all the time");
-        }
-        assert_eq!(
-            [0, 2, 6, 7, 9].map(is_kept),
-            [true, false, false, true, true]
-        );
-        drop(second);
-        assert!(!is_kept(0));
     }
 }

@@ -12,7 +12,7 @@ use ticket_files::Logo;
 const LOGOS_MAX: usize = 100;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Paper {
+pub enum Paper {
     Ticket,
     Receipt,
 }

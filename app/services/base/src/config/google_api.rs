@@ -111,7 +111,8 @@ impl GoogleApi {
 }
 
 /// The status with the reason of the REST API or of the token endpoint (RFC 6749, section 5.2), for the log.
-fn refusal(status: u16, body: &[u8]) -> String {
+#[doc(hidden)]
+pub fn refusal(status: u16, body: &[u8]) -> String {
     let answer: serde_json::Value = serde_json::from_slice(body).unwrap_or_default();
     let reason = answer["error"]["message"]
         .as_str()
@@ -121,26 +122,4 @@ fn refusal(status: u16, body: &[u8]) -> String {
         "status {status}: {:?}",
         String::from_iter(reason.take(REASON_CHARS_MAX))
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_refusal_has_googles_reason() {
-        for (body, reason) in [
-            (r#"{"error": {"message": "No issuer"}}"#, "No issuer"),
-            (
-                r#"{"error": "invalid_grant", "error_description": "Bad key"}"#,
-                "Bad key",
-            ),
-            ("<html>", "no reason was given"),
-        ] {
-            assert_eq!(
-                refusal(400, body.as_bytes()),
-                format!("status 400: {reason:?}")
-            );
-        }
-    }
 }

@@ -51,7 +51,8 @@ impl Colour {
     }
 
     /// From 1 to 21 (WCAG 2.2, "contrast ratio").
-    fn contrast(self, other: Self) -> f64 {
+    #[doc(hidden)]
+    pub fn contrast(self, other: Self) -> f64 {
         let (one, other) = (self.luminance() + 0.05, other.luminance() + 0.05);
         one.max(other) / one.min(other)
     }
@@ -71,49 +72,5 @@ impl fmt::Display for Colour {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [red, green, blue] = self.0;
         write!(f, "#{red:02x}{green:02x}{blue:02x}")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn colours_are_read_as_people_copy_them() {
-        for (given, read) in [
-            ("#1b5e7a", "#1b5e7a"),
-            (" 1B5E7A ", "#1b5e7a"),
-            ("#1be", "#11bbee"),
-        ] {
-            let colour = Colour::parse(given).map(|colour| colour.to_string());
-            assert_eq!(colour.as_deref(), Some(read), "{given}");
-        }
-        for wrong in [
-            "",
-            "#",
-            "blue",
-            "#1b5e7",
-            "#1b5e7g",
-            "##1b5e7",
-            "#1b5e7a00",
-            "é1b5e7",
-        ] {
-            assert_eq!(Colour::parse(wrong), None, "{wrong}");
-        }
-    }
-
-    #[test]
-    fn text_can_be_read_on_every_colour() {
-        let steps = || (0..=255u8).step_by(15);
-        for red in steps() {
-            for green in steps() {
-                for blue in steps() {
-                    let colour = Colour([red, green, blue]);
-                    assert!(colour.contrast(colour.text()) > 4.5, "{colour}");
-                }
-            }
-        }
-        assert_eq!(Colour([0xf4, 0xb3, 0xc2]).text(), Colour::BLACK);
-        assert_eq!(Colour([0x1b, 0x5e, 0x7a]).text(), Colour::WHITE);
     }
 }

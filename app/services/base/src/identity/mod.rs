@@ -6,7 +6,7 @@ mod cache;
 pub(crate) mod jwt;
 pub mod key;
 mod provider_token;
-mod session_token;
+pub(crate) mod session_token;
 
 use std::sync::Arc;
 

@@ -60,22 +60,3 @@ impl CodeIds {
 pub fn is_code_id(id: TicketId) -> bool {
     id.0 & VERSION_MASK == CODE_VERSION
 }
-
-#[cfg(test)]
-mod tests {
-    use ledger::ShardId;
-
-    use super::*;
-
-    #[test]
-    fn a_code_id_depends_on_key_and_revision_and_leads_back_to_its_ticket() {
-        let (ids, ticket) = (CodeIds([1; 32]), TicketId::new(ShardId(3), 7 << 70 | 9));
-        for revision in [0, 1, u16::MAX] {
-            let id = ids.of(ticket, revision);
-            assert_eq!((ids.ticket(id, revision), id.shard()), (ticket, ShardId(3)));
-            assert_ne!(id, CodeIds([2; 32]).of(ticket, revision));
-            assert_ne!(id.0 >> 80, ids.of(ticket, revision ^ 1).0 >> 80);
-        }
-        assert_eq!(ids.ticket(ticket, 1), ticket);
-    }
-}

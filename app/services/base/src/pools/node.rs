@@ -37,7 +37,8 @@ pub struct Pools {
 }
 
 impl Pools {
-    pub(crate) fn new(limits: &Limits, metrics: &Metrics) -> Self {
+    #[doc(hidden)]
+    pub fn new(limits: &Limits, metrics: &Metrics) -> Self {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let threads = |count| PoolSize {
             address_max: CALCULATIONS_PER_ADDRESS_MAX,
@@ -58,43 +59,5 @@ impl Pools {
             archives: pool("archives", PoolSize::new(1, 384)),
             streams: pool("streams", of_house(limits.streams_max, streams)),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use ledger::BuyerId;
-    use people::HouseId;
-
-    use super::*;
-    use crate::pools::tenant::{Member, Tenant};
-
-    #[test]
-    fn the_largest_body_fits_beside_all_bodies_of_another_house() {
-        let pools = Pools::new(&Limits::default(), &Metrics::new());
-        let enter = |house, person, bytes| {
-            let (house, member) = (Some(HouseId(house)), Member::Person(BuyerId(person)));
-            pools.bodies.try_enter(Tenant { house, member }, bytes).ok()
-        };
-        let held: Vec<_> = (0..200).filter_map(|it| enter(1, it, 1 << 20)).collect();
-        assert!((60..=64).contains(&held.len()), "{}", held.len());
-        assert!(enter(2, 0, BODY_CLAIM_BYTES_MAX).is_some());
-    }
-
-    #[test]
-    fn the_manual_has_a_row_for_each_pool() {
-        let metrics = Metrics::new();
-        let _pools = Pools::new(&Limits::default(), &metrics);
-        let (text, prefix) = (metrics.render(), "usher_api_pool_max{kind=\"");
-        let names = text.lines().filter_map(|line| line.strip_prefix(prefix));
-        let mut measured: Vec<_> = names.filter_map(|rest| rest.split('"').next()).collect();
-        let manual = include_str!("../../../../../docs/reference/limits.md");
-        let (_, section) = manual.split_once("## Pools").expect("the heading");
-        let lines = section.lines().take_while(|line| !line.starts_with('#'));
-        let rows = lines.filter_map(|line| line.strip_prefix("| `")?.split('`').next());
-        let mut listed: Vec<_> = rows.collect();
-        measured.sort_unstable();
-        listed.sort_unstable();
-        assert_eq!((measured.len(), measured), (8, listed));
     }
 }

@@ -126,6 +126,13 @@ impl Pool {
         Problem::new(Code::OVERLOADED, detail)
     }
 
+    /// Whether the account of any house or caller is in memory, for tests.
+    #[doc(hidden)]
+    pub fn has_accounts(&self) -> bool {
+        let state = self.lock();
+        !state.houses.is_empty() || !state.members.is_empty()
+    }
+
     fn claim(
         &self,
         claim: Claim,
@@ -279,93 +286,4 @@ fn fits([size, house_max]: [usize; 2], [total, house, member]: [usize; 3], claim
     let is_divided = claim.tenant.member != Member::All;
     house + claim.units <= of_house
         && (!is_divided || member + claim.units <= share(of_house, house - member))
-}
-
-#[cfg(test)]
-mod tests {
-    use futures::FutureExt;
-    use futures::future::BoxFuture;
-    use ledger::BuyerId;
-
-    use super::*;
-
-    type Entering<'a> = BoxFuture<'a, Result<Permit, Problem>>;
-
-    fn tenant(house: u128, person: u128) -> Tenant {
-        Tenant {
-            house: Some(HouseId(house)),
-            member: Member::Person(BuyerId(person)),
-        }
-    }
-
-    fn pool(units: usize, waiting_max: usize) -> Pool {
-        Pool::new("test", PoolSize::new(units, waiting_max), &Metrics::new())
-    }
-
-    fn granted(entering: &mut Entering<'_>) -> Option<Permit> {
-        let result = entering.now_or_never()?;
-        Some(result.expect("it has a place"))
-    }
-
-    fn waiting(pool: &Pool, tenant: Tenant, units: usize) -> Entering<'_> {
-        let mut entering = pool.enter(tenant, units).boxed();
-        assert!(granted(&mut entering).is_none(), "it has to wait");
-        entering
-    }
-
-    #[test]
-    fn houses_take_turns_and_so_do_the_callers_of_a_house() {
-        let pool = pool(1, 64);
-        let mut running = pool.try_enter(tenant(1, 1), 1).ok();
-        let arrivals = [(1, 1), (1, 1), (1, 1), (1, 2), (2, 3), (2, 3)];
-        let mut line = Vec::from(arrivals.map(|it| (it, waiting(&pool, tenant(it.0, it.1), 1))));
-        let mut served = Vec::new();
-        while !line.is_empty() {
-            drop(running.take());
-            let next = line.iter_mut().position(|(_, entering)| {
-                running = granted(entering);
-                running.is_some()
-            });
-            served.push(line.remove(next.expect("one is served")).0);
-        }
-        assert_eq!(served, [(2, 3), (1, 2), (2, 3), (1, 1), (1, 1), (1, 1)]);
-        drop(running);
-        let state = pool.lock();
-        assert!(state.houses.is_empty() && state.members.is_empty());
-    }
-
-    #[test]
-    fn a_caller_leaves_places_to_their_house_and_a_house_to_others() {
-        let pool = pool(1, 128);
-        let _running = pool.try_enter(tenant(1, 1), 1);
-        let mut line = Vec::new();
-        let mut fill = |tenant| {
-            let entering = (0..200).map(|_| pool.enter(tenant, 1).boxed());
-            let placed =
-                entering.filter_map(|mut it| (&mut it).now_or_never().is_none().then_some(it));
-            let before = line.len();
-            line.extend(placed);
-            line.len() - before
-        };
-        assert_eq!(
-            [tenant(1, 1), tenant(1, 2), tenant(2, 3)].map(&mut fill),
-            [98, 12, 13]
-        );
-        drop(line);
-        assert_eq!(pool.lock().total.waiting, 0, "dropped requests leave");
-    }
-
-    #[test]
-    fn a_large_claim_is_passed_only_by_small_ones() {
-        let pool = pool(640, 8);
-        let enter = |house, units| pool.try_enter(tenant(house, house), units).ok();
-        let (first, second) = (enter(1, 200), enter(1, 200));
-        assert!(first.is_some() && second.is_some());
-        let mut large = waiting(&pool, tenant(2, 2), 400);
-        drop(first);
-        assert!(enter(1, 200).is_none(), "it would fit");
-        assert!(enter(3, 20).is_some());
-        drop(second);
-        assert!(granted(&mut large).is_some());
-    }
 }

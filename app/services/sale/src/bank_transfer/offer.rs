@@ -91,7 +91,7 @@ pub(crate) fn admission_rate_of_waiting(
 }
 
 /// 23:59 at the venue on the last day to pay; `None` after the offer has ended.
-fn last_minute(
+pub fn last_minute(
     terms: BankTransferTerms,
     starts_at: Option<Timestamp>,
     zone: &str,
@@ -110,32 +110,4 @@ fn last_minute(
     let end = day.at(23, 59, 0, 0).to_zoned(zone).ok()?;
     let end_ms = u64::try_from(end.timestamp().as_millisecond()).ok()?;
     Some(Timestamp(end_ms))
-}
-
-#[cfg(test)]
-mod tests {
-    use catalogue::text::parse_time;
-
-    use super::*;
-
-    #[test]
-    fn the_deadline_is_the_end_of_a_day_at_the_venue_before_that_of_the_event() {
-        let terms = BankTransferTerms {
-            days_to_pay: 7,
-            ends_days_before: 3,
-            unpaid_seats_max: 1,
-        };
-        let start = parse_time("2027-04-10T18:00:00Z");
-        let at = |now| last_minute(terms, start, "Europe/Berlin", parse_time(now).unwrap());
-        // Half past midnight in Berlin, and summer time begins within the week.
-        assert_eq!(
-            at("2027-03-24T23:30:00Z"),
-            parse_time("2027-04-01T21:59:00Z")
-        );
-        assert_eq!(
-            at("2027-04-07T18:00:00Z"),
-            parse_time("2027-04-09T21:59:00Z")
-        );
-        assert_eq!(at("2027-04-07T18:00:01Z"), None);
-    }
 }

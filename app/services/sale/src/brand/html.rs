@@ -75,38 +75,3 @@ fn linked(text: &str) -> String {
     }
     html + &escaped(rest)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_addresses_become_links_and_text_stays_text() {
-        let link =
-            |address: &str| format!("<a href=\"{address}\" style=\"color:#14171c\">{address}</a>");
-        for (text, html) in [
-            (
-                "a <b>bold</b>\nline",
-                "a &lt;b&gt;bold&lt;/b&gt;<br>line".to_owned(),
-            ),
-            (
-                "See (https://a.example/x?a=1&b=2).",
-                format!("See ({}).", link("https://a.example/x?a=1&amp;b=2")),
-            ),
-            (
-                "http://a.example/\"onclick=\"x https://b.example",
-                format!(
-                    "{} {}",
-                    link("http://a.example/&quot;onclick=&quot;x"),
-                    link("https://b.example")
-                ),
-            ),
-            (
-                "javascript:alert(1) https://",
-                "javascript:alert(1) https://".to_owned(),
-            ),
-        ] {
-            assert_eq!(linked(text), html);
-        }
-    }
-}

@@ -29,27 +29,29 @@ pub struct Brand {
     site: Site,
 }
 
-enum Site {
+#[doc(hidden)]
+pub enum Site {
     Own(Arc<Domain>),
     /// The operator's domain, where URLs select the house by this public name.
     Shared(String),
 }
 
 impl Brand {
+    #[doc(hidden)]
+    pub fn new(profile: Arc<House>, site: Site) -> Self {
+        Self { profile, site }
+    }
+
     /// The brand at a house's own domain.
     pub fn at_domain(context: &SaleContext, domain: &Arc<Domain>) -> Self {
-        Self {
-            profile: context.backend.house(domain.house).unwrap_or_default(),
-            site: Site::Own(domain.clone()),
-        }
+        let profile = context.backend.house(domain.house).unwrap_or_default();
+        Self::new(profile, Site::Own(domain.clone()))
     }
 
     /// The brand at the operator's domain; `None` if the house has none.
     pub fn shared(context: &SaleContext, house: HouseId) -> Option<Self> {
-        Some(Self {
-            profile: context.backend.house(house).filter(|it| it.has_brand())?,
-            site: Site::Shared(public_name(house.0)),
-        })
+        let profile = context.backend.house(house).filter(|it| it.has_brand())?;
+        Some(Self::new(profile, Site::Shared(public_name(house.0))))
     }
 
     /// The brand in the links that a house's buyers get, see [`base::config::Shop::url_of`].
@@ -186,47 +188,4 @@ pub fn absolute_legal_links(
     let mut links = brand.legal_links(&shop.legal, language, site);
     links.retain(|(_, url)| !url.starts_with('/'));
     links
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_operators_legal_pages_stand_in_for_those_that_the_house_lacks() {
-        let shop = Legal(vec![
-            (
-                LegalPage::Imprint,
-                Statement::At("https://shop.example/imprint".to_owned()),
-            ),
-            (LegalPage::Terms, Statement::Text("Our terms".to_owned())),
-            (
-                LegalPage::Contact,
-                Statement::At("mailto:ask@shop.example".to_owned()),
-            ),
-        ]);
-        let profile = Arc::new(House {
-            imprint: "Old Theatre\n\nHarbour Street 4".to_owned(),
-            privacy: "https://theatre.example/privacy".to_owned(),
-            ..House::default()
-        });
-        let links = |site, url| {
-            let profile = profile.clone();
-            let links = Brand { profile, site }.legal_links(&shop, Language::EN, url);
-            Vec::from_iter(links.iter().map(|(title, url)| format!("{title} {url}")))
-        };
-        let shared = [
-            "Legal notice https://shop.example/imprint?organizer=ab",
-            "Privacy https://theatre.example/privacy",
-            "Terms https://shop.example/terms?organizer=ab",
-            "Contact mailto:ask@shop.example",
-        ];
-        assert_eq!(
-            links(Site::Shared("ab".to_owned()), "https://shop.example"),
-            shared
-        );
-        let domain = Domain::new(HouseId(1), "https://theatre.example").expect("a domain");
-        let own = ["Legal notice /imprint", shared[1], "Terms /terms"];
-        assert_eq!(links(Site::Own(Arc::new(domain)), ""), own);
-    }
 }

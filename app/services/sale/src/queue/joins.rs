@@ -39,7 +39,7 @@ struct NextBatch {
 
 /// All joins of a batch are of one kind.
 #[derive(Clone, Copy)]
-pub(super) enum JoinKind {
+pub enum JoinKind {
     Verified,
     /// With the number of a single code.
     WithCode(u64),
@@ -47,7 +47,7 @@ pub(super) enum JoinKind {
     Unverified(u32),
 }
 
-pub(super) struct PendingJoin {
+pub struct PendingJoin {
     pub(super) buyer: BuyerId,
     pub(super) kind: JoinKind,
     pub(super) result: oneshot::Sender<JoinResult>,
@@ -63,7 +63,8 @@ impl Joins {
     }
 
     /// Adds a buyer to the next batch. `true` when the caller has to start the task that proposes it.
-    pub(super) fn enqueue(
+    #[doc(hidden)]
+    pub fn enqueue(
         &self,
         event: EventId,
         buyer: BuyerId,
@@ -97,7 +98,8 @@ impl Joins {
     ///
     /// Each batch is a log entry, which costs the cluster as much as dozens of joins. So while many people join, a batch
     /// waits a moment for most of those who are expected at the present rate.
-    pub(super) async fn next_batch(&self, event: EventId, previous: usize) -> Vec<PendingJoin> {
+    #[doc(hidden)]
+    pub async fn next_batch(&self, event: EventId, previous: usize) -> Vec<PendingJoin> {
         if let Some((wait_max, complete)) = self.expect_joins(event, previous) {
             let _ = timeout(wait_max, complete).await;
         }
@@ -136,46 +138,5 @@ impl Joins {
 
     fn by_event(&self) -> MutexGuard<'_, HashMap<EventId, NextBatch>> {
         self.by_event.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use futures::FutureExt;
-
-    use super::*;
-
-    const EVENT: EventId = EventId(1);
-
-    /// Adds joins, which wait until they are taken.
-    fn enqueue(joins: &Joins, count: usize) {
-        for _ in 0..count {
-            assert!(joins.enqueue(EVENT, BuyerId(1), JoinKind::Verified).is_ok());
-        }
-    }
-
-    #[tokio::test]
-    async fn a_batch_waits_a_moment_for_those_who_are_expected() {
-        let joins = Joins::new(1_000);
-        enqueue(&joins, 1);
-        let first = joins.next_batch(EVENT, 0).now_or_never();
-        assert_eq!(first.map(|batch| batch.len()), Some(1), "a single join");
-
-        enqueue(&joins, 10);
-        let mut next = Box::pin(joins.next_batch(EVENT, 40));
-        assert!(next.as_mut().now_or_never().is_none());
-        enqueue(&joins, 26);
-        assert!(next.as_mut().now_or_never().is_none());
-        enqueue(&joins, 1);
-        let complete = next.now_or_never().map(|batch| batch.len());
-        assert_eq!(complete, Some(37), "three quarters of the last 50");
-
-        enqueue(&joins, 2);
-        assert_eq!(
-            joins.next_batch(EVENT, 40).await.len(),
-            2,
-            "no further joins"
-        );
-        assert!(joins.next_batch(EVENT, 2).await.is_empty());
     }
 }

@@ -409,7 +409,8 @@ fn seller_country(record: &EventRecord, order: &Order) -> String {
 }
 
 /// The end of the year until which invoices are kept.
-fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
+#[doc(hidden)]
+pub fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     let years = match country {
         "AT" => 7,
         "DE" => 8,
@@ -496,19 +497,4 @@ pub(super) async fn current_addresses(context: &Context, order: &Order) -> Resul
     };
     let recipients = open_recipients(context, &saved.content)?;
     Ok(Stored { recipients, saved })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn books_end_with_a_year() {
-        let paid_at = Timestamp(1_796_000_000_000);
-        let end = |country| catalogue::text::time(books_until(country, paid_at));
-        // It was paid in November 2026.
-        assert_eq!(end("DE"), "2035-01-01T00:00:00.000Z");
-        assert_eq!(end("AT"), "2034-01-01T00:00:00.000Z");
-        assert_eq!(end("FR"), "2037-01-01T00:00:00.000Z");
-    }
 }

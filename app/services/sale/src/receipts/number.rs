@@ -74,22 +74,3 @@ pub fn of_order(places: &Places<'_>, order: &Order) -> Vec<(String, Timestamp, b
     let corrections = corrections.map(|it| (of_correction(places, order, it), it.at(), true));
     invoices.chain(corrections).collect()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_series_names_the_event_the_shard_and_the_last_restore_before_the_document() {
-        let restore = |mark, cut_s| Restore {
-            mark,
-            cuts_s: vec![0, cut_s],
-        };
-        let restores = [restore(33, 100), restore(u32::MAX, 200)];
-        let series = |at_s| series(&restores, EventId(0x1_0000_0083), ShardId(2), at_s);
-        assert_eq!(series(100), "04000043-2");
-        assert_eq!(series(101), "04000043-2-0011");
-        assert_eq!(series(200), "04000043-2-0011");
-        assert_eq!(series(201), "04000043-2-ZZZZ");
-    }
-}

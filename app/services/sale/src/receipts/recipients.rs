@@ -62,7 +62,8 @@ impl Recipients {
         self.0.into_iter().flatten().map(|known| known.address)
     }
 
-    fn parse(plain: &[u8]) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn parse(plain: &[u8]) -> Option<Self> {
         let single = |address| {
             Self(vec![Some(Recipient {
                 address,
@@ -75,7 +76,8 @@ impl Recipients {
             .ok()
     }
 
-    fn to_json(&self) -> Vec<u8> {
+    #[doc(hidden)]
+    pub fn to_json(&self) -> Vec<u8> {
         let plain = match &self.0[..] {
             [Some(only)] if !only.has_net_prices && only.contact.is_none() => {
                 serde_json::to_vec(&only.address)
@@ -100,22 +102,4 @@ pub fn open_recipients(context: &Context, sealed: &[u8]) -> Result<Recipients, P
         tracing::error!("an address cannot be decrypted; do all nodes have the same `secret`?");
         Problem::new(Code::INTERNAL, "the address cannot be read")
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_address_of_an_earlier_release_keeps_its_form_until_there_is_a_second_one() {
-        let stored = br#"{"company":"Ost","address":"Market 1","postcode":"1010","town":"Vienna","country":"AT"}"#;
-        let mut recipients = Recipients::parse(stored).expect("a single address");
-        assert_eq!(recipients.to_json(), stored);
-        let mut second = recipients.get(0).expect("the first recipient").clone();
-        second.address.company = "West".to_owned();
-        recipients.set_last(1, second);
-        let read = Recipients::parse(&recipients.to_json()).expect("a list");
-        let companies: Vec<String> = read.into_addresses().map(|it| it.company).collect();
-        assert_eq!(companies, ["Ost", "West"]);
-    }
 }

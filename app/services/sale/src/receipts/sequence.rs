@@ -41,34 +41,3 @@ fn precedes(step: &Step, further: &FurtherInvoice) -> bool {
         (Step::Further(_), _) => true,
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use ledger::invoices::Issued;
-
-    use super::*;
-
-    #[test]
-    fn documents_of_one_second_keep_their_positions_in_every_release() {
-        let issued = |number| Issued { number, at_s: 9 };
-        let [first, second] = [1, 2].map(|number| Correction {
-            issued: issued(number),
-            ..Correction::default()
-        });
-        for (next_correction, position) in [(0, 2), (2, 1)] {
-            let further = FurtherInvoice {
-                issued: issued(2),
-                next_correction,
-                ..FurtherInvoice::default()
-            };
-            let invoice = Invoice {
-                corrections: vec![first, second],
-                further: vec![further],
-                ..Invoice::default()
-            };
-            let mut expected = vec![Step::Correction(first), Step::Correction(second)];
-            expected.insert(position, Step::Further(1));
-            assert_eq!(steps(&invoice), expected);
-        }
-    }
-}

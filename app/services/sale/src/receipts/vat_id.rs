@@ -41,39 +41,3 @@ pub fn read(field: &str, text: Option<&str>) -> Result<String, Problem> {
     let rest = rest.filter(|_| written.len() <= CHARS_MAX);
     Ok(format!("{prefix}{}", rest.unwrap_or(number)))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_id_keeps_its_spaces_except_in_the_xml() {
-        for (typed, printed, structured) in [
-            (
-                "CHE-123.456.788 MWST",
-                "CHE-123.456.788 MWST",
-                "CHE-123.456.788MWST",
-            ),
-            (
-                " CHE-123.456.788\u{a0} MwSt\n",
-                "CHE-123.456.788 MwSt",
-                "CHE-123.456.788MWST",
-            ),
-            ("no 123 456 785 mva", "NO 123 456 785 MVA", "NO123456785MVA"),
-            ("UK 123 4567 89", "GB 123 4567 89", "GB123456789"),
-            ("D E123 456", "DE123456", "DE123456"),
-            (
-                "DE 1 2 3 4 5 6 7 8 9 1 2 3 4 5 6",
-                "DE123456789123456",
-                "DE123456789123456",
-            ),
-            (" ", "", ""),
-        ] {
-            let stored = read("vat_id", Some(typed)).expect(typed);
-            assert_eq!((&*stored, &*compact(&stored)), (printed, structured));
-        }
-        for wrong in ["123 456", "ZZ 123", "DE", "DE <1>", "Dé123"] {
-            assert!(read("vat_id", Some(wrong)).is_err(), "{wrong}");
-        }
-    }
-}

@@ -19,7 +19,7 @@ mod group_legs;
 mod office;
 mod online;
 mod open_order;
-mod orphan_rule;
+pub(crate) mod orphan_rule;
 mod orphan_seats;
 mod others;
 mod plan;

@@ -23,5 +23,5 @@ mod open;
 mod record;
 mod seats;
 mod tickets;
-mod together;
+pub(crate) mod together;
 pub mod view;

@@ -3,7 +3,7 @@
 //! A challenge is an encrypted time, so that every node can check it and none has to remember it. The session that it starts records
 //! it, so that a recorded sign-in starts no second session, neither with another form of its signature nor for another role.
 
-mod ceremony;
+pub(crate) mod ceremony;
 pub mod protection;
 
 use api_types::accounts::{

@@ -1,16 +1,16 @@
+//! Detection of rings of accounts.
+//!
 //! Goal: with the default rules, each kind of ring is one entry, and no household is listed.
 //! Method: all of them buy at one event with a limit of four tickets, among ordinary buyers. Rings take their time, and households pay
 //! at once and within seconds, so that no case is decided by its speed.
 
 use std::collections::BTreeMap;
 
+use back_office::parts::{PaidOrder, PaidOrders, defaults, scored};
 use ledger::{BuyerId, Instrument, Timestamp};
 use sale::orders::contact::Contact;
 
-use super::paid_orders::{PaidOrder, PaidOrders};
-use super::scores::scored;
-use super::signals::tests::{NOW, events, order, people};
-use super::weights::defaults;
+use super::fixtures::{NOW, events, order, people};
 
 const NAMES: [&str; 12] = [
     "amira", "bruno", "carla", "deniz", "edith", "farid", "greta", "hamid", "irene", "jonas",

@@ -1,29 +1,32 @@
-//! Tests that nodes accept the certificates that `usher cert` creates.
+//! Certificates that `usher cert` creates, and their acceptance by nodes.
 
 use std::path::Path;
+use std::process::Command;
 
-use clap::Parser;
 use raft_node::platform::tls::{Tls, TlsFiles, node_name};
+use rcgen::{KeyPair, PKCS_ECDSA_P256_SHA256};
 use uuid::Uuid;
 
-use super::{Args, run};
-use crate::CliError;
+use crate::support::USHER;
 
 const CLUSTER: Uuid = Uuid::from_u128(0x0190_b1a0);
 
-#[derive(Parser)]
-struct CommandLine {
-    #[command(subcommand)]
-    args: Args,
-}
-
-fn cert(dir: &Path, words: &str) -> Result<(), CliError> {
+/// Runs `usher cert`. The error is its standard error.
+fn cert(dir: &Path, words: &str) -> Result<(), String> {
     let words = words.replace("CLUSTER", &format!("--cluster-id {CLUSTER}"));
-    let mut line: Vec<String> = vec!["cert".to_owned()];
-    line.extend(words.split_whitespace().map(str::to_owned));
-    line.extend(["--dir".to_owned(), dir.display().to_string()]);
-    let parsed = CommandLine::try_parse_from(line).map_err(|e| CliError::Invalid(e.to_string()))?;
-    run(parsed.args).map(|_| ())
+    let mut command = Command::new(USHER);
+    command.arg("cert").args(words.split_whitespace());
+    let output = command
+        .arg("--dir")
+        .arg(dir)
+        .output()
+        .expect("usher starts");
+    let error = String::from_utf8_lossy(&output.stderr).into_owned();
+    match output.status.code() {
+        Some(0) => Ok(()),
+        Some(1 | 2) => Err(error),
+        _ => panic!("{words}: {}: {error}", output.status),
+    }
 }
 
 fn files(dir: &Path, stem: &str) -> TlsFiles {
@@ -99,7 +102,7 @@ fn existing_files_are_not_replaced_and_invalid_arguments_create_none() {
     let root = tempfile::tempdir().unwrap();
     let dir = root.path();
     let refused = |words: &str, reason: &str| {
-        let error = cert(dir, words).unwrap_err().to_string();
+        let error = cert(dir, words).unwrap_err();
         assert!(error.contains(reason), "{words}: {error}");
     };
     refused("create-node CLUSTER --node 1 --host 127.0.0.1", "ca.key");
@@ -125,4 +128,14 @@ fn existing_files_are_not_replaced_and_invalid_arguments_create_none() {
     );
     let files: Vec<_> = std::fs::read_dir(dir).unwrap().collect();
     assert_eq!(files.len(), 2, "only those of the authority: {files:?}");
+}
+
+/// The library's default curve differs between its releases.
+#[test]
+fn keys_are_on_p256() {
+    let root = tempfile::tempdir().unwrap();
+    cert(root.path(), "create-ca --days 1").expect("an authority");
+    let pem = std::fs::read_to_string(root.path().join("ca.key")).unwrap();
+    let key = KeyPair::from_pem(&pem).expect("its key");
+    assert_eq!(key.algorithm(), &PKCS_ECDSA_P256_SHA256);
 }

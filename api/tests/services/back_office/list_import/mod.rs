@@ -1,3 +1,5 @@
+//! Interpretation of uploaded ticket lists and guest lists.
+//!
 //! Goal: no list is misread silently, and no ordinary one is refused.
 //!
 //! Method: the files in `cases/` have lists with their results. `## ` starts a case, `? ` gives its query as JSON, `= ` is a ticket, a
@@ -5,21 +7,19 @@
 //! given as a count. Each list is also read as Windows and Excel save it.
 
 use api_types::imports::{ImportQuery, ListFinding, ListPreview};
-
-use super::choices::{Choices, ListKind};
-use super::{guests, tickets};
+use back_office::parts::{Choices, ListKind, read_guests, read_tickets};
 
 fn read(kind: ListKind, query: &ImportQuery, file: &[u8]) -> (Vec<String>, ListPreview) {
     let choices = Choices::parse(kind, query).expect("a valid query");
     if kind == ListKind::Guests {
-        let list = guests::read(file, &choices);
+        let list = read_guests(file, &choices);
         let guests = list.guests.iter().map(|guest| {
             let email = guest.email.as_deref().unwrap_or_default();
             format!("{}|{email}|{}", guest.name, guest.tickets())
         });
         return (guests.collect(), list.preview);
     }
-    let (tickets, preview) = tickets::read(file, &choices);
+    let (tickets, preview) = read_tickets(file, &choices);
     let tickets = tickets.into_iter().map(|ticket| {
         let (it, status) = (
             ticket.details,

@@ -1,0 +1,59 @@
+//! Signing and verification of session tokens.
+
+use base::config::{ApiConfig, IssuerKey};
+use base::identity::{Identities, Role, SessionClaims};
+use base::parts::SessionTokens;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use catalogue::version::SESSION_MACS;
+use ledger::{BuyerId, Timestamp};
+use people::{HouseId, SessionId};
+
+const NOW: Timestamp = Timestamp(1_000_000_000);
+const CLAIMS: SessionClaims = SessionClaims {
+    person: BuyerId(5),
+    role: Role::Buyer,
+    session: SessionId(6),
+    house: Some(HouseId(7)),
+    issued_at: NOW,
+    until: Timestamp(NOW.0 + 60_000),
+};
+
+fn cluster(secret: u8) -> (SessionTokens, Identities) {
+    let config = ApiConfig::from_secret("cluster", &[secret; 32], true);
+    let sessions = SessionTokens::new(&config);
+    let identities = Identities::new(&config, &sessions).expect("good keys");
+    (sessions, identities)
+}
+
+#[test]
+fn tokens_of_both_cluster_versions_are_valid_in_their_cluster_until_they_expire() {
+    let ((sessions, own), (_, other)) = (cluster(1), cluster(2));
+    for (version, algorithm) in [(SESSION_MACS - 1, "EdDSA"), (SESSION_MACS, "HS256")] {
+        let token = sessions.sign(&CLAIMS, version);
+        let (header, _) = token.split_once('.').expect("a JWT");
+        let header = URL_SAFE_NO_PAD.decode(header).expect("base64url");
+        let header: serde_json::Value = serde_json::from_slice(&header).expect("JSON");
+        assert_eq!(header["alg"], algorithm);
+
+        let caller = own.verify(&token, NOW).expect("valid");
+        assert_eq!(caller.person, CLAIMS.person);
+        assert_eq!(caller.session, Some(CLAIMS.session));
+        assert_eq!(caller.house, CLAIMS.house);
+        assert!(!caller.is_program);
+        assert!(own.verify(&token, CLAIMS.until).is_err());
+        assert!(other.verify(&token, NOW).is_err());
+    }
+}
+
+#[test]
+fn the_key_that_programs_sign_with_cannot_sign_a_session() {
+    let mut config = ApiConfig::from_secret("cluster", &[1; 32], true);
+    let IssuerKey::Hs256(secret) = &config.issuers[0].key else {
+        panic!("the cluster's own issuer has a shared secret");
+    };
+    config.session_mac_key = secret[..].try_into().expect("32 bytes");
+    let forger = SessionTokens::new(&config);
+    let token = forger.sign(&CLAIMS, SESSION_MACS);
+    assert!(cluster(1).1.verify(&token, NOW).is_err());
+}

@@ -1,0 +1,74 @@
+//! Storage and expiry of buyers' answers to an event's questions.
+
+use bytes::Bytes;
+use ledger::version::NEWEST;
+use ledger::{BuyerId, OrderId, Timestamp};
+use people::codec::{restore, save};
+use people::limits::ANSWERS_BYTES_MAX;
+use people::{People, PeopleAcceptance, PeopleCommand, PeopleRejection};
+
+use crate::common::{ANN, NOW, indexed_records};
+
+fn answer(person: BuyerId, order: u128, text: &'static str, until: u64) -> PeopleCommand {
+    PeopleCommand::SetAnswers {
+        person,
+        order: OrderId(order),
+        answers: Bytes::from_static(text.as_bytes()),
+        until: Timestamp(until),
+    }
+}
+
+fn orders(people: &People, person: BuyerId) -> Vec<u128> {
+    people
+        .answers_of(person)
+        .map(|(order, _)| order.0)
+        .collect()
+}
+
+#[test]
+fn answers_end_at_their_time_or_with_their_person() {
+    let mut people = People::default();
+    let all = [
+        answer(ANN, 1, "Ann", 2_000),
+        answer(ANN, 1, "Ann Ost", 5_000),
+        answer(ANN, 2, "Ann", 2_000),
+        answer(BuyerId(2), 3, "Ben", 9_000),
+        answer(ANN, 4, "", 9_000),
+    ];
+    for command in &all {
+        let saved = people.apply(NOW, NEWEST, command);
+        assert_eq!(saved, Ok(PeopleAcceptance::AnswersSaved));
+    }
+    assert_eq!(orders(&people, ANN), [1, 2]);
+    let kept = people.answers(ANN, OrderId(1)).expect("answers");
+    assert_eq!(kept.content, "Ann Ost");
+    assert!(people.answers(BuyerId(2), OrderId(1)).is_none());
+    assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
+
+    let nothing = PeopleCommand::FinishMails {
+        numbers: Vec::new(),
+    };
+    assert!(people.apply(Timestamp(2_000), NEWEST, &nothing).is_ok());
+    assert_eq!(orders(&people, ANN), [1]);
+    let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
+    assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
+    assert_eq!(orders(&people, ANN), [0; 0]);
+    assert_eq!(orders(&people, BuyerId(2)), [3]);
+    assert_eq!(indexed_records(&people, "answers"), 1);
+}
+
+#[test]
+fn answers_that_are_too_large_change_nothing() {
+    let mut people = People::default();
+    let large = PeopleCommand::SetAnswers {
+        person: ANN,
+        order: OrderId(1),
+        answers: vec![0; ANSWERS_BYTES_MAX + 1].into(),
+        until: Timestamp(9_000),
+    };
+    assert_eq!(
+        people.apply(NOW, NEWEST, &large),
+        Err(PeopleRejection::TooLarge)
+    );
+    assert_eq!(orders(&people, ANN), [0; 0]);
+}

@@ -1,0 +1,13 @@
+//! Parts of the commands of `usher`.
+
+mod backup;
+mod cert;
+mod completions;
+mod debug_bundle;
+mod demo;
+mod dev;
+mod key;
+mod systemd;
+mod top;
+mod upgrade;
+mod verify_draw;
