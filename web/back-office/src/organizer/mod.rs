@@ -74,6 +74,7 @@ pub(crate) mod counter;
 mod doors;
 mod draft;
 mod ending;
+mod entry;
 mod event;
 mod events;
 mod exchange;
