@@ -196,8 +196,8 @@ fn replay_segment(
             "a checkpoint cannot be read",
         ));
     }
-    let mut later = offset + ALIGN_BYTES;
-    while later + FRAME_BYTES <= contents.len() {
+    let (mut later, end) = (offset + ALIGN_BYTES, end_of_data(contents));
+    while later < end && later + FRAME_BYTES <= contents.len() {
         if let Parsed::Valid { synced_upto, .. } = parse(contents, location(header, later))
             && synced_upto as usize > offset
         {
@@ -214,6 +214,18 @@ fn replay_segment(
         later += ALIGN_BYTES;
     }
     Ok(SegmentEnd::Open(offset))
+}
+
+/// The offset behind the last byte that is not zero. Most of an open segment is zeros, so they are compared in blocks.
+fn end_of_data(contents: &[u8]) -> usize {
+    static ZEROS: [u8; 4_096] = [0; 4_096];
+    let mut rest = contents;
+    while let Some(before) = rest.strip_suffix(&ZEROS) {
+        rest = before;
+    }
+    rest.iter()
+        .rposition(|byte| *byte != 0)
+        .map_or(0, |at| at + 1)
 }
 
 fn location(header: &Header, offset: usize) -> Location {
@@ -288,9 +300,7 @@ async fn reopen(
     if (contents.len() as u64) < header.size {
         attempt("extend", path, file.set_len(header.size)).await?;
     }
-    // The file may end inside the padding of the last record.
-    let leftover = contents.get(offset..).unwrap_or_default();
-    let is_torn = leftover.iter().any(|byte| *byte != 0);
+    let is_torn = end_of_data(contents) > offset;
     if is_torn && !planted!(TornTailKept) {
         probes::reached(probes::Mark::TornTailCut);
         tracing::debug!(path, offset, "removing a torn write at the end of the log");
