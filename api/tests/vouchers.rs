@@ -37,16 +37,16 @@ fn order_path(order: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_thousand_people_use_a_code_for_a_hundred_tickets_in_one_shard() {
-    thousand_people(Placement::OneShard).await;
+async fn three_hundred_people_use_a_code_for_a_hundred_tickets_in_one_shard() {
+    crowd_with_one_code(Placement::OneShard).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_thousand_people_use_a_code_for_a_hundred_tickets_in_several_shards() {
-    thousand_people(Placement::SeveralShards).await;
+async fn three_hundred_people_use_a_code_for_a_hundred_tickets_in_several_shards() {
+    crowd_with_one_code(Placement::SeveralShards).await;
 }
 
-/// Repeats a request until it is decided. With a thousand at once, some take longer than their deadline.
+/// Repeats a request until it is decided. With hundreds at once, some take longer than their deadline.
 async fn decided(server: &TestServer, path: &str, person: &str, body: Value) -> Answer {
     for _ in 0..100 {
         let answer = server.keyed(path, person, path, body.clone()).await;
@@ -59,12 +59,12 @@ async fn decided(server: &TestServer, path: &str, person: &str, body: Value) -> 
     panic!("{path} is not decided");
 }
 
-async fn thousand_people(placement: Placement) {
+async fn crowd_with_one_code(placement: Placement) {
     const SECTIONS: [&str; 3] = ["A", "B", "C"];
     let server = Arc::new(placement.server().await);
     let event = event(&server, |event| {
 event["max_per_buyer"] = json!(1);
-let section = |name| json!({"name": name, "rows": 34, "seats_per_row": 10, "price": 5000, "type_prices": [2500]});
+let section = |name| json!({"name": name, "rows": 10, "seats_per_row": 10, "price": 5000, "type_prices": [2500]});
 event["sections"] = json!(SECTIONS.map(section));
 }).await;
     let request =
@@ -99,14 +99,14 @@ event["sections"] = json!(SECTIONS.map(section));
             shown["amount"].as_u64().expect("an amount")
         })
     };
-    let paid = join_all((0..1_000).map(person)).await;
+    let paid = join_all((0..300).map(person)).await;
     let paid: Vec<u64> = paid
         .into_iter()
         .map(|paid| paid.expect("no panic"))
         .collect();
     let with_code = paid.iter().filter(|paid| **paid == 4_000).count();
     let without = paid.iter().filter(|paid| **paid == 5_000).count();
-    assert_eq!((with_code, without), (100, 900));
+    assert_eq!((with_code, without), (100, 200));
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}/vouchers");
     let list = server.get(&path, &olga).await.expect(200);

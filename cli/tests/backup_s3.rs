@@ -118,8 +118,9 @@ impl ObjectStore {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
-    let moto =
-        tokio::task::spawn_blocking(|| test_programs::python("moto_server", "moto[server]==5.2.7"));
+    // `moto[server]` would add the dependencies of a hundred other services.
+    let packages = "moto[s3]==5.2.7 flask flask-cors";
+    let moto = tokio::task::spawn_blocking(|| test_programs::python("moto_server", packages));
     let Some(moto) = moto.await.expect("no panic") else {
         return;
     };

@@ -394,7 +394,7 @@ async fn authority_and_certificates_can_be_replaced_during_a_sale() {
                     Ok(answer) => failures.push(format!("{}: {}", answer.status, answer.problem())),
                     Err(error) => failures.push(error.to_string()),
                 }
-                tokio::time::sleep(Duration::from_millis(5)).await;
+                tokio::time::sleep(Duration::from_millis(100)).await;
             }
             failures
         })

@@ -1,6 +1,6 @@
 //! Goal: people buy tickets in a real browser, with a keyboard, without scripts, on a small phone, and while a node fails.
 //!
-//! Method: a cluster of three nodes with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`.
+//! Method: a cluster with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`.
 //! `pages.mjs` opens every page in every size, and `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an event on sale
 //! without an API call, `halls.mjs` draws halls, `after-sale.mjs` transfers, resells and returns tickets, and `season.mjs` does every
 //! task of a ticket office.
@@ -31,6 +31,9 @@ use crate::support;
 
 const PACKAGES: &str = "playwright-core@1.66.1 axe-core@4.14.1";
 const SHARDS: u16 = 4;
+/// The scripts that run on three nodes, where requests are forwarded and followers lag: those with all tasks of buyers and of the
+/// staff. The others need less CPU time with one node.
+const ON_THREE_NODES: [&str; 2] = ["checks", "season"];
 const DAY_MS: i64 = 86_400_000;
 const TIMEOUTS: Timeouts = Timeouts {
     attempt: Duration::from_secs(30),
@@ -207,7 +210,7 @@ async fn run(file: &str, events: &[&str], screenshots: Option<PathBuf>) {
     let folder = packages.join(format!("shop-{file}"));
     let dir = tempfile::tempdir().expect("a directory");
     let plan = Plan {
-        nodes: 3,
+        nodes: if ON_THREE_NODES.contains(&file) { 3 } else { 1 },
         shards: SHARDS,
         dir: dir.path().join("cluster"),
         first_port: None,

@@ -66,8 +66,9 @@ pub(super) fn python(name: &str, package: &str) -> Result<PathBuf, String> {
     }
     run(Command::new("python3").args(["-m", "venv"]).arg(&dir))?;
     let mut install = Command::new(dir.join("bin/pip"));
+    // Most modules are never imported, and Python compiles the others at their first use.
     run(install
-        .args(["install", "--quiet"])
+        .args(["install", "--quiet", "--no-compile"])
         .args(package.split(' ')))?;
     Ok(program)
 }

@@ -49,18 +49,21 @@ export function video(scenes) {
   return Buffer.concat([Buffer.from(`YUV4MPEG2 W${WIDTH} H${HEIGHT} F${RATE}:1 Ip A1:1 C420mpeg2\n`), ...frames]);
 }
 
+/** A camera that sees only grey. Its picture is small, because the page searches it for a code all the time. */
+const NO_CODE = Buffer.concat([Buffer.from(`YUV4MPEG2 W64 H48 F${RATE}:1 Ip A1:1 C420mpeg2\nFRAME\n`), Buffer.alloc(64 * 48 * 1.5, 128)]);
+
 /** @param {{scenes?: [string|Buffer|null, number][], options?: object}} settings `options` are Playwright's for the browser window */
-export async function openPhone({ scenes = [[null, 1]], options = {} } = {}) {
+export async function openPhone({ scenes, options = {} } = {}) {
   const folder = mkdtempSync(join(tmpdir(), "usher-gate-"));
   const file = join(folder, "camera.y4m");
-  writeFileSync(file, video(scenes));
+  writeFileSync(file, scenes ? video(scenes) : NO_CODE);
   const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream", `--use-file-for-fake-video-capture=${file}`];
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
     args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server", ...camera],
   });
   const context = await browser.newContext({
-    viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, locale: "en-GB", ...options,
+    viewport: { width: 390, height: 844 }, deviceScaleFactor: process.env.SHOTS ? 2 : 1, hasTouch: true, locale: "en-GB", ...options,
   });
   context.setDefaultTimeout(PATIENCE_MS);
   /** Errors of scripts, and refusals of the Content-Security-Policy. */

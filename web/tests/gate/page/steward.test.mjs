@@ -115,7 +115,8 @@ test("people leave and come back, codes are typed, and old codes are read", asyn
 
 test("the browser's own detector is used where there is one, and a new setup link changes the door", async (t) => {
   const [near, far] = ["H 1", "H 2"].map((seat) => server.sell({ seat }));
-  const phone = await openPhone();
+  // The positions below are those in a picture of the usual size.
+  const phone = await openPhone({ scenes: [[null, 1]] });
   t.after(phone.close);
   const { page } = phone;
   await page.addInitScript((texts) => {
