@@ -162,7 +162,7 @@ fn list_of_routes() -> String {
 
 const LIST: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/routes.txt");
 
-/// Writes the list again after a route was added or changed on purpose: `cargo test -p api renew_the_list -- --ignored`.
+/// Writes the list again after a route was added or changed on purpose: `cargo xtask check api renew_the_list -- --run-ignored=only`.
 #[test]
 #[ignore = "it changes a file of the project"]
 fn renew_the_list_of_routes() {

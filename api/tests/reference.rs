@@ -8,7 +8,8 @@ use api_types::feed::FACT_TYPES;
 use api_types::problem::Code;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference");
-const MARKER: &str = "<!-- Generated below: cargo test -p api renew_the_reference -- --ignored -->";
+const MARKER: &str =
+    "<!-- Generated below: cargo xtask check api renew_the_reference -- --run-ignored=only -->";
 
 /// All error codes, sorted by status and code. The meaning is the code's doc comment.
 fn error_table() -> String {

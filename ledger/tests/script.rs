@@ -57,7 +57,7 @@ fn every_script_gets_the_expected_answers() {
 }
 
 #[test]
-#[cfg(all(debug_assertions, not(madsim)))]
+#[cfg(debug_assertions)]
 fn planted_bugs_of_areas_are_detected() {
     use probes::Bug;
     const SCRIPTS: [&str; 3] = [

@@ -364,7 +364,7 @@ fn a_tour_keeps_its_limits_and_phases_across_shards() {
 }
 
 #[test]
-#[cfg(all(debug_assertions, not(madsim)))]
+#[cfg(debug_assertions)]
 fn planted_bugs_of_tours_are_detected() {
     use probes::Bug;
     let bugs = [

@@ -4,6 +4,10 @@
 
 use std::process::ExitCode;
 
+#[cfg(madsim)]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 #[cfg(not(madsim))]
 fn main() -> ExitCode {
     println!("the simulator needs --cfg madsim: cargo xtask sim --seed N");
@@ -23,17 +27,15 @@ fn main() -> ExitCode {
 
 #[cfg(madsim)]
 mod simulated {
-    use std::io::{BufWriter, Stdout, Write};
     use std::path::PathBuf;
     use std::process::ExitCode;
-    use std::sync::Mutex;
 
     use clap::{Args, Parser};
     use probes::Bug;
     use sim_tests::plan::Plan;
     use sim_tests::run::{Verdict, run};
     use sim_tests::scenario::Scenario;
-    use tracing_subscriber::fmt::MakeWriter;
+    use test_log::Log;
 
     /// One simulated run. `cargo xtask sim` runs many.
     #[derive(Parser)]
@@ -139,31 +141,6 @@ mod simulated {
         }
         println!("repeat with: cargo xtask sim {again}");
         Ok(ExitCode::FAILURE)
-    }
-
-    /// The log of a run. It has millions of lines, and is written in blocks; the last one when this is dropped, also by a panic.
-    struct Log(&'static Mutex<BufWriter<Stdout>>);
-
-    impl Log {
-        fn begin() -> Self {
-            let blocks = BufWriter::with_capacity(1 << 15, std::io::stdout());
-            let blocks: &Mutex<_> = Box::leak(Box::new(Mutex::new(blocks)));
-            tracing_subscriber::fmt()
-                .with_env_filter(tracing_subscriber::EnvFilter::from_default_env())
-                .without_time()
-                .with_ansi(false)
-                .with_writer(move || blocks.make_writer())
-                .init();
-            Self(blocks)
-        }
-    }
-
-    impl Drop for Log {
-        fn drop(&mut self) {
-            if let Err(error) = self.0.make_writer().flush() {
-                eprintln!("the end of the log is lost: {error}");
-            }
-        }
     }
 
     /// CPU time of this process, which is not part of the run.

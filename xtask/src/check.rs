@@ -1,9 +1,11 @@
-//! `cargo xtask check`: the quick loop while working on a package.
+//! `cargo xtask check`: the narrow loop while working on a package.
 
+use crate::runner::{Selection, Tier, lint};
+use crate::shared_build::Packages;
 use crate::{sim, test};
 
 /// The simulator has no pages and starts no command, and the others only compute.
-const NOT_SIMULATED: [&str; 7] = [
+const NOT_SIMULATED: [&str; 8] = [
     "charts",
     "ticket-files",
     "web",
@@ -11,38 +13,63 @@ const NOT_SIMULATED: [&str; 7] = [
     "export",
     "workload",
     "usher",
+    "xtask",
 ];
+/// Number of tests whose CPU time is printed.
+const LARGEST: usize = 3;
 
 #[derive(clap::Args)]
 pub struct Args {
-    /// The packages that were changed, for example `web`.
-    #[arg(required = true)]
-    packages: Vec<String>,
-    /// Add their long tests.
+    /// The package that was changed, for example `services-sale`. Separate several with commas.
+    package: String,
+    /// Runs only the tests whose names contain this text, for example `refunds::`.
+    filter: Option<String>,
+    /// Add the package's tests of the long tier.
     #[arg(long)]
     long: bool,
-    /// Number of simulator seeds, if the simulator runs one of the packages.
-    #[arg(long, default_value_t = test::QUICK_SEEDS)]
+    /// Also lint everything, run the tests of dependent packages, and run seeds if the simulator contains the package.
+    #[arg(long)]
+    all: bool,
+    /// Number of simulator seeds with --all.
+    #[arg(long, requires = "all", default_value_t = test::SEEDS_MIN)]
     seeds: u64,
+    /// Further options of `cargo nextest run`, such as `--no-capture` or `--run-ignored=only`.
+    #[arg(last = true)]
+    nextest: Vec<String>,
 }
 
-/// Lints everything that depends on the packages, and runs their tests and the unit tests of what depends on them.
+/// The package whose test programs contain the tests of `package`.
+fn tested_in(package: &str) -> &str {
+    match package {
+        "export" => "usher",
+        "web-back-office" => "web",
+        "services-base" | "services-sale" | "services-after-sale" | "services-back-office" => "api",
+        _ => package,
+    }
+}
+
+/// Builds and lints the test programs of the packages with what they depend on, and runs their tests.
 pub fn run(args: &Args) -> Result<(), String> {
-    test::lint()?;
-    let tests = args.packages.iter().map(|name| {
-        let own = match name.as_str() {
-            // These have their integration tests in another package.
-            "web-back-office" => "web",
-            name if name.starts_with("services-") => "api",
-            name => name,
-        };
-        format!("package({own}) or (rdeps({name}) and kind(lib))")
-    });
-    test::tests(args.long, &tests.collect::<Vec<_>>().join(" or "))?;
-    let is_simulated = |name: &String| !NOT_SIMULATED.contains(&name.as_str());
-    if args.seeds > 0 && args.packages.iter().any(is_simulated) {
+    let changed: Vec<&str> = args.package.split(',').collect();
+    let tested: Vec<&str> = changed.iter().map(|name| tested_in(name)).collect();
+    let (packages, targets) = match args.all {
+        true => (Packages::All, &["--tests", "--examples", "--bench=*"][..]),
+        false => (Packages::Only(&tested), &["--tests"][..]),
+    };
+    lint(packages, targets)?;
+    let filterset = changed.iter().map(|name| format!("rdeps(={name})"));
+    let arguments = args.filter.iter().chain(&args.nextest);
+    let selection = Selection {
+        packages,
+        tier: if args.long { Tier::Both } else { Tier::First },
+        filterset: &filterset.collect::<Vec<_>>().join(" or "),
+        arguments: &arguments.map(String::as_str).collect::<Vec<_>>(),
+    };
+    selection.run(LARGEST, None)?;
+    let is_simulated = |name: &&str| !NOT_SIMULATED.contains(name);
+    if args.all && args.seeds > 0 && changed.iter().any(is_simulated) {
         sim::build(args.seeds)?;
-        sim::sweep(1, args.seeds, |_| true)?;
+        sim::sweep(1, args.seeds, |_, _| true)?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! `cargo xtask fuzz`: the tests that give parsers input with random changes (`test_changes`), with more seeds than usual.
 
-use crate::test::named_tests;
+use crate::runner::named_tests;
 
 /// All tests that use `test_changes`.
 const TESTS: [&str; 9] = [

@@ -17,6 +17,7 @@ mod record;
 mod release;
 mod revision;
 mod run;
+mod runner;
 mod seasons;
 mod shared_build;
 mod sim;
@@ -33,10 +34,13 @@ use clap::Parser;
 enum Command {
     /// Builds and starts `usher`, with little optimization. The tests use the same build.
     Run(shared_build::Args),
-    /// Before each commit: formatting, clippy, tests of every area, and the simulator over some seeds.
+    /// Before each commit: formatting, clippy, and the first tier of the tests.
     Test(test::Args),
-    /// The quick loop: lints and tests a package and what depends on it, with 20 seeds.
+    /// The narrow loop: builds, lints and runs the tests of one package.
     Check(check::Args),
+    /// Runs one test for nextest, and records its CPU time.
+    #[command(hide = true)]
+    CpuTime(runner::cpu_time::Args),
     /// The simulator: one seed, many seeds, or the proof that a seed determines its run.
     Sim(sim::Args),
     /// Tests with real node processes that are killed during a sale.
@@ -71,6 +75,7 @@ pub fn main() -> ExitCode {
         Command::Run(args) => shared_build::run(&args),
         Command::Test(args) => test::run(&args),
         Command::Check(args) => check::run(&args),
+        Command::CpuTime(args) => runner::cpu_time::run(&args),
         Command::Sim(args) => sim::run(&args),
         Command::Real(args) => real::run(&args),
         Command::Hosts(args) => hosts::run(&args),

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use crate::revision::{git_output, program};
 use crate::run::root;
-use crate::test::named_tests;
+use crate::runner::named_tests;
 
 /// Records a release if these variables are set.
 const TEST: &str = "releases::a_release_can_be_recorded_and_offers_what_all_others_have_offered";

@@ -1,11 +1,9 @@
 //! Running other programs.
 
+use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
-use std::process::Command;
+use std::process::{Command, ExitStatus};
 use std::time::{Duration, Instant};
-
-/// Optional features that the manual offers are tested as well.
-pub const FEATURES: &str = "--features=usher/s3";
 
 /// The workspace's root directory. `cargo run` names it, because checkouts in several folders can share the compiled program.
 pub fn root() -> PathBuf {
@@ -65,6 +63,20 @@ pub fn check(mut command: Command) -> Result<(), String> {
     } else {
         Err(format!("{} ended with {status}", words(&command)))
     }
+}
+
+/// Runs cargo to its end, and calls `each` with every line of the output that is piped.
+pub fn follow(cargo: &mut Command, mut each: impl FnMut(&str)) -> Result<ExitStatus, String> {
+    let failed = |error| format!("cargo: {error}");
+    let mut child = cargo.spawn().map_err(failed)?;
+    let output: Box<dyn Read> = match (child.stdout.take(), child.stderr.take()) {
+        (Some(output), _) => Box::new(output),
+        (None, errors) => Box::new(errors.expect("one of them is piped")),
+    };
+    for line in BufReader::new(output).lines() {
+        each(&line.map_err(failed)?);
+    }
+    child.wait().map_err(failed)
 }
 
 /// A command's standard output.

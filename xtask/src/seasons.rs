@@ -1,6 +1,6 @@
 //! `cargo xtask seasons`: random seasons over HTTP, whose reports about money are compared with an independent model.
 
-use crate::test::named_tests;
+use crate::runner::named_tests;
 
 const TEST: &str = "seasons::every_report_agrees_with_the_model";
 

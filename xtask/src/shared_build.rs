@@ -1,15 +1,22 @@
 //! The one build from which the program, the lints and the tests come (ADR 0042).
 //!
-//! Cargo compiles a crate again if its features or the compiler's wrapper differ. So all commands select the same packages, and
-//! all include the dependencies of tests.
+//! Cargo compiles a crate again if its features or the compiler's wrapper differ. So all commands get the features of the whole
+//! workspace, with the dependencies of its tests.
 
 use std::os::unix::process::CommandExt;
 use std::process::Command;
 
-use crate::run::{FEATURES, cargo, check, said, target};
+use crate::run::{cargo, check, said, target};
 
 /// The compiler with clippy's lints. `cargo clippy` would check all dependencies once more.
 const CLIPPY: &str = "clippy-driver";
+
+/// The packages whose targets a command builds.
+#[derive(Clone, Copy)]
+pub enum Packages<'a> {
+    All,
+    Only(&'a [&'a str]),
+}
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -20,7 +27,7 @@ pub struct Args {
 
 /// Builds `usher`, and replaces this process with it, so that it gets the signals and sets the exit code.
 pub fn run(args: &Args) -> Result<(), String> {
-    let mut build = shared_cargo(&["build"]);
+    let mut build = shared_cargo(&["build"], Packages::All);
     // Only an example or a test makes cargo add the features that tests need. This is the smallest one.
     build.args(["--bin=usher", "--example=xtask"]);
     check(build)?;
@@ -30,9 +37,15 @@ pub fn run(args: &Args) -> Result<(), String> {
 }
 
 /// A command of cargo for this build. Without clippy, it uses the plain compiler.
-pub fn shared_cargo(words: &[&str]) -> Command {
+pub fn shared_cargo(words: &[&str], packages: Packages<'_>) -> Command {
     let mut command = cargo(words);
-    command.args(["--locked", "--workspace", FEATURES]);
+    command.arg("--locked");
+    match packages {
+        Packages::All => command.arg("--workspace"),
+        Packages::Only(names) => command
+            .arg("--package=shared-features")
+            .args(names.iter().map(|name| format!("--package={name}"))),
+    };
     if require_clippy().is_ok() {
         command.env("RUSTC_WORKSPACE_WRAPPER", CLIPPY);
     }

@@ -7,4 +7,6 @@ mod ledger_lists;
 mod manifests;
 mod manual_links;
 mod replica_reads;
+mod scripts;
+mod tiers;
 mod version;

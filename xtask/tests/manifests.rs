@@ -2,8 +2,10 @@
 //!
 //! Method: the manifests are compared with each other and with the files of their crates.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use toml::Value;
 
@@ -105,5 +107,83 @@ fn every_file_with_integration_tests_is_part_of_a_program() {
                 path.display()
             );
         }
+    }
+}
+
+/// Each dependency of the selected `packages` with its features, in lines such as `ring v0.17.14|alloc,std`.
+fn features(packages: &str, compiler_wrapper: &Path) -> BTreeSet<String> {
+    let mut tree = Command::new(env!("CARGO"));
+    tree.args([
+        "tree",
+        "--locked",
+        "--prefix=none",
+        "--format={p}|{f}",
+        packages,
+    ])
+    .env("RUSTC_WRAPPER", compiler_wrapper);
+    let tree = tree.current_dir(root()).output().expect("cargo starts");
+    assert!(
+        tree.status.success(),
+        "{}",
+        String::from_utf8_lossy(&tree.stderr)
+    );
+    let text = String::from_utf8(tree.stdout).expect("UTF-8");
+    let lines = text.lines().map(|it| it.trim_end_matches(" (*)"));
+    lines
+        .filter(|it| !it.is_empty())
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Otherwise they would compile a dependency, and all crates that use it, a second time.
+#[test]
+fn one_package_and_the_simulator_get_the_features_of_the_whole_workspace() {
+    let all = features("--workspace", Path::new(""));
+    let selected = features("--package=shared-features", Path::new(""));
+    let missing: Vec<_> = all.difference(&selected).collect();
+    assert!(
+        missing.is_empty(),
+        "xtask/features/Cargo.toml lacks {missing:#?}"
+    );
+
+    let package = |line: &String| line.split('|').next().map(str::to_owned);
+    let shared: BTreeSet<_> = all.iter().map(package).collect();
+    let simulated = features("--workspace", &root().join("xtask/src/sim/rustc.sh"));
+    assert!(!simulated.is_subset(&all), "madsim has more dependencies");
+    let other = simulated
+        .difference(&all)
+        .filter(|it| shared.contains(&package(it)));
+    let other: Vec<_> = other.collect();
+    assert!(
+        other.is_empty(),
+        "the simulator has other features, which xtask/features/Cargo.toml has to unify: {other:#?}"
+    );
+}
+
+/// The simulator shares all other crates with the tests, and `xtask/src/sim/rustc.sh` does not give them the flag.
+#[test]
+fn only_crates_that_use_tokio_have_simulated_parts() {
+    fn names_madsim(path: &Path) -> bool {
+        let is_condition = |line: &str| {
+            line.contains("madsim")
+                && (line.contains("#[cfg") || line.contains("#![cfg") || line.contains("cfg!("))
+        };
+        match path.is_dir() {
+            true => entries(path).any(|inner| names_madsim(&inner)),
+            false => {
+                path.extension().is_some_and(|it| it == "rs")
+                    && read(path).lines().any(is_condition)
+            }
+        }
+    }
+    for (folder, manifest) in members() {
+        let uses_tokio = manifest
+            .get("dependencies")
+            .is_some_and(|it| it.get("tokio").is_some());
+        assert!(
+            uses_tokio || !names_madsim(&folder.join("src")),
+            "`cfg(madsim)` is never set in {}",
+            folder.display()
+        );
     }
 }

@@ -1,9 +1,9 @@
 //! The derive macros for OpenAPI schemas. Only the test that generates `api/openapi.json` uses their code (ADR 0130).
 //!
-//! Release builds and the simulator get empty macros. In the profile of the tests, the linker removes the code from the program. A
+//! Release builds get empty macros. In the profile of the tests, the linker removes the code from the program. A
 //! cargo feature would make the program and its tests compile all dependent crates separately.
 
-#[cfg(any(madsim, not(debug_assertions)))]
+#[cfg(not(debug_assertions))]
 pub(crate) use no_schema::{IntoParams, ToSchema};
-#[cfg(not(any(madsim, not(debug_assertions))))]
+#[cfg(debug_assertions)]
 pub(crate) use utoipa::{IntoParams, ToSchema};

@@ -2,5 +2,5 @@
 
 mod client;
 // Other builds have no schemas: see `src/schema.rs`.
-#[cfg(all(debug_assertions, not(madsim)))]
+#[cfg(debug_assertions)]
 mod openapi;

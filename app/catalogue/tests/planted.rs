@@ -1,14 +1,11 @@
 //! Goal: the safety rules in `model/` detect errors of the planner. Method: they have to catch each planted
-//! bug of the area "members". Bugs can be planted only with `--cfg madsim`, as `cargo xtask sim planted` builds it.
+//! bug of the area "members".
 
-#![cfg(madsim)]
-
-mod model;
-
-use model::{ModelCluster, action, voters_by_group};
 use probes::Bug;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
+
+use crate::model::{ModelCluster, action, voters_by_group};
 
 #[test]
 fn every_planted_bug_of_members_is_caught() {

@@ -356,6 +356,11 @@ pub async fn await_ready(configs: &[Config], timeout: Duration) {
 
 /// Creates an event that is on sale and whose sections are distributed over all shards.
 pub async fn open_event(cluster: &TestCluster) -> OpenedEvent {
+    open_event_at(&cluster.http_addresses()).await
+}
+
+/// [`open_event`] for any cluster with [`SHARDS`] shards, by the addresses of its public API.
+pub async fn open_event_at(apis: &[SocketAddr]) -> OpenedEvent {
     let section = |number: u32| json!({"name": format!("S{number}"), "rows": 10, "seats_per_row": 20, "price": 1_000});
     let event = json!({
         "name": "Rush", "venue": "Test",
@@ -368,10 +373,8 @@ pub async fn open_event(cluster: &TestCluster) -> OpenedEvent {
         "spread": SHARDS,
         "sections": (0..8).map(section).collect::<Value>(),
     });
-    let opened = open_event::create(&cluster.http_addresses(), &event)
-        .await
-        .unwrap();
-    for api in cluster.http_addresses() {
+    let opened = open_event::create(apis, &event).await.unwrap();
+    for &api in apis {
         let path = format!("/api/v1/events/{}", opened.id);
         let start = Instant::now();
         loop {
@@ -403,9 +406,13 @@ pub struct Buyers {
 
 impl Buyers {
     pub async fn start(cluster: &TestCluster, event: &str, count: usize, seed: u64) -> Self {
+        Self::start_at(&cluster.http_addresses(), event, count, seed).await
+    }
+
+    /// Each buyer stays with one of these addresses.
+    pub async fn start_at(apis: &[SocketAddr], event: &str, count: usize, seed: u64) -> Self {
         let (stop, paid) = (Arc::new(AtomicBool::new(false)), Arc::default());
-        let apis = cluster.http_addresses();
-        let all_apis = ClusterClient::new(&apis, 1);
+        let all_apis = ClusterClient::new(apis, 1);
         let mut tasks = Vec::new();
         for number in 0..count {
             let subject = format!("buyer-{seed}-{number}");

@@ -63,7 +63,7 @@ fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
 }
 
 #[test]
-#[cfg(all(debug_assertions, not(madsim)))]
+#[cfg(debug_assertions)]
 fn planted_bugs_of_the_journal_are_detected() {
     seeds::assert_detected(&seeds::bugs_of("journal"), SEEDS, |seed| run(seed).is_err());
 }

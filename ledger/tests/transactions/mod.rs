@@ -35,7 +35,7 @@ fn features_keep_their_guarantees_across_shards() {
 }
 
 #[test]
-#[cfg(all(debug_assertions, not(madsim)))]
+#[cfg(debug_assertions)]
 fn planted_bugs_across_shards_are_detected() {
     use probes::Bug;
     let bugs = [

@@ -248,7 +248,7 @@ fn shards_agree_after_a_repair_from_copies_that_lag() {
 }
 
 #[test]
-#[cfg(all(debug_assertions, not(madsim)))]
+#[cfg(debug_assertions)]
 fn planted_bugs_in_repairs_are_detected() {
     seeds::assert_detected(&seeds::bugs_of("repairs"), SEEDS, |seed| run(seed).is_err());
 }

@@ -12,10 +12,10 @@ mod trace;
 use std::path::PathBuf;
 
 use crate::run::{check, time_limit};
-use process::{commit, planted_plans, sim, simulate};
+use process::{commit, sim, simulate};
 
 pub use process::build;
-pub use sweep::run as sweep;
+pub use sweep::{ROUTE_SEEDS, run as sweep};
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -39,7 +39,7 @@ enum What {
         /// The first seed.
         #[arg(long, default_value_t = 1)]
         from: u64,
-        /// Starts no further seed after this many minutes.
+        /// Starts no further seed after this many minutes. A sweep of 100 seeds or more still fails if a route has not succeeded.
         #[arg(long)]
         minutes: Option<u64>,
     },
@@ -93,7 +93,7 @@ pub fn run(args: &Args) -> Result<(), String> {
             _,
         ) => {
             let has_time = time_limit(*minutes);
-            sweep(*from, named.unwrap_or(*seeds), |_| has_time())
+            sweep(*from, named.unwrap_or(*seeds), |_, _| has_time())
         }
         (Some(What::Replay { plan, entropy }), _) => {
             let plan = std::path::absolute(plan).map_err(|error| error.to_string())?;
@@ -117,9 +117,8 @@ pub fn run(args: &Args) -> Result<(), String> {
     }
 }
 
-/// The simulator's part of `cargo xtask test`, without the sweep: planted bugs of membership plans, equal traces, and all regressions.
+/// The simulator's part of `cargo xtask test --long`, without the sweep: equal traces, and all regressions.
 pub fn test() -> Result<(), String> {
-    planted_plans()?;
     trace::compare(1, 2, "debug")?;
     regressions::run()
 }

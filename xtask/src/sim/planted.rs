@@ -9,7 +9,9 @@ use std::process::Command;
 
 use probes::Bug;
 
-use super::process::{Report, on_all_cores, planted_plans, sim};
+use super::process::{Report, on_all_cores, sim};
+use crate::runner::{Selection, Tier};
+use crate::shared_build::Packages;
 
 const STEP_CRASHES_EVERY: u64 = 5;
 /// Bugs of this area are checked by one test without a simulated cluster.
@@ -258,7 +260,12 @@ fn never_violated(sum: &Sum) -> Result<Vec<String>, String> {
 
 pub fn run(args: &Args) -> Result<(), String> {
     if args.bug.is_empty() {
-        planted_plans()?;
+        let plans = Selection {
+            packages: Packages::Only(&["catalogue"]),
+            arguments: &["planted::"],
+            ..Selection::all(Tier::Both)
+        };
+        plans.run(0, None)?;
     }
     let mut sum = Sum::default();
     let mut area = "";

@@ -6,7 +6,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, OnceLock, mpsc};
 use std::time::Duration;
 
-use crate::run::{FEATURES, cargo, check, root, target};
+use crate::run::{check, root, target};
+use crate::shared_build::{Packages, shared_cargo};
 
 /// From this number of runs on, the optimised profile saves more time than its build costs.
 const MANY_RUNS: u64 = 2_000;
@@ -14,45 +15,46 @@ const MANY_RUNS: u64 = 2_000;
 /// Set by the first build; a process uses one profile.
 static PROFILE: OnceLock<&str> = OnceLock::new();
 
-/// Settings under which the profile `dev` shares its dependencies with the tests' build. The first ones optimize the project's
-/// crates, because a run computes all the time, mostly in raft-node, except for large crates in which it spends little. The others concern dependencies that differ: openraft checks
-/// some of its state again on every read, which raft-node's tests keep and a run cannot afford. Cargo recognizes crates by their
-/// settings, so those with simulated parts need one that differs from all others.
-const SETTINGS: [&str; 9] = [
-    "profile.dev.opt-level=1",
-    "profile.dev.package.raft-node.opt-level=2",
-    "profile.dev.package.api-types.opt-level=0",
-    "profile.dev.package.services-after-sale.opt-level=0",
-    "profile.dev.package.services-back-office.opt-level=0",
-    "profile.dev.package.api.opt-level=0",
-    "profile.dev.package.validit.debug-assertions=false",
-    "profile.dev.package.madsim-tokio.codegen-units=15",
-    "profile.dev.package.madsim-tonic.codegen-units=15",
+/// Differences from the tests' build, as settings of packages in the profile `dev`. None may concern a crate that both builds share.
+const SETTINGS: [&str; 13] = [
+    // A run spends half of its time in these. In the other crates it spends less than their optimization would cost.
+    "raft-node.opt-level=2",
+    "server.opt-level=1",
+    "server.codegen-units=16",
+    "test-disks.opt-level=1",
+    // `sim meta` formats millions of lines.
+    "test-log.opt-level=2",
+    "test-log.debug-assertions=false",
+    "tracing-subscriber.opt-level=2",
+    "nu-ansi-term.opt-level=2",
+    "sharded-slab.opt-level=2",
+    "thread_local.opt-level=2",
+    // openraft checks some of its state again on every read, which raft-node's tests keep and a run cannot afford.
+    "validit.debug-assertions=false",
+    // Cargo recognizes a crate by its settings and its dependencies. These keep the simulated tokio and tonic, and all their
+    // dependents, apart from the real ones.
+    "madsim-tokio.codegen-units=15",
+    "madsim-tonic.codegen-units=15",
 ];
 
-/// Cargo with simulated network, time and randomness.
-fn simulated_cargo(word: &str) -> Command {
-    let profile = PROFILE.get().expect("it is chosen first");
-    // All packages and a test, because the features of dependencies depend on what is selected.
-    let mut command = cargo(&[word, "--workspace", FEATURES, "--locked"]);
-    command.args(["--profile", profile, "--test", "planted"]);
-    if *profile == "dev" {
-        command.args(SETTINGS.iter().flat_map(|setting| ["--config", setting]));
-    }
-    let rustc = root().join("xtask/src/sim/rustc.sh");
-    command.env("RUSTC_WRAPPER", &rustc);
-    command.env("RUSTC_WORKSPACE_WRAPPER", rustc);
-    command
-}
-
-/// Builds the simulator with a profile that suits the number of runs.
+/// Builds the simulator with a profile that suits the number of runs. In `dev`, it shares all crates that do not use tokio with the
+/// tests' build.
 pub fn build(runs: u64) -> Result<(), String> {
     let profile = PROFILE.get_or_init(|| match runs {
         MANY_RUNS.. => "sweep",
         _ => "dev",
     });
-    let mut build = simulated_cargo("build");
-    build.args(["--example", "sim"]);
+    let mut build = shared_cargo(&["build", "--example=sim"], Packages::All);
+    build.args(["--profile", profile]);
+    build.env("RUSTC_WRAPPER", root().join("xtask/src/sim/rustc.sh"));
+    if *profile == "dev" {
+        for setting in SETTINGS {
+            build.args(["--config", &format!("profile.dev.package.{setting}")]);
+        }
+    } else {
+        // Unlike clippy, the plain compiler also optimizes its intermediate representation.
+        build.env_remove("RUSTC_WORKSPACE_WRAPPER");
+    }
     check(build)?;
     let folder = if *profile == "dev" { "debug" } else { profile };
     let built = target().join(folder).join("examples/sim");
@@ -64,11 +66,6 @@ pub fn build(runs: u64) -> Result<(), String> {
 
 fn program(profile: &str) -> PathBuf {
     target().join(format!("simulator-{profile}"))
-}
-
-/// Checks membership plans with planted bugs. This needs no simulated cluster.
-pub fn planted_plans() -> Result<(), String> {
-    check(simulated_cargo("test"))
 }
 
 /// The simulator with these arguments.

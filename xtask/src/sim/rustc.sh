@@ -1,15 +1,17 @@
 #!/bin/sh
-# `rustc` for the simulator. Only the project's crates and three others have simulated parts, so all other dependencies are shared
-# with the tests' build. `RUSTFLAGS` would build every one of them again.
+# `rustc` for the simulator, as RUSTC_WRAPPER. It adds `--cfg madsim` to the crates with simulated parts: madsim's own, and those of
+# the project that use tokio. All others are compiled as for the tests, so both builds share them (ADR 0042). `RUSTFLAGS` would build
+# every one of them again.
 #
-# Cargo calls this script twice for the project's crates, as RUSTC_WRAPPER and as RUSTC_WORKSPACE_WRAPPER. It does the same
-# when it asks the compiler for its settings, so dependencies under `cfg(not(madsim))` are not built.
-if [ "$1" = "$0" ]; then
-  shift
-  exec "$@" --cfg madsim
-fi
+# Cargo asks for the compiler's settings with the crate name `___`, so dependencies under `cfg(not(madsim))` are not built.
 case " $* " in
-  *" --crate-name madsim "* | *" --crate-name madsim_tokio "* | *" --crate-name madsim_tonic "*)
-    exec "$@" --cfg madsim ;;
+  *" --crate-name ___ "* | *" --crate-name madsim "* | *" --crate-name madsim_tokio "* | *" --crate-name madsim_tonic "*) ;;
+  *" --cap-lints "*) exec "$@" ;; # Only crates from elsewhere have this option.
+  *" --extern tokio="*) ;;
+  *) exec "$@" ;;
 esac
-exec "$@"
+# The tests' build has linted these crates, and the plain compiler generates faster code.
+if [ "$1" = clippy-driver ]; then
+  shift
+fi
+exec "$@" --cfg madsim

@@ -8,7 +8,7 @@ use super::process::{Report, commit, on_all_cores, simulate};
 use crate::run::now;
 
 /// Number of seeds within which every route of the public API has to answer with a status 2xx.
-const SHORT_SWEEP: u64 = 100;
+pub const ROUTE_SEEDS: u64 = 100;
 /// Routes that need the read model, which simulated nodes do not have. Any answer counts for them.
 const NEED_READ_MODEL: [&str; 2] = ["orders_list", "tickets_list"];
 /// Number of seeds within which every marked branch has to be reached.
@@ -16,7 +16,11 @@ const LONG_SWEEP: u64 = 1_000;
 
 #[derive(Default)]
 struct Sum {
+    /// Number of seeds that were asked for. The time limit can leave out some of them.
+    planned: u64,
     seeds: u64,
+    /// Number of seeds after which every route had succeeded.
+    routes_succeeded_after: Option<u64>,
     failed: Vec<u64>,
     simulated_s: f64,
     cpu_s: f64,
@@ -52,6 +56,9 @@ impl Sum {
                 *sums.entry(name.to_owned()).or_default() += count;
             }
         }
+        if !self.routes.is_empty() && self.routes_without_success().is_empty() {
+            self.routes_succeeded_after.get_or_insert(self.seeds);
+        }
     }
 
     fn print(&self) {
@@ -72,8 +79,8 @@ impl Sum {
         }
     }
 
-    /// What these seeds were too few to show is not a fault.
-    fn gaps(&self) -> Result<(), String> {
+    /// Each with its unsuccessful answers.
+    fn routes_without_success(&self) -> Vec<String> {
         let routes = never(&self.routes).filter_map(|route| {
             let statuses = self.statuses(route);
             match statuses.is_empty() {
@@ -82,11 +89,24 @@ impl Sum {
                 false => Some(format!("{route} ({statuses})")),
             }
         });
-        let routes: Vec<_> = routes.collect();
-        if self.seeds >= SHORT_SWEEP && !routes.is_empty() {
+        routes.collect()
+    }
+
+    /// Whether the sweep has to show a success of every route, and has not yet.
+    fn lacks_routes(&self) -> bool {
+        self.planned >= ROUTE_SEEDS && self.routes_succeeded_after.is_none()
+    }
+
+    /// A sweep that was planned too short to show something is not at fault. One that its time limit has cut still checks the routes.
+    fn gaps(&self) -> Result<(), String> {
+        if self.lacks_routes() {
+            let routes = match self.seeds {
+                0 => "any route".to_owned(),
+                _ => self.routes_without_success().join(", "),
+            };
             return Err(format!(
-                "no seed has called with success: {}",
-                routes.join(", ")
+                "none of {} seeds has called with success: {routes}",
+                self.seeds
             ));
         }
         let marks: Vec<_> = never(&self.marks).collect();
@@ -112,10 +132,18 @@ fn never(counts: &BTreeMap<String, u64>) -> impl Iterator<Item = &str> {
 }
 
 /// Runs seeds in parallel. Prints every failed seed with the command that repeats it, and how often each fault
-/// was injected and each marked branch was reached. `has_time` is asked before each seed.
-pub fn run(from: u64, seeds: u64, has_time: impl Fn(u64) -> bool + Sync) -> Result<(), String> {
+/// was injected and each marked branch was reached. `may_start` is asked before each seed, with the seed and with
+/// whether the sweep would fail for a route without success if it ended now.
+pub fn run(
+    from: u64,
+    seeds: u64,
+    may_start: impl Fn(u64, bool) -> bool + Sync,
+) -> Result<(), String> {
     let started = now();
-    let mut sum = Sum::default();
+    let mut sum = Sum {
+        planned: seeds,
+        ..Sum::default()
+    };
     let progress = std::io::stderr().is_terminal();
     let commit = commit();
     let add = |sum: &mut Sum, seed, report: Report| {
@@ -138,7 +166,7 @@ pub fn run(from: u64, seeds: u64, has_time: impl Fn(u64) -> bool + Sync) -> Resu
             );
         }
     };
-    let wanted = |seed, _: &Sum| seed < from + seeds && has_time(seed);
+    let wanted = |seed, sum: &Sum| seed < from + seeds && may_start(seed, sum.lacks_routes());
     on_all_cores(from, &mut sum, wanted, |seed| simulate("run", seed), add)?;
     if progress {
         eprintln!();
@@ -155,8 +183,13 @@ pub fn run(from: u64, seeds: u64, has_time: impl Fn(u64) -> bool + Sync) -> Resu
     if sum.seeds < seeds {
         println!("the time limit has left out {} seeds", seeds - sum.seeds);
     }
-    if sum.seeds < SHORT_SWEEP {
-        println!("with fewer than {SHORT_SWEEP} seeds, a route without success is no failure");
+    if let Some(seeds) = sum.routes_succeeded_after {
+        println!("every route had succeeded after {seeds} seeds");
+    } else if seeds < ROUTE_SEEDS {
+        println!("with fewer than {ROUTE_SEEDS} seeds, a route without success is no failure");
+    }
+    if (sum.seeds + 1..=seeds).contains(&LONG_SWEEP) {
+        println!("with fewer than {LONG_SWEEP} seeds, a mark that is not reached is no failure");
     }
     if let Some(seed) = sum.failed.first() {
         return Err(format!("repeat one with: cargo xtask sim --seed {seed}"));
@@ -176,7 +209,8 @@ mod tests {
                 .collect()
         };
         let sum = Sum {
-            seeds: SHORT_SWEEP,
+            planned: ROUTE_SEEDS,
+            seeds: ROUTE_SEEDS,
             routes: counts(&[
                 ("feed", 0),
                 ("order_print", 0),
@@ -190,7 +224,26 @@ mod tests {
             ]),
             ..Sum::default()
         };
-        let expected = "no seed has called with success: feed (no answer), order_print (3 x 409)";
+        let expected =
+            "none of 100 seeds has called with success: feed (no answer), order_print (3 x 409)";
         assert_eq!(sum.gaps(), Err(expected.to_owned()));
+    }
+
+    #[test]
+    fn a_sweep_that_its_time_limit_has_cut_still_requires_every_route() {
+        let report = |text: &str| Report {
+            text: text.to_owned(),
+            held: true,
+        };
+        let mut sum = Sum {
+            planned: ROUTE_SEEDS,
+            ..Sum::default()
+        };
+        assert!(sum.gaps().is_err(), "no seed has run");
+        sum.add(1, &report("route 0 feed\nroute 9 reserve\n"));
+        let expected = "none of 1 seeds has called with success: feed (no answer)";
+        assert_eq!(sum.gaps(), Err(expected.to_owned()));
+        sum.add(2, &report("route 1 feed\nroute 0 reserve\n"));
+        assert_eq!((sum.gaps(), sum.routes_succeeded_after), (Ok(()), Some(2)));
     }
 }

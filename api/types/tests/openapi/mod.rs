@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use self::operation::Operation;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi.json");
-const RENEW: &str = "cargo test -p api-types renew_the -- --ignored";
+const RENEW: &str = "cargo xtask check api-types renew_the -- --run-ignored=only";
 
 /// Each parameter, response and field of a schema is at this depth, and gets one line.
 const LINE_DEPTH: usize = 5;

@@ -38,12 +38,11 @@ pub fn report(seed: u64, world: &World) -> String {
 
 /// # Panics
 /// With one of the bugs planted, none of the first `seeds` seeds fails.
-#[cfg(not(madsim))]
 pub fn assert_detected(bugs: &[probes::Bug], seeds: u64, fails: fn(u64) -> bool) {
     assert!(!bugs.is_empty(), "no bug to plant");
     for bug in bugs {
         let search = || {
-            probes::plant_in_thread(*bug);
+            probes::plant(*bug);
             (0..seeds).any(fails)
         };
         let is_found = std::thread::scope(|scope| scope.spawn(search).join());

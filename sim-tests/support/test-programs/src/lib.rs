@@ -1,7 +1,7 @@
 //! Programs that some tests need and that are not built here: proxies, browsers, generators of clients.
 //!
 //! As root on Debian they are installed. Elsewhere a test that lacks one names it, and is counted as skipped by
-//! `cargo xtask test`. With `CI=true` a skipped test is a failure.
+//! `cargo xtask test --long`. With `CI=true` a skipped test is a failure.
 //!
 //! ```no_run
 //! # use test_programs::debian;
@@ -20,8 +20,12 @@ use std::path::PathBuf;
 /// refuse unknown variables that begin with `USHER_`.
 pub const SKIPPED_FILE: &str = "SKIPPED_TESTS";
 
+/// The environment variable that is set while the first tier runs, whose tests must not need outside programs.
+pub const FIRST_TIER: &str = "FIRST_TIER";
+
 /// The program `name` from the Debian package `package`. `None`: it is missing, and the calling test is skipped.
 pub fn debian(name: &str, package: &str) -> Option<PathBuf> {
+    refuse_in_first_tier();
     let found = install::on_path(name).or_else(|| {
         install::apt(package);
         install::on_path(name)
@@ -34,6 +38,7 @@ pub fn debian(name: &str, package: &str) -> Option<PathBuf> {
 
 /// The folder with PostgreSQL's programs, which Debian keeps out of the path. `None`: they are missing, and the calling test is skipped.
 pub fn postgres() -> Option<PathBuf> {
+    refuse_in_first_tier();
     let found = install::postgres().or_else(|| {
         install::apt("postgresql");
         install::postgres()
@@ -47,6 +52,7 @@ pub fn postgres() -> Option<PathBuf> {
 /// The program `name` of Python packages, for example `schemathesis==4.1.0`, separated by spaces. They are installed below
 /// the build directory. `None`: that was not possible, and the calling test is skipped.
 pub fn python(name: &str, package: &str) -> Option<PathBuf> {
+    refuse_in_first_tier();
     let found = install::python(name, package);
     found
         .map_err(|why| missing(&format!("needs {name} (Python package {package}): {why}")))
@@ -57,6 +63,7 @@ pub fn python(name: &str, package: &str) -> Option<PathBuf> {
 /// build directory.
 /// `None`: that was not possible, and the calling test is skipped.
 pub fn npm(name: &str, package: &str) -> Option<PathBuf> {
+    refuse_in_first_tier();
     let found = install::npm(name, package);
     found
         .map_err(|why| missing(&format!("needs {name} (npm package {package}): {why}")))
@@ -66,6 +73,7 @@ pub fn npm(name: &str, package: &str) -> Option<PathBuf> {
 /// The folder `node_modules` with these npm packages, as for [`npm`]. `None`: they could not be installed, and the calling test
 /// is skipped.
 pub fn npm_packages(package: &str) -> Option<PathBuf> {
+    refuse_in_first_tier();
     let found = install::npm_packages(package);
     found
         .map_err(|why| missing(&format!("needs npm packages ({package}): {why}")))
@@ -75,10 +83,18 @@ pub fn npm_packages(package: &str) -> Option<PathBuf> {
 /// The program `name` of a crate, for example `cargo-deny@0.22.2`. It is built below the build directory, which takes
 /// minutes. `None`: that was not possible, and the calling test is skipped.
 pub fn cargo(name: &str, package: &str) -> Option<PathBuf> {
+    refuse_in_first_tier();
     let found = install::cargo(name, package);
     found
         .map_err(|why| missing(&format!("needs {name} (crate {package}): {why}")))
         .ok()
+}
+
+fn refuse_in_first_tier() {
+    assert!(
+        std::env::var_os(FIRST_TIER).is_none(),
+        "this test needs an outside program: leave it out of the first tier in .config/nextest.toml"
+    );
 }
 
 /// A program is missing: fails with `CI=true`, and counts the calling test as skipped otherwise.
