@@ -83,8 +83,8 @@ pub fn build(args: &Args) -> Result<Package, String> {
     let package = dir.join(format!("{name}.deb"));
     let mut pack = Command::new("dpkg-deb");
     pack.args(match args.binary {
-        Some(_) => &["-Znone"][..],
-        None => &["-Zxz", "-z6"],
+        Some(_) => ["-Zgzip", "-z1"],
+        None => ["-Zxz", "-z6"],
     });
     pack.args(["--root-owner-group", "--build"]);
     check_quietly(pack.arg(&tree).arg(&package))?;

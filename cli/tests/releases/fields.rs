@@ -9,6 +9,10 @@ use serde_json::Value;
 /// Types by the path of a field, such as ` orders [] status`.
 type Fields = BTreeMap<String, BTreeSet<String>>;
 
+/// A field that an answer has only while the provider carries out a refund, so a sale may or may not see it. The comparison of the
+/// OpenAPI documents covers it.
+const TRANSIENT: &str = " money pending";
+
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Observed {
     /// Method and path without ids, and whether the request succeeded.
@@ -93,7 +97,7 @@ pub fn compare(old: &[Observed], new: &[Observed]) -> Vec<String> {
             let Some(found) = new.fields.get(path) else {
                 // An object that is gone is one change.
                 let parent = path.rsplit_once(' ').map_or("", |(parent, _)| parent);
-                if new.fields.contains_key(parent) {
+                if new.fields.contains_key(parent) && path != TRANSIENT {
                     changes.push(format!("{request}:{path} is gone"));
                 }
                 continue;
