@@ -32,12 +32,12 @@ impl Part {
     /// a tenth records the new one here.
     fn recorded(self) -> (&'static str, f64) {
         match self {
-            Self::Build => ("build of the program and the tests", 1.0),
-            Self::FirstTier => ("first tier", 1.0),
-            Self::LongBuild => ("build of the simulator and examples", 1.0),
-            Self::Regressions => ("equal traces and regressions", 1.0),
-            Self::LongTier => ("long tier", 1.0),
-            Self::Seeds => ("seeds (recorded: 100)", 1.0),
+            Self::Build => ("build of the program and the tests", 6_500.0),
+            Self::FirstTier => ("first tier", 1_490.0),
+            Self::LongBuild => ("build of the simulator and examples", 1_680.0),
+            Self::Regressions => ("equal traces and regressions", 480.0),
+            Self::LongTier => ("long tier", 4_950.0),
+            Self::Seeds => ("seeds (recorded: 100)", 3_610.0),
         }
     }
 }
