@@ -142,8 +142,27 @@ pub struct PayoutTransferView {
     /// Absent for roles without the right `people`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub party: Option<BankParty>,
-    /// Whether a reversal for the same order or IBAN keeps it out of the file.
+    /// Whether it stays out of the file.
     pub held: bool,
+    /// Present if it is held.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub held_reason: Option<HeldReason>,
+}
+
+/// Why a transfer stays out of payout files. A refund then remains a debt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum HeldReason {
+    /// The same order or IBAN has a reversal, or a debit about which a clerk has to decide.
+    Reversal,
+    /// The account of the payee or of the house is outside SEPA.
+    OutsideSepa,
+    /// One of the two accounts is outside the European Economic Area, and the house has no seller with an address.
+    AddressMissing,
+    /// The name of the payee or of the account's holder cannot be written in SEPA's character set.
+    Name,
+    /// The amount is above the limit of a SEPA transfer.
+    Amount,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

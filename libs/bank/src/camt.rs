@@ -2,15 +2,19 @@
 
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::{BytesRef, BytesStart, Event};
+use spreadsheets::{ITEM_BYTES_MAX, ReadError, Xml, at_most};
 
 use crate::Iban;
 use crate::statement::{
-    Amount, Budget, Entry, Statement, StatementError, TEXT_CHARS_MAX, add, damaged, invalid,
-    shortened,
+    Amount, Budget, Entry, Statement, StatementError, TEXT_BYTES_MAX, TEXT_CHARS_MAX, add, damaged,
+    invalid, shortened,
 };
 
 const STATEMENT: &str = "/BkToCstmrStmt/Stmt";
 const PATH_BYTES_MAX: usize = 500;
+/// What is kept of an invalid currency, for the error.
+const CURRENCY_CHARS_MAX: usize = 40;
+const ELEMENT_BYTES: &str = "bytes in one element";
 /// Placeholders for a reference.
 const ABSENT: [&str; 3] = ["NOTPROVIDED", "NONREF", "NOTAVAILABLE"];
 
@@ -38,6 +42,8 @@ struct RawEntry {
     booked_on: String,
     value_on: String,
     transactions: Vec<Part>,
+    /// Of the texts in `transactions`.
+    text_bytes: usize,
 }
 
 #[derive(Default)]
@@ -55,12 +61,12 @@ pub(crate) fn read(
     budget: &mut Budget,
     all: &mut Vec<Statement>,
 ) -> Result<(), StatementError> {
-    let mut events = quick_xml::Reader::from_str(xml);
-    events.config_mut().expand_empty_elements = true;
+    let mut events = Xml::new(xml.as_bytes());
     let (mut path, mut text, mut currency) = (String::new(), String::new(), String::new());
     let mut reader = Reader::default();
-    loop {
-        match events.read_event().map_err(damaged)? {
+    // The text is UTF-8, whatever its declaration says, so quick-xml must not decode it again.
+    while let Some(item) = events.read().map_err(unreadable)? {
+        match item.event {
             Event::Start(tag) => {
                 path.push('/');
                 path += &String::from_utf8_lossy(tag.local_name().as_ref());
@@ -70,9 +76,9 @@ pub(crate) fn read(
                 currency = currency_of(&tag)?;
                 text.clear();
             }
-            Event::Text(part) => text += &part.decode().map_err(damaged)?,
-            Event::CData(part) => text += &part.decode().map_err(damaged)?,
-            Event::GeneralRef(entity) => text += &resolve(&entity)?,
+            Event::Text(part) => text += &String::from_utf8_lossy(&part),
+            Event::CData(part) => text += &String::from_utf8_lossy(&part),
+            Event::GeneralRef(name) => text += &resolve(&String::from_utf8_lossy(&name))?,
             Event::DocType(_) => return Err(StatementError::Entities),
             Event::End(_) => {
                 match path.split_once(STATEMENT) {
@@ -85,26 +91,39 @@ pub(crate) fn read(
                 path.truncate(path.rfind('/').unwrap_or(0));
                 text.clear();
             }
-            Event::Eof if path.is_empty() => return Ok(()),
-            Event::Eof => return Err(damaged("it is incomplete")),
             _ => {}
         }
+        at_most(ELEMENT_BYTES, text.len(), ITEM_BYTES_MAX)?;
+    }
+    Ok(())
+}
+
+fn unreadable(error: ReadError) -> StatementError {
+    match error {
+        ReadError::FileTooLarge { max, .. } => StatementError::TooLarge {
+            what: ELEMENT_BYTES.to_owned(),
+            max,
+        },
+        other => other.into(),
     }
 }
 
 fn currency_of(tag: &BytesStart<'_>) -> Result<String, StatementError> {
     let attribute = tag.try_get_attribute("Ccy").map_err(damaged)?;
     Ok(attribute.map_or(String::new(), |it| {
-        String::from_utf8_lossy(&it.value).into_owned()
+        String::from_utf8_lossy(&it.value)
+            .chars()
+            .take(CURRENCY_CHARS_MAX)
+            .collect()
     }))
 }
 
 /// Only characters and the five entities of XML itself.
-fn resolve(entity: &BytesRef<'_>) -> Result<String, StatementError> {
-    if let Some(character) = entity.resolve_char_ref().map_err(damaged)? {
+fn resolve(name: &str) -> Result<String, StatementError> {
+    if let Some(character) = BytesRef::new(name).resolve_char_ref().map_err(damaged)? {
         return Ok(character.into());
     }
-    let text = resolve_predefined_entity(&entity.decode().map_err(damaged)?);
+    let text = resolve_predefined_entity(name);
     text.map(str::to_owned).ok_or(StatementError::Entities)
 }
 
@@ -134,11 +153,17 @@ impl Reader {
         let entry = &mut self.entry;
         match path {
             "/Acct/Id/IBAN" | "/Acct/Id/Othr/Id" => self.statement.account = text,
-            "/Ntry/Sts" | "/Ntry/Sts/Cd" | "/Ntry/Sts/Prtry" => entry.status += &text,
+            "/Ntry/Sts" | "/Ntry/Sts/Cd" | "/Ntry/Sts/Prtry" => {
+                if entry.status.len() < TEXT_CHARS_MAX {
+                    entry.status += &text;
+                }
+            }
             "/Ntry/BookgDt/Dt" | "/Ntry/BookgDt/DtTm" => entry.booked_on = text,
             "/Ntry/ValDt/Dt" | "/Ntry/ValDt/DtTm" => entry.value_on = text,
             "/Ntry/NtryDtls/TxDtls" => {
                 budget.take()?;
+                entry.text_bytes += self.transaction.text_bytes();
+                at_most("bytes of text", entry.text_bytes, TEXT_BYTES_MAX)?;
                 entry
                     .transactions
                     .push(std::mem::take(&mut self.transaction));
@@ -148,7 +173,7 @@ impl Reader {
                     budget.take()?;
                 }
                 self.count += 1;
-                std::mem::take(entry).add_to(&mut self.statement, self.count)?;
+                std::mem::take(entry).add_to(&mut self.statement, self.count, budget)?;
             }
             _ => match (
                 path.strip_prefix("/Ntry/NtryDtls/TxDtls/"),
@@ -164,6 +189,15 @@ impl Reader {
 }
 
 impl Part {
+    fn text_bytes(&self) -> usize {
+        let (debtor, creditor) = (&self.debtor, &self.creditor);
+        let texts = [&self.text, &self.note, &self.bank_id, &self.end_to_end_id];
+        let parties = [&debtor.0, &debtor.1, &creditor.0, &creditor.1];
+        let others = [&self.amount, &self.currency, &self.direction];
+        let all = texts.into_iter().chain(parties).chain(others);
+        all.map(String::len).sum()
+    }
+
     fn set(&mut self, field: &str, text: String, currency: &str) {
         match field {
             // `Amt` comes first, and is what was booked.
@@ -242,7 +276,12 @@ impl Part {
 }
 
 impl RawEntry {
-    fn add_to(self, statement: &mut Statement, number: u64) -> Result<(), StatementError> {
+    fn add_to(
+        self,
+        statement: &mut Statement,
+        number: u64,
+        budget: &mut Budget,
+    ) -> Result<(), StatementError> {
         let wrong = |what, value: &str| invalid("entry", number, what, value);
         let (own, transactions) = (&self.own, &self.transactions);
         match self.status.as_str() {
@@ -283,12 +322,13 @@ impl RawEntry {
         let (account, entries) = (&statement.account, &mut statement.entries);
         match &transactions[..] {
             // Charges and exchange rates can make its amount differ from the booked one.
-            [only] => entries.push(only.describe(&entry, entry.amount, account)),
+            [only] => entries.push(budget.keep(only.describe(&entry, entry.amount, account))?),
             [_, ..] if sum == entry.amount.0.into() && !amounts.is_empty() => {
                 // The description of a batch is not that of its transactions.
                 entry.text.clear();
-                let parts = transactions.iter().zip(amounts);
-                entries.extend(parts.map(|(it, amount)| it.describe(&entry, amount, account)));
+                for (part, amount) in transactions.iter().zip(amounts) {
+                    entries.push(budget.keep(part.describe(&entry, amount, account))?);
+                }
             }
             // A batch that does not add up stays one entry, without a payer.
             _ => {
@@ -296,7 +336,7 @@ impl RawEntry {
                     .iter()
                     .for_each(|it| append(&mut entry.text, &it.text));
                 entry.text = shortened(&entry.text, TEXT_CHARS_MAX);
-                entries.push(entry);
+                entries.push(budget.keep(entry)?);
             }
         }
         Ok(())

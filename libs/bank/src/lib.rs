@@ -1,5 +1,6 @@
 //! Formats of banks.
 
+mod archive;
 mod camt;
 mod columns;
 pub mod epc;

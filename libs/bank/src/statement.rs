@@ -1,11 +1,9 @@
 //! Bank statements in a form that is the same for CAMT.053 and tables.
 
-use std::io::Read;
-
 use jiff::civil::Date;
-use spreadsheets::{ReadError, Source, open_archive};
+use spreadsheets::{ReadError, Source, at_most};
 
-use crate::{Iban, camt, table};
+use crate::{Iban, archive, camt, table};
 
 /// Transactions of one file.
 pub const ENTRIES_MAX: usize = 50_000;
@@ -15,6 +13,8 @@ const STATEMENTS_MAX: usize = 1_000;
 const DECIMALS: u32 = 5;
 /// Characters that are kept of a name or a remittance text.
 pub(crate) const TEXT_CHARS_MAX: usize = 1_000;
+/// Bytes of the names, texts and ids of a file's transactions together.
+pub(crate) const TEXT_BYTES_MAX: usize = 32 << 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statement {
@@ -146,23 +146,30 @@ impl Statement {
     }
 }
 
-/// The transactions that a file may still have.
-pub(crate) struct Budget(usize);
+/// Counts what a file has used of its limits.
+#[derive(Default)]
+pub(crate) struct Budget {
+    transactions: usize,
+    text_bytes: usize,
+}
 
 impl Budget {
     pub fn take(&mut self) -> Result<(), StatementError> {
-        self.0 += 1;
-        Ok(spreadsheets::at_most("transactions", self.0, ENTRIES_MAX)?)
+        self.transactions += 1;
+        Ok(at_most("transactions", self.transactions, ENTRIES_MAX)?)
+    }
+
+    /// Counts the texts of an entry that is kept.
+    pub fn keep(&mut self, entry: Entry) -> Result<Entry, StatementError> {
+        self.text_bytes += entry.bank_id.len() + entry.name.len() + entry.text.len();
+        at_most("bytes of text", self.text_bytes, TEXT_BYTES_MAX)?;
+        Ok(entry)
     }
 }
 
 pub(crate) fn add(all: &mut Vec<Statement>, statement: Statement) -> Result<(), StatementError> {
     all.push(statement);
-    Ok(spreadsheets::at_most(
-        "statements",
-        all.len(),
-        STATEMENTS_MAX,
-    )?)
+    Ok(at_most("statements", all.len(), STATEMENTS_MAX)?)
 }
 
 /// Reads CAMT.053, a ZIP file with such files, or a table as CSV or workbook.
@@ -170,45 +177,16 @@ pub(crate) fn add(all: &mut Vec<Statement>, statement: Statement) -> Result<(), 
 /// # Errors
 /// Any part of the file cannot be read with certainty, or it exceeds a limit.
 pub fn read_statements(file: &[u8]) -> Result<Vec<Statement>, StatementError> {
-    let (source, mut budget, mut all) = (Source::open(file)?, Budget(0), Vec::new());
+    let (source, mut budget, mut all) = (Source::open(file)?, Budget::default(), Vec::new());
     match source.text() {
         Some(text) if text.trim_start().starts_with('<') => {
             camt::read(text, &mut budget, &mut all)?
         }
-        None if file.starts_with(b"PK") && read_archive(file, &mut budget, &mut all)? => {}
+        None if file.starts_with(b"PK") && archive::read(file, &mut budget, &mut all)? => {}
         _ => table::read(&source, &mut budget, &mut all)?,
     }
     match all.is_empty() {
         true => Err(StatementError::NotCamt),
         false => Ok(all),
     }
-}
-
-/// Returns `false` for a workbook. Files of other kinds, such as the statements as PDF, are left out.
-fn read_archive(
-    file: &[u8],
-    budget: &mut Budget,
-    all: &mut Vec<Statement>,
-) -> Result<bool, StatementError> {
-    let mut archive = open_archive(file)?;
-    let of_workbooks = ["[Content_Types].xml", "mimetype"];
-    if of_workbooks
-        .iter()
-        .any(|name| archive.index_for_name(name).is_some())
-    {
-        return Ok(false);
-    }
-    for index in 0..archive.len() {
-        let (mut part, mut bytes) = (archive.by_index(index).map_err(damaged)?, Vec::new());
-        part.read_to_end(&mut bytes).map_err(damaged)?;
-        // A byte order mark and line ends can precede the declaration.
-        if bytes.iter().take(16).any(|byte| *byte == b'<') {
-            camt::read(
-                Source::open(&bytes)?.text().unwrap_or_default(),
-                budget,
-                all,
-            )?;
-        }
-    }
-    Ok(true)
 }

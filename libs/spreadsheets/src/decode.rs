@@ -6,6 +6,7 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 use crate::cells::line_ends;
+use crate::limits::{ENCODED_BYTES_MAX, at_most};
 use crate::{GuessedEncoding, ReadError};
 
 /// Bytes in which an XML file names its encoding.
@@ -15,7 +16,12 @@ const LETTERS_MIN: usize = 20;
 
 /// The text of a file, and a note if its encoding was guessed.
 pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<GuessedEncoding<'static>>), ReadError> {
-    let (encoding, is_guess) = match known(bytes) {
+    let known = known(bytes);
+    if known != Some(UTF_8) {
+        let what = "bytes in another encoding than UTF-8";
+        at_most(what, bytes.len(), ENCODED_BYTES_MAX)?;
+    }
+    let (encoding, is_guess) = match known {
         Some(encoding) => (encoding, false),
         None if has_letters_of_utf_8(bytes) => {
             let before = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
@@ -28,6 +34,10 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<GuessedEncoding<'sta
             (detector.guess(None, Utf8Detection::Deny), true)
         }
     };
+    // Each invalid byte would be replaced by three.
+    if encoding == UTF_8 && std::str::from_utf8(bytes).is_err() {
+        return Err(ReadError::EncodingUnknown);
+    }
     let (text, _, has_faults) = encoding.decode(bytes);
     // A few letters can be read in several encodings of Asia.
     let has_words = || {

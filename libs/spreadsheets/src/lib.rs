@@ -27,11 +27,12 @@ mod xml;
 pub use self::archive::open as open_archive;
 pub use self::csv::{with_apostrophe, without_apostrophe};
 pub use self::error::{GuessedEncoding, ReadError};
-pub use self::limits::{at_most, check_grid};
+pub use self::limits::{ITEM_BYTES_MAX, at_most, check_grid};
 pub use self::sheet::{Row, Sheet};
 pub use self::source::Source;
 pub use self::workbook::WorkbookError;
 pub use self::writer::{Column, Writer};
+pub use self::xml::{Item, Xml};
 
 /// A program and a country.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

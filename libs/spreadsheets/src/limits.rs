@@ -12,7 +12,9 @@ pub(crate) const SHEETS_MAX: usize = 100;
 /// The rest of a longer cell is not kept, so the work that callers do for one cell is bounded.
 pub(crate) const CELL_CHARS_MAX: usize = 1_000;
 /// Bytes of what is parsed as a whole: a line of CSV, or a cell with its markup. Spreadsheets allow 32,767 characters in a cell.
-pub(crate) const ITEM_BYTES_MAX: usize = 1 << 20;
+pub const ITEM_BYTES_MAX: usize = 1 << 20;
+/// Bytes of a text that is not UTF-8. Decoding can triple it.
+pub(crate) const ENCODED_BYTES_MAX: usize = 32 << 20;
 /// Memory of a file's cells, shared strings and styles together.
 pub(crate) const MEMORY_MAX: usize = 128 << 20;
 /// A grid can have this many cells for each one with content, beside [`SMALL_GRID_CELLS`].

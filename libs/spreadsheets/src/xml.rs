@@ -13,14 +13,15 @@ use crate::limits::ITEM_BYTES_MAX;
 const DEPTH_MAX: usize = 200;
 const NAME_BYTES_MAX: usize = 200;
 
-pub(crate) struct Xml<R> {
+/// A text or tag of more than [`ITEM_BYTES_MAX`] is refused.
+pub struct Xml<R> {
     reader: quick_xml::Reader<Take<BufReader<R>>>,
     buffer: Vec<u8>,
     depth: usize,
 }
 
 /// An event with its place in the document.
-pub(crate) struct Item<'a> {
+pub struct Item<'a> {
     /// An empty element is a start and an end.
     pub event: Event<'a>,
     /// Number of the elements around it. A start and its end have the same.
@@ -41,6 +42,9 @@ impl<R: Read> Xml<R> {
     }
 
     /// `None` at the end of the document.
+    ///
+    /// # Errors
+    /// The document is malformed, or exceeds a limit.
     pub fn read(&mut self) -> Result<Option<Item<'_>>, ReadError> {
         self.buffer.clear();
         self.reader.get_mut().set_limit(ITEM_BYTES_MAX as u64);

@@ -47,9 +47,8 @@ pub async fn import(
     file: Bytes,
 ) -> Result<BankImport, Problem> {
     let (budget, owned) = (TimeBudget::start(), books.clone());
-    let read = books
-        .context
-        .import(client, move || lines::read(&owned, &file));
+    let permit = books.context.admit_upload(client.0).await?;
+    let read = permit.read(move || lines::read(&owned, &file));
     let (lines, pending) = read.await??;
     let (lines, mut results, mut rounds) = (Arc::new(lines), Results::new(), 0);
     loop {

@@ -6,9 +6,11 @@
 //! | `lines` | the transactions of a file, with the key by which each is recognized |
 //! | `plan` | the comparison of lines with stored entries and with orders |
 //! | `booking` | the payment of an order with an entry |
+//! | `debtor` | the account and address from which a payout file pays |
 //! | `import`, `entries`, `files` | the services |
 
 mod booking;
+mod debtor;
 pub mod entries;
 pub mod files;
 pub mod import;

@@ -16,6 +16,8 @@ use people::{BankRecord, HouseId, PeopleCommand};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::debtor::Debtor;
+
 /// How long a closed record is kept. Older entries are not imported, because they could not be recognized.
 pub(super) const KEPT_MS: u64 = 730 * 24 * 3_600_000;
 /// The currency of SEPA transfers.
@@ -84,20 +86,6 @@ pub(super) struct Transfer {
 /// Links the IBAN and amount of an entry to the order for which a clerk has booked it. Its reversal has no usable reference either.
 #[derive(Serialize, Deserialize)]
 pub(super) struct PayerLink;
-
-/// The account from which a payout file pays. It has the file's id.
-#[derive(Serialize, Deserialize)]
-pub(super) struct Debtor {
-    pub holder: String,
-    pub iban: String,
-    pub bic: String,
-}
-
-impl From<BankAccount> for Debtor {
-    fn from(BankAccount { holder, iban, bic }: BankAccount) -> Self {
-        Self { holder, iban, bic }
-    }
-}
 
 impl Content for PayerLink {
     const TAG: u8 = 4;

@@ -47,8 +47,8 @@ pub async fn create(
             None => refusal(&faults),
         })
     };
-    let _upload = context.pools.uploads.enter(context.tenant, 1).await?;
-    let mut imported = context.imports.run(client, read).await??;
+    let permit = context.admit_upload(client).await?;
+    let mut imported = permit.read(read).await??;
     let notes = std::mem::take(&mut imported.notes);
     let hall = &imported.hall;
     let plan = query.plan.then(|| written(&imported.chart));

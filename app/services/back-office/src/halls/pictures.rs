@@ -22,10 +22,8 @@ pub async fn create(
     audit: &AuditContext,
     file: Bytes,
 ) -> Result<PictureAnswer, Problem> {
-    let prepared = context
-        .imports
-        .run(client, move || scale::prepare(file))
-        .await?;
+    let permit = context.admit_upload(client).await?;
+    let prepared = permit.read(move || scale::prepare(file)).await?;
     let picture = prepared.map_err(|why| Problem::new(Code::PICTURE_INVALID, why))?;
     let audit_entry = audit.entry(
         context,

@@ -107,7 +107,8 @@ async fn logo_colour(context: &Context, logo: Option<DocumentId>) -> Result<Stri
     let Some(file) = file.map(|it| it.bytes()) else {
         return Ok(String::new());
     };
-    let measured = context.imports.run(None, move || measure(&file)).await?;
+    let permit = context.admit_upload(None).await?;
+    let measured = permit.read(move || measure(&file)).await?;
     // Browsers show some pictures that the decoder refuses.
     let measured = measured.inspect_err(|error| tracing::warn!(%error, "a logo is not measured"));
     Ok(measured

@@ -59,8 +59,8 @@ pub async fn create(
 ) -> Result<ImportAnswer, Problem> {
     let choices = Choices::parse(ListKind::Tickets, &query)?;
     let read = move || tickets::read(&file, &choices);
-    let _upload = context.pools.uploads.enter(context.tenant, 1).await?;
-    let (mut tickets, preview) = context.imports.run(client, read).await?;
+    let permit = context.admit_upload(client).await?;
+    let (mut tickets, preview) = permit.read(read).await?;
     let sentences =
         |all: &[ListFinding]| all.iter().map(|it| it.detail.clone()).collect::<Vec<_>>();
     let Some(first) = tickets.first() else {

@@ -69,9 +69,8 @@ pub async fn preview(
     file: Bytes,
 ) -> Result<GuestListPreview, Problem> {
     let choices = Choices::parse(ListKind::Guests, query)?;
-    context
-        .import(client, move || guests::read(&file, &choices))
-        .await
+    let permit = context.admit_upload(client.0).await?;
+    permit.read(move || guests::read(&file, &choices)).await
 }
 
 /// Issues complimentary tickets to each guest. `key` is the request's `Idempotency-Key`.

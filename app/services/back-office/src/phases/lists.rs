@@ -52,7 +52,7 @@ pub async fn create(
     query: ImportQuery,
     file: Bytes,
 ) -> Result<ListAnswer, Problem> {
-    let _upload = context.pools.uploads.enter(context.tenant, 1).await?;
+    let permit = context.admit_upload(client).await?;
     // Another file may have been added while this one was received.
     let phase = context.event_or_phase(phase.plan.event)?;
     let (access, kind, key) = list_of(&phase)?;
@@ -76,7 +76,7 @@ pub async fn create(
         };
         (answer, document, bytes)
     };
-    let (answer, document, bytes) = context.imports.run(client, read).await?;
+    let (answer, document, bytes) = permit.read(read).await?;
     if !answer.preview.faults.is_empty() {
         let faults: Vec<_> = answer.preview.faults.iter().map(|it| &*it.detail).collect();
         let problem = Problem::new(Code::ACCESS_LIST_INVALID, faults.join("; "));

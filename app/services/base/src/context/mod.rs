@@ -67,8 +67,6 @@ pub struct Scope {
     /// The tenant whose shares of the pools the work in this context uses.
     pub tenant: Tenant,
     pub calculations: Calculations,
-    /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.
-    pub imports: Calculations,
     /// `None` in the live context.
     live: Option<Context>,
     resources: Arc<Resources>,
@@ -167,7 +165,6 @@ impl Scope {
             core: None,
             tenant,
             calculations: Calculations::new(&resources.pools.calculations, tenant),
-            imports: Calculations::new(&resources.pools.imports, tenant),
             live: None,
             resources,
         }

@@ -10,7 +10,6 @@ use ledger::queue::RoomView;
 use ledger::seats::SeatsView;
 use ledger::{EventId, Ledger, ShardId};
 
-use crate::clients::Client;
 use crate::{Context, SaleContext, rejections};
 
 /// Replicas that may be older are not shown to buyers as the current state. Healthy ones are younger than 2 s; an
@@ -23,18 +22,6 @@ fn not_current() -> Problem {
 }
 
 impl SaleContext {
-    /// Reads an uploaded file on the bounded pool for imports.
-    ///
-    /// # Errors
-    /// `OVERLOADED` if too many files wait.
-    pub async fn import<T: Send + 'static>(
-        &self,
-        client: Client,
-        read: impl FnOnce() -> T + Send + 'static,
-    ) -> Result<T, Problem> {
-        self.imports.run(client.0, read).await
-    }
-
     /// An event from the local replica of the catalogue. The phase of a tour counts as unknown.
     pub fn event(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
         let record = self.backend.event(event).filter(|it| !it.plan.is_phase());
