@@ -10,8 +10,8 @@ pub use crate::office::{OfficeRefund, PayOut, RefundScope};
 pub use crate::order_types::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
 use crate::outcome::HeldLeg;
 pub use crate::part::RestoreEvent;
-pub use crate::payments::RecordDispute;
 use crate::payments::{PaymentResult, PaymentStep};
+pub use crate::payments::{RecordDispute, RecordSuspension, RefundCall};
 use crate::quotas::Claimant;
 pub use crate::repair_step::RepairStep;
 use crate::reports::SourceVisits;
@@ -358,6 +358,10 @@ pub enum Command {
         event: EventId,
         sources: Vec<SourceVisits>,
     },
+    /// Begins or ends the suspension of an order's payment. From cluster version 7 on.
+    RecordSuspension(Box<RecordSuspension>),
+    /// Stores the provider's id of a refund of Usher. From cluster version 7 on.
+    RecordRefundCall { order: OrderId, call: RefundCall },
 }
 
 /// The content of [`Command::ChangeBuyer`].

@@ -146,6 +146,10 @@ const _: () = assert!(SEATS_PER_SECTION_MAX <= u16::MAX as u32);
 pub const DISPUTES_PER_ORDER_MAX: usize = 8;
 /// Refunds in the dashboard and their failures, if the provider reports them one by one.
 pub const REFUND_REPORTS_PER_ORDER_MAX: usize = 128;
+/// Suspensions of one order's payment, the ended ones included.
+pub const SUSPENSIONS_PER_ORDER_MAX: usize = 256;
+/// Calls for refunds of one order whose ids are stored. Each refund has one call, and another after each failure.
+pub const REFUND_CALLS_PER_ORDER_MAX: usize = 1_024;
 /// How often the invoices of an order can get another recipient.
 pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
 /// Changes of an event's return terms that are remembered. Orders from before them have the oldest remembered terms.

@@ -320,6 +320,9 @@ pub enum Rejection {
     BankTransferSeatsMax { left: u32 },
     #[error("the order waits for a bank transfer, so only the box office can change it")]
     OrderAwaitsTransfer,
+    /// A repeat may succeed after the order's suspensions have ended.
+    #[error("the order's payment is being checked, so no money can be returned for it now")]
+    PaymentSuspended,
 }
 
 impl Rejection {
@@ -400,6 +403,7 @@ impl Rejection {
             Self::BankTransferUnavailable => 72,
             Self::BankTransferSeatsMax { .. } => 73,
             Self::OrderAwaitsTransfer => 74,
+            Self::PaymentSuspended => 75,
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::journal::Posting;
 use crate::messages::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
-use crate::payments::{Attempt, Dispute, Paid, RefundReport};
+use crate::payments::{Attempt, Dispute, Paid, RefundCall, RefundReport, Suspension};
 use crate::queue::{Claim, SavedWaitingRoom};
 use crate::quotas::{Claimant, Counter};
 use crate::reports::SourceVisits;
@@ -89,6 +89,10 @@ pub enum Part {
     RefundReports(Vec<(OrderId, RefundReport)>) = 35,
     /// By event.
     SourceVisits(Vec<(EventId, SourceVisits)>) = 42,
+    /// By order.
+    Suspensions(Vec<(OrderId, Suspension)>) = 43,
+    /// By order.
+    RefundCalls(Vec<(OrderId, RefundCall)>) = 44,
 }
 
 /// The parts contradict each other: the snapshot is damaged.

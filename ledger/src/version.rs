@@ -142,3 +142,10 @@ pub const BANK_TRANSFERS: u16 = 6;
 
 /// Orders have a source, and visits are counted by source.
 pub const SOURCES: u16 = 6;
+
+/// An order's payment can be suspended. A debt that is refunded again at the provider counts its pauses from then.
+pub const SUSPENSIONS: u16 = 7;
+/// The provider's ids of refunds are stored.
+pub const REFUND_CALLS: u16 = 7;
+/// A payment by bank transfer can be charged back.
+pub const TRANSFERS_REVERSED: u16 = 7;

@@ -17,7 +17,9 @@ use crate::examples::areas;
 use crate::examples::commands::{self, EVENT, outcomes};
 use crate::examples::exchanges::{parts_with_exchanges, parts_with_losses};
 use crate::examples::facts::changes;
-use crate::examples::journal::{parts_with_journal, parts_with_refund_reports};
+use crate::examples::journal::{
+    parts_with_journal, parts_with_refund_reports, parts_with_suspensions,
+};
 use crate::examples::snapshots::*;
 use crate::examples::sources;
 use crate::examples::tours::{self, parts_with_phase};
@@ -70,6 +72,7 @@ fn later_snapshots() -> Vec<(&'static str, Vec<Part>)> {
         ("snapshot_invoices", parts_with_invoices()),
         ("snapshot_journal", parts_with_journal()),
         ("snapshot_refund_reports", parts_with_refund_reports()),
+        ("snapshot_suspensions", parts_with_suspensions()),
         ("snapshot_archive", parts_with_archive()),
         ("snapshot_transactions", parts_with_transactions()),
         ("snapshot_exchanges", parts_with_exchanges()),

@@ -77,6 +77,8 @@ fn name(part: &Part) -> &'static str {
         Part::Postings(_) => "postings",
         Part::Disputes(_) => "disputes",
         Part::RefundReports(_) => "refund reports",
+        Part::Suspensions(_) => "suspensions",
+        Part::RefundCalls(_) => "refund calls",
         Part::EarlierTerms(_) => "earlier terms",
         Part::SourceVisits(_) => "source visits",
         Part::Outbox(_) => "outbox",

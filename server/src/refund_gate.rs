@@ -22,6 +22,8 @@ pub fn can_begin_refund(command: &Command) -> bool {
         Command::RecordPayment { step, result, .. } => {
             matches!(step, PaymentStep::Authorize | PaymentStep::Capture) && matches!(result, PaymentResult::Done { .. })
         }
+        // The end of a suspension begins the refunds that have waited for it.
+        Command::RecordSuspension(report) => !report.is_open,
         // These continue or record what has begun before. The reconciliation sends some of them, and waits for others.
         Command::ResumePayment { .. }
         | Command::AbandonPayment { .. }
@@ -31,6 +33,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::AbandonRefund { .. }
         | Command::SettleRefunds { .. }
         | Command::RecordDispute(_)
+        | Command::RecordRefundCall { .. }
         | Command::CarryLoss(_)
         | Command::Deliver { .. }
         | Command::Repair(_)

@@ -351,6 +351,8 @@ codes! {
     AMOUNT_TOO_HIGH = UNPROCESSABLE_ENTITY, "The amount is too high";
     /// The buyer has the money from a chargeback, or the payment has failed. No amount can be refunded.
     PAYMENT_DISPUTED = CONFLICT, "The buyer's bank has taken the payment back";
+    /// The provider is repeating a failed capture or refund, or a debit on the bank statement waits for a clerk. Tickets stay valid.
+    PAYMENT_SUSPENDED = CONFLICT, "The payment is being checked";
     /// The order has no debt, or another clerk has paid it out.
     NOTHING_OWED = CONFLICT, "Nothing is owed for this order";
     /// The provider's answer belongs to an attempt that is over.

@@ -128,6 +128,9 @@ impl Ledger {
         if order.has_moved(&from, moved) {
             return Ok(None);
         }
+        if moved.price != MovedPrice::Kept {
+            self.check_not_suspended(id)?;
+        }
         Ok(Some((order, self.check_move(order, moved, from)?)))
     }
 

@@ -183,6 +183,7 @@ impl Ledger {
         if self.is_disputed(order.id) {
             return Err(Rejection::ReturnsEnded);
         }
+        self.check_not_suspended(order.id)?;
         self.check_payment_numbers(order)?;
         Ok(order.ticket_price(ticket).map_or(0, |seat| seat.price))
     }

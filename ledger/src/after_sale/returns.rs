@@ -124,7 +124,9 @@ impl Ledger {
         // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.
         let is_covered = || self.payments.kept(order.payment_key()) >= order.amount();
         let terms = terms.filter(|terms| !terms.as_credit || is_covered());
-        terms.ok_or(Rejection::ReturnsEnded)
+        let terms = terms.ok_or(Rejection::ReturnsEnded)?;
+        self.check_not_suspended(order.id)?;
+        Ok(terms)
     }
 
     /// What the buyer gets for some places of a paid order.

@@ -67,7 +67,10 @@ impl Ledger {
         let has_messages = subjects
             .flatten()
             .any(|it| self.may_concern(it, event, is_spread));
+        let mut suspended = self.open_suspensions().map(|(order, _)| order);
+        let is_suspended = suspended.any(|it| self.event_of_any_order(it) == Some(event));
         let others = [
+            is_suspended.then_some(Obstacle::Payment),
             (seats.held + seats.pinned > 0).then_some(Obstacle::Hold),
             has_debts.then_some(Obstacle::Debt),
             has_messages.then_some(Obstacle::Message),

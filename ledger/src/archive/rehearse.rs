@@ -60,8 +60,10 @@ fn reported_order(command: &Command) -> Option<OrderId> {
         | Command::RecordLatePayment { order, .. }
         | Command::RecordReturned { order, .. }
         | Command::RecordRefund { order, .. }
+        | Command::RecordRefundCall { order, .. }
         | Command::AbandonRefund { order, .. } => Some(*order),
         Command::RecordDispute(report) => Some(report.order),
+        Command::RecordSuspension(report) => Some(report.order),
         Command::CarryLoss(report) => Some(report.order),
         _ => None,
     }

@@ -53,6 +53,7 @@ impl Subject {
             | Command::ReturnTickets { order, .. }
             | Command::RecordReturned { order, .. }
             | Command::RecordRefund { order, .. }
+            | Command::RecordRefundCall { order, .. }
             | Command::AbandonRefund { order, .. }
             | Command::SettleRefunds { order }
             | Command::ReissueInvoices { order, .. } => vec![Self::Order(*order)],
@@ -70,6 +71,7 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
             Command::OfficeRefund(refund) => vec![Self::Order(refund.order)],
             Command::PayOut(payout) => vec![Self::Order(payout.order)],
             Command::RecordDispute(report) => vec![Self::Order(report.order)],
+            Command::RecordSuspension(report) => vec![Self::Order(report.order)],
             Command::CarryLoss(report) => vec![Self::Order(report.order)],
 
             Command::RenewTicket { ticket, .. }

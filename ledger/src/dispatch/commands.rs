@@ -66,6 +66,8 @@ impl Ledger {
             Command::OfficeRefund(refund) => self.office_refund(refund),
             Command::PayOut(payout) => self.pay_out(payout, now),
             Command::RecordDispute(report) => self.record_dispute(report, now),
+            Command::RecordSuspension(report) => self.record_suspension(report),
+            Command::RecordRefundCall { order, call } => self.record_refund_call(*order, call),
             Command::CarryLoss(report) => self.carry_loss(report),
             Command::ReissueInvoices { order, recipient } => self.reissue_invoices(*order, *recipient),
 

@@ -19,7 +19,7 @@ impl Ledger {
     /// What tickets of an order of this shard are worth in an exchange. Money that was refunded in advance is deducted.
     ///
     /// # Errors
-    /// One of them is not valid, or the buyer's bank has taken money of the order.
+    /// One of them is not valid, the buyer's bank has taken money of the order, or its payment is suspended.
     pub fn ticket_value(
         &self,
         id: OrderId,
@@ -30,6 +30,7 @@ impl Ledger {
         if self.is_disputed(id) {
             return Err(Rejection::PaymentDisputed);
         }
+        self.check_not_suspended(id)?;
         let event = self.event(order.event).ok_or(Rejection::EventUnknown)?;
         let price: u64 = order.prices_of(places).map(|seat| seat.price).sum();
         let money = price.saturating_sub(self.refunded_in_advance(order));

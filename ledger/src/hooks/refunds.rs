@@ -39,7 +39,7 @@ impl Ledger {
         self.withdraw_unpaid_credit(id);
     }
 
-    /// A bank has taken money of the order, by a chargeback or a bounce.
+    /// A bank has taken money of the order, by a chargeback or a bounce, or the order's payment is suspended.
     pub(crate) fn on_payment_disputed(&mut self, id: OrderId) {
         let Some(order) = self.orders.get(&id) else {
             return;

@@ -42,12 +42,12 @@ impl Ledger {
             number: attempt.number,
             amount: attempt.amount,
             state: match attempt.state {
-                AttemptState::Refunding | AttemptState::RefundAccepted => {
-                    match attempt.refund_failures() {
-                        0 => AttemptState::Refunding,
-                        _ => AttemptState::RefundFailed,
-                    }
-                }
+                AttemptState::Refunding
+                | AttemptState::RefundAccepted
+                | AttemptState::RefundSuspended => match attempt.refund_failures() {
+                    0 => AttemptState::Refunding,
+                    _ => AttemptState::RefundFailed,
+                },
                 state => state,
             },
             reference: attempt.reference.clone(),

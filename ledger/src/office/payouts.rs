@@ -22,6 +22,7 @@ impl Ledger {
                 false => Err(Rejection::OrderExistsWithDifferentContent),
             };
         }
+        self.check_not_suspended(id)?;
         let debts = self.debts_of(order);
         match debts
             .iter()

@@ -68,7 +68,7 @@ impl Ledger {
         let granted = order.credit().map_or(0, |credit| credit.granted);
         let kept = self.payments.retained(order);
         let fees = kept.min(self.retained_fees(order));
-        let may_refund = !self.is_disputed(order.id);
+        let may_refund = !self.is_disputed(order.id) && !self.is_suspended(order.id);
         let limit = |amount: u64| if may_refund { amount } else { 0 };
         RefundLimits {
             amount: limit(self.payments.kept_of(order).saturating_add(fees)),
@@ -90,10 +90,11 @@ impl Ledger {
         let limits = self.refund_limits(order);
         let balance = self.credit_balance(order);
         match &refund.scope {
-            RefundScope::Tickets { tickets, fee } => self.check_fee(order, tickets, *fee)?,
             RefundScope::WithdrawCredit { amount } => {
                 check_amount(*amount, limits.withdraw_credit.min(balance))?;
             }
+            _ if self.is_suspended(order.id) => return Err(Rejection::PaymentSuspended),
+            RefundScope::Tickets { tickets, fee } => self.check_fee(order, tickets, *fee)?,
             _ if self.is_disputed(order.id) => return Err(Rejection::PaymentDisputed),
             RefundScope::Amount { amount } => check_amount(*amount, limits.amount)?,
             RefundScope::Credit { amount } => check_amount(*amount, limits.credit.min(balance))?,
@@ -175,13 +176,12 @@ impl Ledger {
         let debts = self.orders.get(&id).map(|order| self.debts_of(order));
         let now = self.clock.now;
         for debt in debts.into_iter().flatten().filter(|it| it.way.is_none()) {
-            self.payments.change(debt.key, |attempt| {
-                let seats = attempt.rare.refund().map_or(0, |refund| refund.seats);
-                // Money of a dispute that was won is owed without a refund having failed.
-                if attempt.refund_failures() > 0 && (places == u64::MAX || seats & places > 0) {
-                    attempt.enter(AttemptState::Refunding, now);
-                }
-            });
+            // Money of a dispute that was won is owed without a refund having failed.
+            let refund = self.payments.get(debt.key).and_then(|it| it.rare.refund());
+            let failed = refund.filter(|refund| refund.failures > 0);
+            if failed.is_some_and(|refund| places == u64::MAX || refund.seats & places > 0) {
+                self.call_refund_again(debt.key, now);
+            }
         }
     }
 
@@ -196,7 +196,12 @@ impl Ledger {
         let attempts = self.payments.of_order(self.paid_order(id)?);
         let sources = attempts.filter(|(_, attempt)| attempt.state == source);
         let sources: Vec<(AttemptKey, AttemptState)> = sources
-            .map(|(key, attempt)| (key, attempt.refund_state(self.version)))
+            .map(|(key, attempt)| {
+                (
+                    key,
+                    attempt.refund_state(self.version, self.new_refund_call(id)),
+                )
+            })
             .collect();
         let mut left = amount;
         for (key, state) in sources {

@@ -83,6 +83,14 @@ pub enum AttemptState {
     Owed,
     /// The buyer's bank has taken this part of the payment back, so it cannot be refunded.
     ChargedBack,
+    /// The refund waits for the end of the order's suspensions. The provider has no call for it.
+    RefundSuspended,
+}
+
+impl AttemptState {
+    /// The states of money that has to go back to the buyer, and for which the provider has no call. A dispute or a refund in the
+    /// provider's dashboard is set against this money first.
+    pub(super) const UNPAID: [Self; 3] = [Self::Owed, Self::RefundFailed, Self::RefundSuspended];
 }
 
 /// What an answer means for the order.
@@ -128,11 +136,11 @@ impl Attempt {
         }
     }
 
-    /// The state in which the refund of this money begins.
-    pub(crate) fn refund_state(&self, version: u16) -> AttemptState {
+    /// The state in which the refund of this money begins. `online` is [`Ledger::new_refund_call`](crate::Ledger::new_refund_call).
+    pub(crate) fn refund_state(&self, version: u16, online: AttemptState) -> AttemptState {
         match version >= version::JOURNAL && !self.is_online() && !planted!(DebtBookedAsPaid) {
             true => AttemptState::Owed,
-            false => AttemptState::Refunding,
+            false => online,
         }
     }
 
@@ -143,6 +151,7 @@ impl Attempt {
             | AttemptState::Refunded
             | AttemptState::RefundAccepted
             | AttemptState::RefundFailed
+            | AttemptState::RefundSuspended
             | AttemptState::ReturnedOtherwise
             | AttemptState::Owed => true,
             AttemptState::Authorizing
@@ -183,6 +192,7 @@ impl Attempt {
             | AttemptState::AwaitingBuyer
             | AttemptState::RefundAccepted
             | AttemptState::RefundFailed
+            | AttemptState::RefundSuspended
             | AttemptState::ReturnedOtherwise
             | AttemptState::Kept
             | AttemptState::Owed
@@ -321,6 +331,7 @@ impl Attempt {
                 | State::Refunded
                 | State::RefundAccepted
                 | State::RefundFailed
+                | State::RefundSuspended
                 | State::ReturnedOtherwise,
             ) => {
                 self.captured = true;

@@ -111,7 +111,7 @@ impl Ledger {
     /// Divides what banks have taken between an order and its exchanges, in the turns of [`Self::cover_disputes`]. As within one
     /// order, an amount stays where it covers money, and the rest is set against the money that is left. Returns each exchange's loss.
     fn divide_disputes(&self, order: &Order, carried: &[CarriedMoney]) -> Vec<CarriedLoss> {
-        use AttemptState::{Captured, Kept, Owed, RefundAccepted, RefundFailed, Refunding};
+        use AttemptState::{Captured, Kept, RefundAccepted, Refunding};
         let shares = self.shares(order, carried, false).into_iter();
         let shares = shares.zip(order.later_exchanges());
         let shares = shares.map(|(share, link)| share.split(link.loss.disputed()));
@@ -121,7 +121,7 @@ impl Ledger {
         let mut failed: u64 = bounces.map(|it| it.amount).sum();
         let sum = |states| self.sum_of_parts(order, states);
         let own_left = [
-            sum(&[Owed, RefundFailed]),
+            sum(&AttemptState::UNPAID),
             sum(&[Captured]),
             // A refund in progress is covered if it fails.
             sum(&[Refunding, RefundAccepted]) + if failed > 0 { sum(&[Kept]) } else { 0 },

@@ -1,4 +1,4 @@
-//! Money that the buyer's bank takes back from the provider: a chargeback, or a debit that bounces.
+//! Money that the buyer's bank takes back: a chargeback, a debit that bounces, or the reversal of a bank transfer.
 //!
 //! The amount first replaces refunds that the provider has not made, and then leaves what can still be refunded. So the buyer does not
 //! get it a second time. After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void,
@@ -7,6 +7,7 @@
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
+use super::till::OfficeWay;
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::journal::Account;
@@ -164,7 +165,10 @@ impl Ledger {
         };
         let key = order.payment_key();
         let is_meant = |paid: &Attempt| {
-            paid.captured && paid.is_online() && paid.opened_s.fits(report.opened_s)
+            let is_transfer = paid.till().is_some_and(|it| it.way == OfficeWay::Transfer);
+            let can_be_taken =
+                paid.is_online() || is_transfer && self.version >= version::TRANSFERS_REVERSED;
+            paid.captured && can_be_taken && paid.opened_s.fits(report.opened_s)
         };
         if !self.payments.get(key).is_some_and(is_meant) {
             return Err(Rejection::PaymentStale);
@@ -224,12 +228,12 @@ impl Ledger {
 
     /// What the order's own payment would have in debts and for tickets without its disputes.
     pub(crate) fn undisputed_money(&self, order: &Order) -> (u64, u64) {
-        use AttemptState::{Captured, ChargedBack, Owed, RefundFailed};
+        use AttemptState::{Captured, ChargedBack};
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
         let offset = parts.filter(|it| it.is_covered_by_dispute() && it.state != ChargedBack);
         let offset: u64 = offset.map(|part| part.amount).sum();
         (
-            offset + self.sum_of_parts(order, &[Owed, RefundFailed]),
+            offset + self.sum_of_parts(order, &AttemptState::UNPAID),
             self.sum_of_parts(order, &[Captured, ChargedBack]),
         )
     }
@@ -285,7 +289,7 @@ impl Ledger {
         let parts = self.parts_of_payment(order);
         let mut sources: Vec<(u8, AttemptKey)> = parts
             .filter_map(|(key, part)| match part.state {
-                State::RefundFailed | State::Owed => Some((0, key)),
+                state if State::UNPAID.contains(&state) => Some((0, key)),
                 State::Captured => Some((1, key)),
                 State::Kept if is_bounced => Some((2, key)),
                 _ => None,

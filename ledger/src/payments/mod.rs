@@ -17,6 +17,8 @@
 //!
 //!  Refunding ──accepted──► RefundAccepted ──pause──► Refunding ──refused──► RefundFailed ──pause──► Refunding
 //!
+//!  Captured or RefundFailed, while the order is suspended ──► RefundSuspended ──end of the suspension──► Refunding
+//!
 //!  Captured at a till, or RefundFailed for good ──► Owed ──PayOut──► Refunded, or ReturnedOtherwise
 //! ```
 
@@ -41,10 +43,13 @@ mod rare_fields;
 mod record;
 mod reference;
 mod refund;
+mod refund_calls;
 mod returned_at_provider;
 mod share;
 mod single_refunds;
 mod surcharges;
+mod suspension_types;
+mod suspensions;
 mod table;
 mod till;
 mod unclaimed;
@@ -64,8 +69,10 @@ pub use reference::{
     DEFAULT_ACCOUNT, PROVISIONAL, RefundReport, has_payment_id, names_account, payment_id,
     split_account, unless_default, with_account,
 };
+pub use refund_calls::RefundCall;
 pub use returned_at_provider::ReturnedSum;
 pub(crate) use share::Share;
+pub use suspension_types::{RecordSuspension, Suspension, SuspensionCause};
 pub(crate) use table::Payments;
 pub use till::{OfficeWay, Till, is_office_method};
 pub(crate) use till::{exchange_reference, exchanged_method};

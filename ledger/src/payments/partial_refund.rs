@@ -138,7 +138,7 @@ impl Ledger {
             if let Some(state) = self
                 .payments
                 .get(key)
-                .map(|it| it.refund_state(self.version))
+                .map(|it| it.refund_state(self.version, self.new_refund_call(id)))
             {
                 self.take_from_payment(key, amount, state, |refund| refund.seats = named)?;
             }

@@ -135,7 +135,9 @@ impl Ledger {
         };
         let amount = amount.min(source.amount);
         let offset = match state {
-            AttemptState::Refunding => self.refund_key_offset(key.order),
+            AttemptState::Refunding | AttemptState::RefundSuspended => {
+                self.refund_key_offset(key.order)
+            }
             _ => 0,
         };
         let describe = |refund: &mut RefundDetails| {

@@ -191,28 +191,41 @@ impl Ledger {
         while self.may_continue_refunds(now)
             && let Some(key) = self.payments.first_paused(now)
         {
-            self.payments
-                .change(key, |attempt| attempt.enter(AttemptState::Refunding, now));
+            self.end_pause(key, now);
             continued += 1;
         }
         continued
     }
 
+    /// An accepted refund is asked about with its old key, which moves no money. A failed one needs a new call.
+    fn end_pause(&mut self, key: AttemptKey, now: Timestamp) {
+        let new_call = self.new_refund_call(key.order);
+        self.payments.change(key, |attempt| {
+            let next = match attempt.has_refund_failed() {
+                true => new_call,
+                false => AttemptState::Refunding,
+            };
+            attempt.enter(next, now);
+        });
+    }
+
     /// Ends the pause of an order's refunds, as far as they are about these seats.
     pub(super) fn try_refunds_again(&mut self, id: OrderId, seats: u64, now: Timestamp) {
         for key in keys_of_order(id) {
-            self.payments.change(key, |attempt| {
+            let is_meant = |attempt: &Attempt| {
                 let own = attempt.rare.refund().map_or(0, |refund| refund.seats);
-                if attempt.is_paused() && (own == 0 || own & seats > 0) {
-                    attempt.enter(AttemptState::Refunding, now);
-                }
-            });
+                attempt.is_paused() && (own == 0 || own & seats > 0)
+            };
+            if self.payments.get(key).is_some_and(is_meant) {
+                self.end_pause(key, now);
+            }
         }
     }
 
     /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds).
     pub(crate) fn settle_refunds(&mut self, id: OrderId, now: Timestamp) -> Outcome {
         let acceptance = self.payment_acceptance(id)?;
+        self.check_not_suspended(id)?;
         let attempts = self.refundable_attempts(id);
         let is_failed = |it: &Attempt| it.has_refund_failed() || it.state == AttemptState::Owed;
         let failed = attempts.iter().filter(|(_, attempt)| is_failed(attempt));

@@ -65,15 +65,16 @@ impl Ledger {
             self.record_change(Change::OrderRefunded { order });
         }
         let (version, offset) = (self.version, self.refund_key_offset(id));
+        let online = self.new_refund_call(id);
         self.payments.change(key, |attempt| {
             // An order that became free after its card was declined has a payment without money.
             if attempt.state == AttemptState::Captured || !is_counted {
                 let next = match free && is_counted {
                     true => AttemptState::Refunded,
-                    false => attempt.refund_state(version),
+                    false => attempt.refund_state(version, online),
                 };
                 attempt.enter(next, now);
-                if next == AttemptState::Refunding {
+                if next == online {
                     attempt.rare.change_refund(|it| it.request = offset);
                 }
             }

@@ -56,7 +56,7 @@ impl Attempt {
         let payer = self.rare.refund().and_then(|refund| refund.paid_by);
         match self.state {
             _ if self.office_way().is_some() => None,
-            AttemptState::Owed | AttemptState::RefundFailed => Some(0),
+            state if AttemptState::UNPAID.contains(&state) => Some(0),
             AttemptState::ReturnedOtherwise if payer.is_none() => Some(1),
             _ => None,
         }
@@ -128,6 +128,7 @@ impl Ledger {
             | AttemptState::Refunding
             | AttemptState::RefundAccepted
             | AttemptState::RefundFailed
+            | AttemptState::RefundSuspended
             | AttemptState::ReturnedOtherwise
             | AttemptState::Owed
             | AttemptState::Refunded => {}

@@ -159,11 +159,11 @@ impl Ledger {
             return;
         };
         let keys: Vec<AttemptKey> = self.payments.surcharges(order).collect();
-        let version = self.version;
+        let (version, online) = (self.version, self.new_refund_call(id));
         for key in keys {
             self.payments.change(key, |payment| {
                 if payment.state == AttemptState::Captured {
-                    payment.enter(payment.refund_state(version), now);
+                    payment.enter(payment.refund_state(version, online), now);
                 }
             });
         }

@@ -46,7 +46,7 @@ use crate::messages::{Inboxes, Outboxes};
 use crate::office::ExpiredReservations;
 use crate::orders::{ClosedOrders, OrderTable, RefusedOrder, Remembered};
 use crate::part::{Content, Part, RestoreError};
-use crate::payments::{Dispute, Instruments, Payments, RefundReport};
+use crate::payments::{Dispute, Instruments, Payments, RefundCall, RefundReport, Suspension};
 use crate::queue::WaitingRoom;
 use crate::quotas::{Quotas, VoucherUses};
 use crate::reports::{SourceVisits, Takings};
@@ -94,6 +94,11 @@ declare_tables! {
     refund_reports: Lists<OrderId, RefundReport> as RefundReports {
         name: "refund reports", since: version::PAYMENT_ACCOUNTS, rewind: None,
     };
+    suspensions: Lists<OrderId, Suspension> as Suspensions {
+        name: "suspensions", since: version::SUSPENSIONS, rewind: Some(Suspension::rewind),
+    };
+    /// Oldest first.
+    refund_calls: Lists<OrderId, RefundCall> as RefundCalls { name: "refund calls", since: version::REFUND_CALLS, rewind: None };
     /// Oldest first.
     earlier_terms: Lists<EventId, EarlierTerms> as EarlierTerms {
         name: "earlier terms", since: version::JOURNAL, rewind: Some(EarlierTerms::rewind),

@@ -1,7 +1,7 @@
 //! Commands of the scripts for refunds by clerks, payouts, disputes and the journal. Clerks are numbers.
 
 use ledger::journal::{Account, Posting};
-use ledger::payments::DisputeStatus;
+use ledger::payments::{DisputeStatus, SuspensionCause};
 
 use super::*;
 
@@ -60,6 +60,25 @@ impl Story {
                 },
                 carried: Vec::new(),
             })),
+            // `suspend o1 capture at 5`, `unsuspend o1 capture at 6`: the id of the movement, and the time of its report.
+            "suspend" | "unsuspend" => Command::RecordSuspension(Box::new(RecordSuspension {
+                order: order(rest[0]),
+                id: rest[1].into(),
+                cause: SuspensionCause::CaptureFailed,
+                is_open: word == "suspend",
+                amount: 100,
+                reason: "Acquirer Error".into(),
+                reported_at: Timestamp(number(3)),
+            })),
+            // `refund-call o1 64 PSP1`
+            "refund-call" => Command::RecordRefundCall {
+                order: order(rest[0]),
+                call: RefundCall {
+                    id: rest[2].into(),
+                    attempt: number(1) as u8,
+                    failures: 0,
+                },
+            },
             // `abandon-refund o1 64`
             "abandon-refund" => Command::AbandonRefund {
                 order: order(rest[0]),

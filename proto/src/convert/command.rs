@@ -3,7 +3,7 @@ use ledger::credit::{Account, Credit};
 use ledger::exchanges::{CarriedLoss, TicketValue};
 use ledger::mail::{MailReason, MailResult};
 use ledger::office::OfficeWay;
-use ledger::payments::DisputeStatus;
+use ledger::payments::{DisputeStatus, SuspensionCause};
 use ledger::payments::{PaymentResult, PaymentStep};
 use ledger::reports::SourceVisits;
 use ledger::scan::{Period, ScanAction};
@@ -40,6 +40,8 @@ messages! {
     OfficeRefund = OfficeRefund { order, clerk, request, scope, pay_out }
     PayOut = PayOut { order, clerk, request, amount, way }
     RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason, earlier_reports, carried }
+    RecordSuspension = RecordSuspension { order, id, cause, is_open, amount, reason, reported_at: reported_at_ms }
+    RefundCall = RefundCall { id, attempt, failures }
     CarriedMoney = CarriedMoney { order, owed, held, credited, has_advance }
     CarriedLoss = CarriedLoss { charged_back, failed, refunded, voids_tickets, cancelled }
     CarryLoss = CarryLoss { order, earlier, loss, reason, carried }
@@ -54,6 +56,7 @@ numbers! {
     MailReason { Tickets = 1, Change = 2, Refund = 3, Again = 4, RefundAndChange = 5, Resold = 6, BankTransfer = 7 }
     OfficeWay { Cash = 1, Card = 2, Transfer = 3 }
     DisputeStatus { ChargedBack = 1, Won = 2, Bounced = 3 }
+    SuspensionCause { CaptureFailed = 1, RefundFailed = 2, BankDebit = 3 }
 }
 
 oneof! { RefundScope = office_refund::Scope {
@@ -139,6 +142,8 @@ oneof! { Command = command::Kind in Command {
     PayOut(0),
     AbandonRefund { order, attempt, opened_s, failures, reason },
     RecordDispute(0),
+    RecordSuspension(0),
+    RecordRefundCall { order, call },
     ReissueInvoices { order, recipient },
     SealEvent { event, seal, ignores_mail },
     UnsealEvent { event, seal },

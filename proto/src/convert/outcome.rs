@@ -197,4 +197,5 @@ numbered! { Rejection = Rejection {
     BankTransferUnavailable = 72,
     BankTransferSeatsMax { left: count } = 73,
     OrderAwaitsTransfer = 74,
+    PaymentSuspended = 75,
 }}

@@ -72,6 +72,47 @@ pub fn parts_with_refund_reports() -> Vec<Part> {
     parts
 }
 
+/// A suspension with each cause, a refund that waits for them, and the provider's id of an earlier refund.
+pub fn parts_with_suspensions() -> Vec<Part> {
+    use SuspensionCause::{BankDebit, CaptureFailed, RefundFailed};
+    let mut parts = parts_with_journal();
+    let mut owner = None;
+    for part in &mut parts {
+        match part {
+            Part::Head(head) => head.version = 7,
+            Part::Disputes(disputes) => owner = Some(disputes[0].0),
+            Part::Attempts(attempts) => {
+                let debts = attempts.iter_mut().map(|(_, attempt)| attempt);
+                for debt in debts.filter(|it| it.state == AttemptState::Owed) {
+                    debt.state = AttemptState::RefundSuspended;
+                }
+            }
+            _ => {}
+        }
+    }
+    let order = owner.expect("the journal's example has disputes");
+    let suspension = |(number, cause): (u64, SuspensionCause)| Suspension {
+        id: format!("PSP{number}").into(),
+        cause,
+        is_open: number != 2,
+        amount: 700 + number,
+        reason: "Acquirer Error".into(),
+        reported_at: Timestamp(8_000 + number),
+        since: Timestamp(9_000 + number),
+    };
+    let causes = (1..).zip([CaptureFailed, RefundFailed, BankDebit]);
+    let call = RefundCall {
+        id: "PSP2".into(),
+        attempt: 64,
+        failures: 3,
+    };
+    parts.extend([
+        Part::Suspensions(causes.map(|it| (order, suspension(it))).collect()),
+        Part::RefundCalls(vec![(order, call)]),
+    ]);
+    parts
+}
+
 fn till(way: OfficeWay) -> Account {
     Account::Till(Till { way, clerk: BUYER })
 }

@@ -116,6 +116,7 @@ fn named_order(command: &Command) -> Option<OrderId> {
         Command::OfficeRefund(refund) => refund.order,
         Command::PayOut(payout) => payout.order,
         Command::RecordDispute(report) => report.order,
+        Command::RecordSuspension(report) => report.order,
         Command::CarryLoss(report) => report.order,
         _ => return None,
     })

@@ -61,6 +61,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::RefundNotFailed => Code::REFUND_NOT_FAILED,
         Rejection::AmountTooHigh { .. } => Code::AMOUNT_TOO_HIGH,
         Rejection::PaymentDisputed => Code::PAYMENT_DISPUTED,
+        Rejection::PaymentSuspended => Code::PAYMENT_SUSPENDED,
         Rejection::RefundsMax => Code::FIELD_INVALID,
         Rejection::AreaNotOnSale { .. } => Code::AREA_NOT_ON_SALE,
         Rejection::BankTransferUnavailable | Rejection::BankTransferSeatsMax { .. } => {

@@ -132,6 +132,7 @@ fn compare(attempt: Option<AttemptState>, provider: ProviderState) -> Option<Res
         | State::Capturing
         | State::Refunding
         | State::RefundAccepted
+        | State::RefundSuspended
         | State::RefundFailed,
     ) = attempt
     {

@@ -1,7 +1,7 @@
 use ledger::after_sale::EarlierTerms;
 use ledger::journal::{Account, Posting, PostingKind};
 use ledger::office::Till;
-use ledger::payments::{Dispute, RefundReport};
+use ledger::payments::{Dispute, RefundCall, RefundReport, Suspension};
 use ledger::reports::SourceVisits;
 use ledger::{EventId, OrderId};
 
@@ -40,12 +40,15 @@ messages! {
     Till = SavedTill { way, clerk }
     Posting = SavedPosting { at: at_ms, kind, is_reversal, debit, credit, amount, seats, by, request }
     Dispute = SavedDispute { id, status, amount, reason, at: at_ms, reports }
+    Suspension = SavedSuspension { id, cause, is_open, amount, reason, reported_at: reported_at_ms, since: since_ms }
 }
 
 patterns! {
     (OrderId, Posting): (order, posting) = SavedOrderPosting { order, posting }
     (OrderId, Dispute): (order, dispute) = SavedOrderDispute { order, dispute }
     (OrderId, RefundReport): (order, RefundReport(report)) = SavedRefundReport { order, report }
+    (OrderId, Suspension): (order, suspension) = SavedOrderSuspension { order, suspension }
+    (OrderId, RefundCall): (order, call) = SavedRefundCall { order, call }
     (EventId, SourceVisits): (event, source) = SavedSourceVisits { event, source }
     (EventId, EarlierTerms): (event, EarlierTerms { until: until_ms, returns }) = SavedEarlierTerms {
         event, until_ms, returns,

@@ -43,6 +43,8 @@ oneof! { Part = snapshot_part::Kind {
     Postings { 0: postings },
     Disputes { 0: disputes },
     RefundReports { 0: reports },
+    Suspensions { 0: suspensions },
+    RefundCalls { 0: calls },
     EarlierTerms { 0: terms },
     SourceVisits { 0: sources },
     Outbox(0),

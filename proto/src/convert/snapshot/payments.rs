@@ -24,6 +24,7 @@ numbers! {
         Kept = 15,
         Owed = 16,
         ChargedBack = 17,
+        RefundSuspended = 18,
     }
 }
 

@@ -91,7 +91,9 @@ fn state_name(state: AttemptState) -> &'static str {
         AttemptState::Declined => "declined",
         AttemptState::Cancelling | AttemptState::Cancelled | AttemptState::Settled => "cancelled",
         AttemptState::Captured => "captured",
-        AttemptState::Refunding | AttemptState::RefundAccepted => "refund_pending",
+        AttemptState::Refunding | AttemptState::RefundAccepted | AttemptState::RefundSuspended => {
+            "refund_pending"
+        }
         AttemptState::RefundFailed => "refund_failed",
         AttemptState::Refunded => "refunded",
         AttemptState::ReturnedOtherwise => "refunded_otherwise",

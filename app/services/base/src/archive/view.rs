@@ -129,6 +129,8 @@ fn cause_of(command: &Command) -> RestoreCause {
         | Command::RecordReturned { .. }
         | Command::RecordRefund { .. }
         | Command::AbandonRefund { .. }
+        | Command::RecordRefundCall { .. }
+        | Command::RecordSuspension(_)
         | Command::CarryLoss(_)
         | Command::RecordDispute(_) => RestoreCause::ProviderReport,
         _ => RestoreCause::Change,

@@ -1,12 +1,12 @@
 //! Actions of clerks who refund and pay out, and of banks that take money back.
 
-use ledger::OrderId;
 use ledger::command::*;
 use ledger::exchanges::CarriedLoss;
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payments::DisputeStatus;
+use ledger::payments::{DisputeStatus, SuspensionCause};
+use ledger::{OrderId, Timestamp};
 
 use super::{payments, tickets};
 use crate::{Action, Scenario, World};
@@ -19,6 +19,8 @@ pub const ACTIONS: &[(usize, Action)] = &[
     }),
     (2, abandon_refund),
     (2, dispute),
+    (2, suspend),
+    (1, record_refund_call),
     (3, carry_loss),
     (1, reissue),
 ];
@@ -106,6 +108,41 @@ fn dispute(world: &mut dyn Scenario) -> Option<()> {
         carried: carried(world, &order),
     };
     world.attempt(order.id.home(), Command::RecordDispute(Box::new(report)))
+}
+
+/// Mostly ends an open suspension, so that few orders are suspended at a time.
+fn suspend(world: &mut dyn Scenario) -> Option<()> {
+    use SuspensionCause::{BankDebit, CaptureFailed, RefundFailed};
+    let is_suspended = |it: &&Order| world.shard(it.id.home()).is_suspended(it.id);
+    let suspended = world.orders().find(is_suspended).map(|it| it.id);
+    let order = match suspended {
+        Some(order) => order,
+        None => world.order_where(&Order::was_paid)?.id,
+    };
+    let id = world.rng.one_of(&[0, 0, 0, 1]).to_string();
+    let known = world.shard(order.home()).suspension(order, &id);
+    let latest = known.map_or(0, |known| known.reported_at.0);
+    let report = RecordSuspension {
+        order,
+        id,
+        cause: world.rng.one_of(&[CaptureFailed, RefundFailed, BankDebit]),
+        is_open: suspended.is_none() != world.rng.one_in(5),
+        amount: world.amount(),
+        reason: "refusé".repeat(world.rng.one_of(&[1, 20])),
+        reported_at: Timestamp(latest + world.rng.one_of(&[0, 1, 1, 1])),
+    };
+    world.attempt(order.home(), Command::RecordSuspension(Box::new(report)))
+}
+
+fn record_refund_call(world: &mut dyn Scenario) -> Option<()> {
+    let (key, known) = payments::any_attempt(world)?;
+    let call = RefundCall {
+        id: world.rng.below(4).to_string(),
+        attempt: key.attempt,
+        failures: known.rare.refund().map_or(0, |refund| refund.failures),
+    };
+    let order = key.order;
+    world.attempt(order.home(), Command::RecordRefundCall { order, call })
 }
 
 /// Any statement about an order's exchanges: it only divides a loss.

@@ -157,7 +157,9 @@ fn attempt_kind(order: &Order, attempt: &Attempt) -> Option<&'static str> {
     match attempt.state {
         AttemptState::Declined => Some("payment_declined"),
         AttemptState::Cancelled | AttemptState::Settled => Some("payment_cancelled"),
-        AttemptState::Refunding | AttemptState::RefundAccepted => Some("refund_pending"),
+        AttemptState::Refunding | AttemptState::RefundAccepted | AttemptState::RefundSuspended => {
+            Some("refund_pending")
+        }
         AttemptState::RefundFailed => Some("refund_failed"),
         // The journal has only the captured payments of paid orders.
         AttemptState::Refunded | AttemptState::ReturnedOtherwise => {
