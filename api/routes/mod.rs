@@ -13,7 +13,8 @@
 //! ```
 //!
 //! The name is the operation id, the label in metrics and the function of the client. Types are those of `api-types`. `query`, `json`,
-//! `cached` and `openapi` are optional. An upload has `file content` instead of `json`. An answer is `()` if it is empty, and `Bytes` if it has no type.
+//! `cached` and `openapi` are optional. An upload has `file content` instead of `json`, and its service reads it with
+//! `context.admit_upload`, which `api/tests/uploads/budget.rs` checks. An answer is `()` if it is empty, and `Bytes` if it has no type.
 //!
 //! | property | values |
 //! |---|---|

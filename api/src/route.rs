@@ -34,6 +34,8 @@ pub struct Route {
     pub scope: EventScope,
     pub key: KeyRule,
     pub body: BodyRule,
+    /// Whether its body is a file, and not JSON.
+    pub has_file: bool,
     /// A front answers it from its cache of the core nodes' responses (ADR 0133).
     pub is_cached: bool,
     pub(crate) handler: Handler,

@@ -99,7 +99,7 @@ macro_rules! routes {
     ($(
         $(#[doc = $doc:literal])+
         $name:ident($($parameter:ident),*): $method:ident $path:literal
-        $(query $($query:ident)::+)? $(, json $($json:ident)::+)? $(, file content)? -> $status:literal $area:tt $(:: $answer:ident)? {
+        $(query $($query:ident)::+)? $(, json $($json:ident)::+)? $(, file $content:ident)? -> $status:literal $area:tt $(:: $answer:ident)? {
             access: $access:ident $($right:literal)?, load: $load:ident, scope: $scope:ident, key: $key:ident,
             body: $body:ident $(($($limit:tt)+))?,
             $kind:ident: $($function:ident)::+ $(($($argument:ident),*))?,
@@ -121,6 +121,7 @@ macro_rules! routes {
             scope: EventScope::$scope,
             key: KeyRule::$key,
             body: BodyRule::$body $(($($limit)+))?,
+            has_file: !concat!($(stringify!($content))?).is_empty(),
             is_cached: false $(|| $cached)?,
             handler: handler!(
                 $kind, $($function)::+, [$($($argument)*)?], [$($parameter)*], [$($($query)::+)?], [$($($json)::+)?],

@@ -364,7 +364,7 @@ async fn a_refund_is_in_one_file_and_cannot_be_paid_out_again() {
         .await
         .refused(404, "BANK_ENTRY_UNKNOWN");
     let xml = String::from_utf8_lossy(&xml);
-    assert!(xml.contains("<Nm>A &amp; B</Nm>") && xml.contains(PAYER) && xml.contains(">50.00<"));
+    assert!(xml.contains("<Nm>A + B</Nm>") && xml.contains(PAYER) && xml.contains(">50.00<"));
     // The statement that shows the transfer marks its file as sent, and the transfer is listed when it comes back.
     let (_, purpose) = xml.split_once("<Ustrd>").expect("a text");
     let (purpose, _) = purpose.split_once('<').expect("its end");

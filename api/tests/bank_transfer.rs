@@ -325,12 +325,17 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
 #[tokio::test]
 async fn a_school_gets_an_e_invoice_before_it_pays() {
     let server = &TestServer::start().await;
-    let event = offering(server, 5, |_| ()).await;
+    // With these and the school's reference, the tax invoice is an XRechnung.
+    let event = offering(server, 5, |event| {
+        let seller = &mut event["about"]["tax"]["seller"];
+        (seller["phone"], seller["email"]) = (json!("+49 30 1234567"), json!("office@example.org"));
+    });
+    let event = event.await;
     let ann = server.sign_in("ann@example.org").await;
     let order = hold(server, &event, &ann, &["A-1-2", "B-1-2"]).await;
     let [address, receipts, xml] =
         ["invoice-address", "receipts", "pro-forma.xml"].map(|it| format!("{order}/{it}"));
-    let mut school = json!({"company": "Hill & Dale School", "address": "Mill Lane 1", "postcode": "54321", "town": "Lindhaven", "country": "DE"});
+    let mut school = json!({"company": "Hill & Dale School", "address": "Mill Lane 1", "postcode": "54321", "town": "Lindhaven", "country": "DE", "reference": "04011000-12345-03"});
     server
         .patch(&address, &ann, school.clone())
         .await
@@ -342,6 +347,7 @@ async fn a_school_gets_an_e_invoice_before_it_pays() {
     let first = file(server, &xml, &ann).await;
     for part in [
         "<ram:TypeCode>325<",
+        "<ram:ID>urn:cen.eu:en16931:2017<",
         "<ram:DuePayableAmount>80.00<",
         &format!("<ram:IBANID>{IBAN}<"),
         &format!(

@@ -55,6 +55,7 @@ mod order_history;
 mod parts;
 mod passkeys;
 mod payment_accounts;
+mod payout_files;
 mod payouts;
 mod productions;
 mod queue_document;

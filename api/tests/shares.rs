@@ -58,7 +58,7 @@ fn endless() -> Body {
 }
 
 /// Takes all threads of a pool.
-fn occupy(pool: &Pool) -> Vec<Permit> {
+pub fn occupy(pool: &Pool) -> Vec<Permit> {
     let tenants = (0..).map(|house| Tenant {
         house: Some(HouseId(house)),
         ..Tenant::default()
@@ -80,13 +80,29 @@ fn get(path: &str, token: &str) -> Request<Body> {
     request.expect("a request")
 }
 
-fn pool_metric(server: &TestServer, metric: &str, pool: &str) -> usize {
+pub fn pool_metric(server: &TestServer, metric: &str, pool: &str) -> usize {
     let (text, name) = (
         server.state.metrics.render(),
         format!("usher_api_pool_{metric}{{kind=\"{pool}\"}} "),
     );
     let value = text.lines().find_map(|line| line.strip_prefix(&name));
     value.expect("the series").parse().expect("a number")
+}
+
+/// Polls a request until it waits in `pool`. Returns its answer if it ends without that.
+pub async fn until_waiting(
+    server: &TestServer,
+    pool: &str,
+    sending: &mut (impl Future<Output = Answer> + Unpin),
+) -> Option<Answer> {
+    let before = pool_metric(server, "waiting", pool);
+    while pool_metric(server, "waiting", pool) == before {
+        if let Some(answer) = (&mut *sending).now_or_never() {
+            return Some(answer);
+        }
+        tokio::task::yield_now().await;
+    }
+    None
 }
 
 #[tokio::test]

@@ -3,6 +3,7 @@
 //! Method: each refusal has to name the limit that was counted, so it cannot be the result of reading everything.
 
 mod as_files;
+mod budget;
 mod files;
 
 use axum::body::Body;

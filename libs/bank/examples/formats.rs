@@ -13,13 +13,22 @@ fn main() -> Result<(), String> {
         let mut file = bank::TransferFile {
             id: "F1",
             created_at: jiff::Timestamp::UNIX_EPOCH,
-            holder: "Theatre",
-            iban: "DE89370400440532013000",
-            bic: "",
+            debtor: bank::Debtor {
+                holder: "Theatre",
+                iban: "DE89370400440532013000",
+                bic: "",
+                address: None,
+            },
             transfers: &[transfer],
         };
         print!("{}\0", file.to_xml());
-        file.bic = "COBADEFFXXX";
+        (file.debtor.iban, file.debtor.bic) = ("CH9300762011623852957", "UBSWCHZH");
+        file.debtor.address = Some(bank::PostalAddress {
+            street: "Bühnenweg 1",
+            postcode: "8001",
+            town: "Zürich",
+            country: "CH",
+        });
         print!("{}", file.to_xml());
         return Ok(());
     };

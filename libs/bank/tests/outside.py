@@ -115,7 +115,7 @@ def check_transfer_files():
     schema = etree.XMLSchema(file=str(Path(sepaxml.__file__).parent / "schemas/pain.001.001.09.xsd"))
     for xml in subprocess.run([PROGRAM], check=True, capture_output=True).stdout.split(b"\0"):
         schema.assertValid(etree.fromstring(xml))
-    print("pain.001.001.09: valid with and without a BIC")
+    print("pain.001.001.09: valid with and without a BIC and an address")
 
 
 with tempfile.TemporaryDirectory() as temporary:

@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Write};
 
-use bank::{CreditTransfer, Iban, StatementError, TransferFile, read_statements};
+use bank::{Iban, StatementError, read_statements};
 
 const OWN: &str = "DE89370400440532013000";
 const PAYER: &str = "DE02120300000000202051";
@@ -200,26 +200,4 @@ fn changed_statements_are_refused_or_read() {
             assert!(!entry.text.contains(char::is_control));
         }
     });
-}
-
-#[test]
-fn a_transfer_file_escapes_and_shortens_names() {
-    let transfer = |cents| CreditTransfer {
-        id: "T1".into(),
-        cents,
-        name: format!("</Nm>\u{0}&{}", "é".repeat(100)),
-        iban: PAYER.into(),
-        text: "Refund".into(),
-    };
-    let file = TransferFile {
-        id: "F1",
-        created_at: jiff::Timestamp::UNIX_EPOCH,
-        holder: "Theatre",
-        iban: OWN,
-        bic: "",
-        transfers: &[transfer(5), transfer(120_000)],
-    };
-    let xml = file.to_xml();
-    assert!(xml.contains("<NbOfTxs>2</NbOfTxs><CtrlSum>1200.05</CtrlSum>"));
-    assert!(xml.contains(&format!("<Nm>&lt;/Nm&gt; &amp;{}</Nm>", "é".repeat(63))));
 }

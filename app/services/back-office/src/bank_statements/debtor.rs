@@ -12,16 +12,16 @@ use super::records::Books;
 const ADDRESS_VERSION: u16 = 7;
 
 /// It is stored with the file's id, so that a later change of the house leaves the file as it is.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Debtor {
-    pub holder: String,
-    pub iban: String,
-    pub bic: String,
+    holder: String,
+    iban: String,
+    bic: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     address: Option<Address>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 struct Address {
     street: String,
     postcode: String,

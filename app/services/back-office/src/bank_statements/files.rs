@@ -1,14 +1,17 @@
 //! Payout files (pain.001) with refunds of transfers, and with returned payments.
 //!
 //! A refund enters a file only after the ledger has accepted its payout, so no counter and no other file can pay it again. The
-//! transfer is stored before that, so an interruption cannot lose it. A file never changes, and stays listed until it is sent.
+//! transfer is stored before that, so an interruption cannot lose it. A transfer that a bank would refuse is held back before its
+//! payout, and so stays a debt. A file never changes, and stays listed until it is sent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_types::bank::{BankParty, BankReason, LISTED_MAX, PayoutFileView, PayoutTransferView};
+use api_types::bank::{
+    BankParty, BankReason, HeldReason, LISTED_MAX, PayoutFileView, PayoutTransferView,
+};
 use api_types::orders::{Price, currency};
 use api_types::problem::{Code, Problem};
-use bank::{CreditTransfer, TransferFile};
+use bank::{CreditTransfer, Obstacle, TransferFile};
 use base::Context;
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
@@ -21,16 +24,15 @@ use ledger::office::OfficeWay;
 use people::limits::BANK_RECORDS_PER_COMMAND_MAX;
 use sale::orders::find_visible;
 
+use super::debtor::Debtor;
 use super::lines::transfer_mark;
-use super::records::{Books, Debtor, EURO, Entry, Record, Transfer, unknown};
+use super::records::{Books, EURO, Entry, Record, Transfer, unknown};
 use crate::batch::TimeBudget;
 use crate::office::{debts, payout};
 
 /// One command puts all transfers into their file.
 const TRANSFERS_PER_FILE_MAX: usize = BANK_RECORDS_PER_COMMAND_MAX;
 const PAYOUTS_AT_ONCE: usize = 100;
-/// The highest amount of a SEPA transfer.
-const CENTS_MAX: u64 = 99_999_999_999;
 
 /// The open transfers of a house.
 pub(super) struct Payouts {
@@ -41,7 +43,7 @@ pub(super) struct Payouts {
 struct Waiting {
     transfer: Record<Transfer>,
     is_stored: bool,
-    is_held: bool,
+    held: Option<HeldReason>,
     can_dismiss: bool,
 }
 
@@ -79,7 +81,31 @@ fn request_id(transfer: &Record<Transfer>) -> u64 {
     (transfer.id as u64).max(1)
 }
 
-/// A refund whose payout is recorded has to be transferred, unless a reversal has taken its money back.
+/// Whether a debit has taken back the money of a transfer's order, or may have. Below cluster version 7 only the claim records that.
+fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
+    let Some(order) = transfer.order else {
+        return Ok(false);
+    };
+    let is_in_ledger = books.context.read(order.home(), |ledger, _| {
+        ledger.is_suspended(order) || transfer.content.is_debt && ledger.is_disputed(order)
+    })?;
+    Ok(is_in_ledger || books.claim(order)?.content.has_debit)
+}
+
+/// Why a bank would refuse a transfer.
+fn obstacle(debtor: &Debtor, transfer: &Record<Transfer>) -> Option<HeldReason> {
+    let payee = (&*transfer.party.name, &*transfer.party.iban);
+    Some(
+        match debtor.as_party().obstacle(payee, transfer.content.cents)? {
+            Obstacle::OutsideSepa => HeldReason::OutsideSepa,
+            Obstacle::AddressMissing => HeldReason::AddressMissing,
+            Obstacle::Name => HeldReason::Name,
+            Obstacle::Amount => HeldReason::Amount,
+        },
+    )
+}
+
+/// A refund whose payout is recorded has to be transferred, unless a reversal has taken its money back, or no file can have it.
 pub(super) fn can_dismiss(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem> {
     let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
         return Ok(true);
@@ -88,7 +114,8 @@ pub(super) fn can_dismiss(books: &Books, transfer: &Record<Transfer>) -> Result<
         let posted = ledger.postings_of_request(order, request_id(transfer));
         posted.net(PostingKind::Payout) != 0
     })?;
-    Ok(!is_recorded || books.claim(order)?.content.has_debit)
+    let is_refused = Debtor::of(books).is_ok_and(|it| obstacle(&it, transfer).is_some());
+    Ok(!is_recorded || is_refused || has_debit(books, transfer)?)
 }
 
 fn euros(amount: u64) -> Price {
@@ -99,6 +126,15 @@ fn euros(amount: u64) -> Price {
 impl Payouts {
     /// `entries` are the open ones.
     pub fn load(books: &Books, entries: &[Record<Entry>]) -> Result<Self, Problem> {
+        // A house can remove its account, and then creates no file.
+        Self::load_for(books, Debtor::of(books).ok().as_ref(), entries)
+    }
+
+    fn load_for(
+        books: &Books,
+        debtor: Option<&Debtor>,
+        entries: &[Record<Entry>],
+    ) -> Result<Self, Problem> {
         let transfers = books.open::<Transfer>()?.into_iter();
         let (filed, stored): (Vec<_>, Vec<_>) = transfers.partition(|it| it.content.file.is_some());
         let debts = stored.iter().filter(|it| it.content.is_debt);
@@ -116,15 +152,17 @@ impl Payouts {
             .map(|it| (it, true))
             .chain(due.map(|it| (it, false)))
         {
-            let claim = transfer.order.map(|order| books.claim(order)).transpose()?;
-            let is_held = claim.is_some_and(|it| it.content.has_debit)
-                || reversed.contains(transfer.party.iban.as_str())
-                || transfer.content.cents > CENTS_MAX;
+            let is_reversed =
+                reversed.contains(transfer.party.iban.as_str()) || has_debit(books, &transfer)?;
+            let held = match is_reversed {
+                true => Some(HeldReason::Reversal),
+                false => debtor.and_then(|debtor| obstacle(debtor, &transfer)),
+            };
             waiting.push(Waiting {
                 can_dismiss: is_stored && books.with_party && can_dismiss(books, &transfer)?,
                 transfer,
                 is_stored,
-                is_held,
+                held,
             });
         }
         Ok(Self { waiting, filed })
@@ -134,14 +172,15 @@ impl Payouts {
         let view = |Waiting {
                         transfer,
                         can_dismiss,
-                        is_held,
+                        held,
                         ..
                     }: &Waiting| PayoutTransferView {
             entry_id: can_dismiss.then(|| text::id(transfer.id)),
             order_id: transfer.order.map(|order| text::id(order.0)),
             amount: euros(transfer.content.cents),
             party: transfer.shown_party(books.with_party),
-            held: *is_held,
+            held: held.is_some(),
+            held_reason: *held,
         };
         self.waiting.iter().take(LISTED_MAX).map(view).collect()
     }
@@ -202,12 +241,13 @@ pub async fn create(
     audit: AuditContext,
 ) -> Result<PayoutFileView, Problem> {
     let books = Books::of(context, &caller, chosen, &[Task::People]).await?;
-    let debtor = Debtor::from(books.account()?);
+    let debtor = Debtor::of(&books)?;
     books.catch_up_orders().await?;
     let budget = TimeBudget::start();
-    let load = |books: &Books| Payouts::load(books, &books.open()?);
+    let paying = debtor.clone();
+    let load = move |books: &Books| Payouts::load_for(books, Some(&paying), &books.open()?);
     let mut waiting = books.calculate(load).await?.waiting;
-    waiting.retain(|it| !it.is_held);
+    waiting.retain(|it| it.held.is_none());
     waiting.truncate(TRANSFERS_PER_FILE_MAX);
     let file = (context.random_id(), context.backend.now().0);
     if !waiting.is_empty() {
@@ -236,6 +276,8 @@ pub async fn create(
                 {
                     transfer.close()
                 }
+                // A debit has been imported meanwhile, and the transfer is held back.
+                Err(problem) if problem.code() == Code::PAYMENT_SUSPENDED => continue,
                 // The payout may have been recorded, so the transfer stays in the list.
                 Err(problem) => {
                     failure = Some(problem);
@@ -245,15 +287,41 @@ pub async fn create(
             decided.push(transfer.clone());
         }
     }
-    let view = views(&decided).pop();
-    let entry = view.as_ref().map(|view| {
-        let about = format!("{} amount {}", view.file_id, view.total.amount);
-        audit.entry(context, "bank.file_create", about)
-    });
-    let records: Vec<_> = decided.iter_mut().map(|it| books.next(it)).collect();
-    books.save(entry, records).await?;
+    let view = Box::pin(store(&books, &audit, decided)).await?;
     let nothing = || Problem::new(Code::NOTHING_OWED, "no transfer is waiting for a file");
     view.ok_or_else(|| failure.unwrap_or_else(nothing))
+}
+
+/// Stores transfers with their file, or as closed. Those about which a concurrent request has decided are left out. `None` if none has
+/// entered the file.
+async fn store(
+    books: &Books,
+    audit: &AuditContext,
+    mut decided: Vec<Record<Transfer>>,
+) -> Result<Option<PayoutFileView>, Problem> {
+    loop {
+        let view = views(&decided).pop();
+        let entry = view.as_ref().map(|view| {
+            let about = format!("{} amount {}", view.file_id, view.total.amount);
+            audit.entry(&books.context, "bank.file_create", about)
+        });
+        let records: Vec<_> = decided
+            .iter()
+            .map(|it| books.next(&mut it.clone()))
+            .collect();
+        let conflict = match books.save(entry, records).await {
+            Err(problem) if problem.code() == Code::BANK_ENTRY_CHANGED => problem,
+            result => return result.map(|()| view),
+        };
+        books.catch_up().await?;
+        let open = books.calculate(Books::open::<Transfer>).await?;
+        let waiting = open.iter().filter(|it| it.content.file.is_none());
+        let (waiting, count) = (BTreeSet::from_iter(waiting.map(|it| it.id)), decided.len());
+        decided.retain(|it| waiting.contains(&it.id));
+        if decided.len() == count {
+            return Err(conflict);
+        }
+    }
 }
 
 /// The transfer's id makes a repetition harmless, whichever clerk sends it.
@@ -313,18 +381,16 @@ pub async fn download(
         name: it.party.name,
         iban: it.party.iban,
     };
-    let account = match books.get::<Debtor>(id)? {
+    let debtor = match books.get::<Debtor>(id)? {
         Some(debtor) => debtor.content,
         // It has expired.
-        None => books.account()?.into(),
+        None => Debtor::of(&books)?,
     };
     let id = format!("{id:032X}");
     let file = TransferFile {
         id: &id,
         created_at: jiff::Timestamp::from_millisecond(at as i64).unwrap_or_default(),
-        holder: &account.holder,
-        iban: &account.iban,
-        bic: &account.bic,
+        debtor: debtor.as_party(),
         transfers: &Vec::from_iter(transfers.into_iter().map(transfer)),
     };
     Ok((format!("refunds-{}.xml", &id[26..]), file.to_xml()))

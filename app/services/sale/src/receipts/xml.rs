@@ -75,16 +75,18 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
     );
     let reference = address.reference.as_deref().unwrap_or_default();
     let seller = &tax.seller;
-    let is_for_authority = [
-        reference,
-        email,
-        &seller.phone,
-        &seller.email,
-        &seller.postcode,
-        &address.postcode,
-    ]
-    .iter()
-    .all(|text| !text.is_empty());
+    // XRechnung does not allow the type of a pro forma invoice (BR-DE-17).
+    let is_for_authority = content.demand.is_none()
+        && [
+            reference,
+            email,
+            &seller.phone,
+            &seller.email,
+            &seller.postcode,
+            &address.postcode,
+        ]
+        .iter()
+        .all(|text| !text.is_empty());
     writer.within("rsm:ExchangedDocumentContext", |writer| {
         writer.within(
             "ram:BusinessProcessSpecifiedDocumentContextParameter",
