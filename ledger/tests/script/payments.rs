@@ -145,10 +145,6 @@ fn payment_result(text: &str) -> PaymentResult {
     let (name, reference) = text.split_once('=').unwrap_or((text, "pay-1"));
     let reference = reference.to_owned();
     match name {
-        // The reference of a till's payment is its method.
-        "transfer" => PaymentResult::Done {
-            reference: "office:transfer:07".into(),
-        },
         "done" => PaymentResult::Done { reference },
         "refused" => PaymentResult::Refused {
             reason: "no".into(),
