@@ -16,8 +16,8 @@ pub struct PayoutRequest {
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
-    /// Pays out although the order's history has a `disputed_origin`. Without it, an `online` debt of such an order is refused with
-    /// `PAYMENT_DISPUTED`.
+    /// Pays out although the order's history has a `disputed_origin`. Without it, an `online` or `transfer` debt of such an order is
+    /// refused with `PAYMENT_DISPUTED`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub despite_dispute: bool,
@@ -48,4 +48,8 @@ pub struct DebtView {
     pub methods: Vec<Cow<'static, str>>,
     /// When the oldest part became due.
     pub since: String,
+    /// Whether the order's payment is suspended, so that the debt cannot be paid out now. Absent if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub suspended: bool,
 }

@@ -15,6 +15,7 @@ pub enum AttentionKind {
     DrawWaits,
     PaymentsStuck,
     Chargebacks,
+    PaymentsSuspended,
     RefundsFailed,
     RefundsWait,
     PayoutsOwed,
@@ -29,7 +30,7 @@ pub struct AttentionView {
     /// admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`, `refunds_wait`:
     /// refunds have not reached their buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were bought more than ten
     /// minutes ago, and the mail server has not accepted them. `payouts_owed`: the box office has to pay out refunds. `chargebacks`: banks
-    /// have reversed payments after disputes that are open or lost.
+    /// have reversed payments after disputes that are open or lost. `payments_suspended`: orders have `suspensions`.
     #[schema(value_type = String)]
     pub kind: AttentionKind,
     /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders.

@@ -274,6 +274,11 @@ pub struct OrderView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub disputes: Vec<DisputeView>,
+    /// Movements of money whose outcome is open. While there is one, the tickets admit, but returns, resales, exchanges, refunds and
+    /// payouts are refused with `PAYMENT_SUSPENDED`. Only in the answer to `GET`, and absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub suspensions: Vec<SuspensionView>,
     /// Absent without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<OrderVoucher>,
@@ -366,6 +371,19 @@ pub struct DisputeView {
     pub reason: String,
     /// When it was first reported.
     pub at: String,
+}
+
+/// A movement of money that suspends the payment of an order.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SuspensionView {
+    /// `capture_failed`, `refund_failed`: the payment provider is repeating the movement, for up to ten days. `bank_debit`: a clerk has to
+    /// decide about a debit on the bank statement.
+    pub cause: Cow<'static, str>,
+    pub amount: Price,
+    /// The payment provider's text. Empty for the buyer.
+    pub reason: String,
+    /// When the suspension began.
+    pub since: String,
 }
 
 /// Credit that an order has used and granted.

@@ -3,7 +3,9 @@
 use api_types::client::calls;
 use api_types::debts::PayoutRequest;
 use api_types::office::OrderHistory;
-use api_types::orders::{DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest};
+use api_types::orders::{
+    DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest, SuspensionView,
+};
 use api_types::problem::Code;
 use locale::Message;
 use locale::format::price;
@@ -15,6 +17,7 @@ use crate::texts::RefundTexts;
 /// Texts that do not apply are empty.
 pub struct OrderMoney {
     pub disputes: Vec<String>,
+    pub is_suspended: bool,
     /// Minor units.
     pub owed: u64,
     pub owed_title: String,
@@ -38,6 +41,7 @@ impl OrderMoney {
         };
         Self {
             disputes: disputes(language, order),
+            is_suspended: !order.suspensions.is_empty(),
             owed,
             owed_title: fill(m.owed, &[&price(language, owed, &order.price.currency)]),
             instruction: instruction(language, &history.debts),
@@ -76,22 +80,38 @@ pub fn instruction<'a>(
     sentences.collect::<Vec<_>>().join(" ")
 }
 
-/// A text for each chargeback and failed payment of an order.
+/// A text for each chargeback, failed payment and suspension of an order.
 pub fn disputes(language: Language, order: &OrderView) -> Vec<String> {
     let m = RefundTexts::of(language);
-    let describe = |dispute: &DisputeView| {
+    let with_reason = |words, amount: &Price, reason: &str| match reason {
+        "" => say(language, words, amount),
+        _ => format!(
+            "{} {}",
+            say(language, words, amount),
+            fill(m.reason, &[reason])
+        ),
+    };
+    let dispute = |dispute: &DisputeView| {
         let words = match &*dispute.status {
             "won" => m.won,
             "bounced" => m.bounced,
             _ => m.charged_back,
         };
-        let words = say(language, words, &dispute.amount);
-        match dispute.reason.as_str() {
-            "" => words,
-            reason => format!("{words} {}", fill(m.reason, &[reason])),
-        }
+        with_reason(words, &dispute.amount, &dispute.reason)
     };
-    order.disputes.iter().map(describe).collect()
+    let suspension = |open: &SuspensionView| {
+        let words = match &*open.cause {
+            "capture_failed" => m.capture_repeated,
+            "refund_failed" => m.refund_repeated,
+            _ => m.debit_undecided,
+        };
+        let words = with_reason(words, &open.amount, &open.reason);
+        format!("{words} {}", m.suspended)
+    };
+    let disputes = order.disputes.iter().map(dispute);
+    disputes
+        .chain(order.suspensions.iter().map(suspension))
+        .collect()
 }
 
 /// Records the payout of the debts that the page has shown.

@@ -59,6 +59,7 @@ pub fn problem_text(language: Language, code: impl Into<Option<Code>>) -> Proble
         Code::RETURNS_ENDED => ProblemText::new(t.returns_ended, t.returns_ended_more),
         Code::TICKET_BEING_BOUGHT => ProblemText::new(t.ticket_being_bought, t.ticket_being_bought_more),
         Code::AMOUNT_TOO_HIGH => ProblemText::new(t.amount_too_high, t.amount_too_high_more),
+        Code::PAYMENT_SUSPENDED => ProblemText::new(t.payment_suspended, t.payment_suspended_more),
         Code::PAYMENT_DISPUTED => ProblemText::new(t.payment_disputed, t.payment_disputed_more),
         Code::NOTHING_OWED => ProblemText::new(t.nothing_owed, t.nothing_owed_more),
         Code::ORDER_IN_PAYMENT => ProblemText::new(t.order_in_payment, t.order_in_payment_more),

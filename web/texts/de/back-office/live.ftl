@@ -62,6 +62,7 @@ refunds-failed = Gescheiterte Erstattungen: { $count }. Sie werden wiederholt.
 refunds-wait = Erstattungen, die der Zahlungsanbieter später ausführt: { $count }. Vielleicht fehlt Geld auf Ihrem Konto dort.
 payouts-owed = Bestellungen mit Erstattungen, die die Kasse auszahlen muss: { $count }.
 chargebacks = Bestellungen mit einer Rückbuchung: { $count }. Antworten Sie beim Zahlungsanbieter darauf. Tickets gelten weiter, bis Sie sie erstatten.
+payments-suspended = Bestellungen, deren Zahlung geprüft wird: { $count }. Ihre Tickets gelten, und ihre Erstattungen warten.
 mails-refused = Abgelehnte E-Mails mit Tickets: { $count }. Fragen Sie nach der richtigen Adresse.
 mails-wait = Tickets, die der E-Mailserver seit zehn Minuten nicht annimmt: { $count }. Käufer finden sie auch im Shop.
 verification = Bestätigung der E-Mail-Adresse

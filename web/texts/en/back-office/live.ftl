@@ -66,6 +66,7 @@ refunds-failed = Failed refunds: { $count }. They will be retried.
 refunds-wait = Refunds pending at the payment provider: { $count }. Your balance there may be too low.
 payouts-owed = Orders with refunds that the box office has to pay out: { $count }.
 chargebacks = Orders with a chargeback: { $count }. Respond to the dispute at the payment provider. Tickets stay valid until you refund them.
+payments-suspended = Orders whose payment is being checked: { $count }. Their tickets admit, and their refunds wait.
 mails-refused = Rejected ticket emails: { $count }. Ask for the correct email address.
 mails-wait = Tickets that the email server has not accepted for ten minutes: { $count }. Buyers find them in the shop too.
 verification = Email verification

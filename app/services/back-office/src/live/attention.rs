@@ -1,5 +1,7 @@
 //! Alerts for the organizer during a sale.
 
+use std::collections::BTreeSet;
+
 use api_types::live::{AttentionKind, AttentionView};
 use base::Context;
 use catalogue::text;
@@ -63,6 +65,12 @@ impl Attention {
             AttentionKind::Chargebacks,
             ledger.orders_with_chargebacks(event),
         );
+        let suspended = ledger.open_suspensions().map(|(order, _)| order);
+        let suspended: BTreeSet<OrderId> = suspended
+            .filter(|id| ledger.order(*id).is_some_and(|it| it.event == event))
+            .take(COUNTED_MAX)
+            .collect();
+        self.orders(AttentionKind::PaymentsSuspended, suspended.into_iter());
         self.mails(
             AttentionKind::MailsRefused,
             ledger,

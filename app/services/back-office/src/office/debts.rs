@@ -27,6 +27,7 @@ pub(crate) struct OrderDebt {
     /// Minor units.
     pub amount: u64,
     pub ways: BTreeSet<Option<OfficeWay>>,
+    is_suspended: bool,
 }
 
 /// The debts of the caller's events, oldest first. An event with debts is never archived.
@@ -93,6 +94,7 @@ fn of_order(ledger: &Ledger, id: OrderId) -> Option<OrderDebt> {
         buyer: order.buyer,
         amount: ledger.money_of(order).owed,
         ways: debts.iter().map(|debt| debt.way).collect(),
+        is_suspended: ledger.is_suspended(id),
     })
 }
 
@@ -110,5 +112,6 @@ fn view(context: &Context, debt: &OrderDebt, record: &EventRecord, with_name: bo
             .map(|way| method_name(*way).into())
             .collect(),
         since: text::time(debt.since),
+        suspended: debt.is_suspended,
     }
 }

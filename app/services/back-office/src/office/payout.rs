@@ -10,9 +10,10 @@ use base::{Context, rejections};
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, PayOut};
 use ledger::office::OfficeWay;
+use ledger::payments::Debt;
 use ledger::{OrderId, Rejection, version};
 use sale::orders::find_visible;
-use sale::orders::origin::disputed_origin;
+use sale::orders::origin::{check_not_suspended, disputed_origin};
 use serde_json::json;
 
 use super::booking::{amount_in, book, request_id};
@@ -54,6 +55,7 @@ pub(crate) async fn commit(
     // The entry comes first, so that no payout lacks one. A payout that is refused or repeated gets none.
     let is_new = context.read(order.home(), |ledger, _| ledger.would_pay_out(&payout))?;
     if is_new.map_err(|why| refusal(record, why))? {
+        check_not_suspended(context, order).await?;
         if !despite_dispute {
             check_origin(context, order).await?;
         }
@@ -65,13 +67,13 @@ pub(crate) async fn commit(
     book(context, record, (order, payout.request), command).await
 }
 
-/// Refuses to pay out exchanged money that the buyer may have got back through the payment provider.
+/// Refuses to pay out exchanged money that the buyer may have got back through the payment provider or their bank.
 async fn check_origin(context: &Context, id: OrderId) -> Result<(), Problem> {
     let debts = context.read(id.home(), |ledger, _| {
         Some(ledger.debts_of(ledger.order(id)?))
     })?;
-    let is_of_tills = debts.iter().flatten().all(|debt| debt.way.is_some());
-    if is_of_tills || disputed_origin(context, id).await?.is_none() {
+    let is_final = |debt: &Debt| matches!(debt.way, Some(OfficeWay::Cash | OfficeWay::Card));
+    if debts.iter().flatten().all(is_final) || disputed_origin(context, id).await?.is_none() {
         return Ok(());
     }
     let detail = "the buyer may have got this money back through the payment provider; check `disputed_origin` of the history, and send `despite_dispute` to pay anyway";

@@ -123,6 +123,9 @@ async fn by_clerk(
     refund: OfficeRefund,
 ) -> Result<RefundAnswer, Problem> {
     let moves_money = posted_by(context, &refund)? != Totals::default();
+    if moves_money && !matches!(refund.scope, RefundScope::WithdrawCredit { .. }) {
+        sale::orders::origin::check_not_suspended(context, refund.order).await?;
+    }
     let id = text::id(refund.order.0);
     let (action, about) = match refund.scope {
         RefundScope::Tickets { fee: 0, .. } => ("order.refund", id),

@@ -174,6 +174,7 @@ impl<'a> Exchange<'a> {
         if let Some(at) = delivered_later(context, self.order.id, self.record) {
             return Err(tickets_later(at));
         }
+        origin::check_not_suspended(context, self.order.id).await?;
         origin::check_exchanges_left(context, self.order.id).await
     }
 

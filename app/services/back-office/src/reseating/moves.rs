@@ -130,6 +130,9 @@ async fn propose(
     // The audit entry comes first, so that no move lacks one. A move that is refused or repeated gets none.
     let is_new = context.read(home, |ledger, _| ledger.would_move(&moved))?;
     if is_new.map_err(rejections::problem)? {
+        if moved.price != ledger::command::MovedPrice::Kept {
+            sale::orders::origin::check_not_suspended(context, order.id).await?;
+        }
         let mut others = seats.shards();
         others.remove(&home);
         check_in_shards(context, others, |it| {

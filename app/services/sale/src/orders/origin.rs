@@ -25,12 +25,13 @@ pub enum Loss {
 struct Origin {
     order: OrderId,
     is_disputed: bool,
+    is_suspended: bool,
     /// Whether the buyer may have got back money that the later orders still count.
     may_lack_money: bool,
 }
 
-/// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded. The order
-/// itself if its exchanges still bear a dispute that its own money has to cover.
+/// An order that was exchanged for this one, directly or in several steps, and whose loss this one has not recorded or whose
+/// payment is suspended. The order itself if its exchanges still bear a dispute that its own money has to cover.
 pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
     let own = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
@@ -44,7 +45,9 @@ pub async fn disputed_origin(context: &Context, id: OrderId) -> Result<Option<Or
         return Ok(Some(id));
     }
     let mut origins = origins(context, id).await?.into_iter();
-    Ok(origins.find(|it| it.may_lack_money).map(|it| it.order))
+    Ok(origins
+        .find(|it| it.may_lack_money || it.is_suspended)
+        .map(|it| it.order))
 }
 
 /// Refuses a holder's return or resale if the buyer may have the money already. The box office decides then.
@@ -52,6 +55,18 @@ pub async fn check_self_service(context: &Context, id: OrderId) -> Result<(), Pr
     let origins = origins(context, id).await?;
     match origins.iter().any(|it| it.is_disputed || it.may_lack_money) {
         true => Err(rejections::problem(Rejection::ReturnsEnded)),
+        false => refuse_suspended(&origins),
+    }
+}
+
+/// Refuses to return money that has come from an order whose payment is suspended. The ledger checks only the order's own payment.
+pub async fn check_not_suspended(context: &Context, id: OrderId) -> Result<(), Problem> {
+    refuse_suspended(&origins(context, id).await?)
+}
+
+fn refuse_suspended(origins: &[Origin]) -> Result<(), Problem> {
+    match origins.iter().any(|it| it.is_suspended) {
+        true => Err(rejections::problem(Rejection::PaymentSuspended)),
         false => Ok(()),
     }
 }
@@ -77,7 +92,7 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
             let mut others = later_exchanges(ledger, order);
             others.retain(|other| has_loss && other.order != id);
             (
-                ledger.is_disputed(order.id),
+                (ledger.is_disputed(order.id), ledger.is_suspended(order.id)),
                 may_lack_money,
                 others,
                 disputed_exchanges(ledger, order),
@@ -85,12 +100,14 @@ async fn origins(context: &Context, mut id: OrderId) -> Result<Vec<Origin>, Prob
             )
         });
         // The orders of a deleted event get no more disputes.
-        let (is_disputed, may_lack_money, others, links, earlier) = read.await?.unwrap_or_default();
+        let ((is_disputed, is_suspended), may_lack_money, others, links, earlier) =
+            read.await?.unwrap_or_default();
         let others = money_of(context, others, Loss::Dispute).await?;
         let misplaced = misplaced_dispute(context, link.event, link.order, &links).await?;
         origins.push(Origin {
             order: link.order,
             is_disputed,
+            is_suspended,
             may_lack_money: may_lack_money
                 || misplaced.is_some()
                 || others.iter().any(|it| it.has_advance),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use api_types::bank_transfer::BankTransferView;
-use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery};
+use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery, SuspensionView};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;
@@ -14,7 +14,7 @@ use catalogue::{EventRecord, text};
 use ledger::Timestamp;
 use ledger::journal::OrderMoney;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{Dispute, DisputeStatus};
+use ledger::payments::{Dispute, DisputeStatus, Suspension, SuspensionCause};
 
 use super::find::{self, FoundOrder};
 use super::reservation::is_by_clerk;
@@ -43,20 +43,25 @@ pub async fn show(
             resold += context.read(shard, |ledger, _| ledger.resold_seats(order))?;
         }
     }
-    let (paused_until, money, disputes) = context.read(order.id().home(), |ledger, _| {
-        let money = match &order {
-            FoundOrder::Open(order) => ledger.money_of(order),
-            FoundOrder::Closed(_) => OrderMoney::default(),
-        };
-        // A capture that the provider has repeated by itself leaves one without an amount.
-        let disputes = ledger.disputes_of(order.id()).iter();
-        let disputes = disputes.filter(|it| it.amount > 0);
-        (
-            ledger.paused_until(order.event(), order.buyer()),
-            money,
-            disputes.map(|it| dispute_view(&record, it)).collect(),
-        )
-    })?;
+    let (paused_until, money, disputes, suspensions) =
+        context.read(order.id().home(), |ledger, _| {
+            let money = match &order {
+                FoundOrder::Open(order) => ledger.money_of(order),
+                FoundOrder::Closed(_) => OrderMoney::default(),
+            };
+            // A capture that the provider has repeated by itself leaves one without an amount.
+            let disputes = ledger.disputes_of(order.id()).iter();
+            let disputes = disputes.filter(|it| it.amount > 0);
+            let suspensions = ledger.suspensions_of(order.id()).iter();
+            let open = suspensions.filter(|it| it.is_open);
+            (
+                ledger.paused_until(order.event(), order.buyer()),
+                money,
+                disputes.map(|it| dispute_view(&record, it)).collect(),
+                open.map(|it| suspension_view(&record, it, for_buyer))
+                    .collect(),
+            )
+        })?;
     let places = Places::of(context, &record)?;
     Ok(OrderView {
         paused_until: paused_until.filter(|_| for_buyer).map(text::time),
@@ -75,6 +80,7 @@ pub async fn show(
         },
         money: money_view(&record, money),
         disputes,
+        suspensions,
         ..order_view(&places, &order, for_buyer)
     })
 }
@@ -144,5 +150,21 @@ fn dispute_view(record: &EventRecord, dispute: &Dispute) -> DisputeView {
         amount: Price::of(record, dispute.amount),
         reason: dispute.reason.as_str().to_owned(),
         at: text::time(dispute.at),
+    }
+}
+
+/// Providers ask that buyers are not told why a card scheme has refused.
+fn suspension_view(record: &EventRecord, open: &Suspension, for_buyer: bool) -> SuspensionView {
+    let cause = match open.cause {
+        SuspensionCause::CaptureFailed => "capture_failed",
+        SuspensionCause::RefundFailed => "refund_failed",
+        SuspensionCause::BankDebit => "bank_debit",
+    };
+    let reason = if for_buyer { "" } else { open.reason.as_str() };
+    SuspensionView {
+        cause: cause.into(),
+        amount: Price::of(record, open.amount),
+        reason: reason.to_owned(),
+        since: text::time(open.since),
     }
 }

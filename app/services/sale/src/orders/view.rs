@@ -59,6 +59,7 @@ pub fn order_view(places: &Places<'_>, found: &FoundOrder, for_buyer: bool) -> O
         price: Price::of(record, amount),
         money: None,
         disputes: Vec::new(),
+        suspensions: Vec::new(),
         resold_seats: None,
         payment_account: None,
         reserved_by_office: false,

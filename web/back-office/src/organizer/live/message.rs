@@ -26,6 +26,7 @@ impl Message {
             AttentionKind::RefundsWait => counted(l.refunds_wait),
             AttentionKind::PayoutsOwed => counted(l.payouts_owed),
             AttentionKind::Chargebacks => counted(l.chargebacks),
+            AttentionKind::PaymentsSuspended => counted(l.payments_suspended),
             AttentionKind::MailsRefused => counted(l.mails_refused),
             AttentionKind::MailsWait => counted(l.mails_wait),
         };
