@@ -88,9 +88,13 @@ pub(crate) fn since_ms(text: &str) -> Result<u64, CliError> {
     }
     let ago_s = super::key::parse_duration_s(text);
     let ago_s = ago_s.map_err(|why| CliError::Invalid(format!("--since {text}: {why}")))?;
+    Ok(now_ms().saturating_sub(ago_s.saturating_mul(1_000)))
+}
+
+/// This machine's time, in milliseconds since the Unix epoch.
+pub(crate) fn now_ms() -> u64 {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    let now_ms = now.map_or(0, |since| {
+    now.map_or(0, |since| {
         u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
-    });
-    Ok(now_ms.saturating_sub(ago_s.saturating_mul(1_000)))
+    })
 }

@@ -6,11 +6,13 @@ use std::time::Duration;
 
 use api_types::client::calls;
 use http_client::Connection;
+use ledger::Timestamp;
 use payments::{Finding, Verdict};
 use server::config::Config;
 use server::settings::Layers;
 use workload::client::adapter;
 
+use super::audit_log::now_ms;
 use super::{CliError, print_line};
 
 /// A node on the same machine answers much faster.
@@ -47,9 +49,9 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     }
     currencies.sort();
     currencies.dedup();
-    let mut code = ExitCode::SUCCESS;
+    let (mut code, now) = (ExitCode::SUCCESS, Timestamp(now_ms()));
     for account in accounts.iter() {
-        let findings = account.gateway.check(&currencies).await;
+        let findings = account.gateway.check(&currencies, now).await;
         for finding in &findings {
             print_line(&line(finding));
         }

@@ -270,6 +270,7 @@ async fn start(
             cluster: context.config.cluster.clone(),
             calls_max: config.payments.calls_max.into(),
             restored: config.origin_cluster_id() != config.cluster_id,
+            find_payer: sale::orders::payer::find_payer(&context),
         },
         metrics: context.metrics.payments.clone(),
     };

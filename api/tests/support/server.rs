@@ -188,6 +188,7 @@ impl TestServer {
                     cluster: CLUSTER.to_owned(),
                     calls_max: 64,
                     restored: false,
+                    find_payer: sale::orders::payer::find_payer(&context),
                 },
                 metrics,
             )));

@@ -10,7 +10,8 @@ use ledger::payments::{ActionUrl, PaymentStep};
 
 use crate::check::check_answer;
 use crate::{
-    Dispute, DisputeNotice, Finding, PaymentOrigin, ProviderPayment, ProviderState, ResultNotice,
+    Dispute, DisputeNotice, Finding, Payer, PaymentOrigin, ProviderPayment, ProviderState,
+    ResultNotice, Settlement,
 };
 
 /// One call to a provider about one payment.
@@ -36,6 +37,8 @@ pub struct PaymentCall {
     pub is_old: bool,
     /// For an authorization the ledger's time, otherwise this node's.
     pub now: Timestamp,
+    /// Only for the call that opens a page of the provider ([`Checkout::Redirect`]).
+    pub payer: Option<Payer>,
 }
 
 /// The differences between providers that the worker and the reconciliation depend on.
@@ -257,6 +260,9 @@ pub struct ListedPayment {
     pub disputed: u64,
     /// Chargebacks, also those that were won, and the bounce.
     pub disputes: Vec<crate::Dispute>,
+    /// `None` if the provider states `captured` and `disputed` as sums of its own, so that they do not depend on how
+    /// [`Self::disputes`] were read.
+    pub settlement: Option<Settlement>,
     /// What the provider keeps of the payment; `None` if it does not say.
     pub fee: Option<Fee>,
     pub created_at: Timestamp,
@@ -417,8 +423,12 @@ pub trait PaymentGateway: Send + Sync + 'static {
 
     /// Whether a sale in these currencies (ISO 4217) would work; empty: in that of the account. It changes nothing at the
     /// provider that costs money or stays visible.
-    fn check<'a>(&'a self, currencies: &'a [String]) -> BoxFuture<'a, Vec<Finding>> {
-        let _ = currencies;
+    fn check<'a>(
+        &'a self,
+        currencies: &'a [String],
+        now: Timestamp,
+    ) -> BoxFuture<'a, Vec<Finding>> {
+        let _ = (currencies, now);
         check_answer(self)
     }
 

@@ -20,6 +20,7 @@ mod gateway;
 mod metrics;
 pub mod model;
 mod office;
+mod payer;
 #[cfg(not(madsim))]
 mod providers;
 mod refund_failure;
@@ -29,6 +30,7 @@ mod sandbox;
 mod sandbox_webhook;
 mod schedule;
 mod settings;
+mod settlement;
 mod state;
 #[cfg(not(madsim))]
 mod stripe;
@@ -53,12 +55,14 @@ pub use gateway::{
     PaymentCall, PaymentForm, PaymentGateway, PaymentNotice, PaymentPage, Purchase,
 };
 pub use metrics::PaymentMetrics;
+pub use payer::{FindPayer, Payer};
 #[cfg(not(madsim))]
 pub use providers::{find_provider, provider_names};
 pub use refund_failure::RefundFailure;
 pub use result_notice::ResultNotice;
 pub use sandbox_webhook::{SandboxWebhook, read_sandbox_webhook};
 pub use settings::{AdyenSettings, Provider, ProviderSettings, SettingError};
+pub use settlement::{ListedFailure, Settlement};
 pub use state::{ProviderPayment, ProviderState};
 pub use webhook_signature::{SIGNATURE_HEADER, verify_webhook, webhook_signature};
 pub use worker::{PaymentTerms, serve_payments};

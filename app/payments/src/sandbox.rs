@@ -257,6 +257,7 @@ fn read_listed(payment: &Value) -> Option<ListedPayment> {
         refunded,
         disputed: payment["disputed_amount"].as_u64().unwrap_or_default(),
         disputes: read_disputes(payment)?,
+        settlement: None,
         fee: fee.map(|amount| Fee {
             amount,
             currency: currency.clone(),
@@ -366,7 +367,7 @@ impl PaymentGateway for SandboxGateway {
         .boxed()
     }
 
-    fn check<'a>(&'a self, _: &'a [String]) -> BoxFuture<'a, Vec<Finding>> {
+    fn check<'a>(&'a self, _: &'a [String], _: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
         async move {
             let mut findings = check_answer(self).await;
             let text = "none is taken. To sell, choose another payments.gateway";

@@ -20,9 +20,9 @@ use probes::planted;
 use tokio::time::{Instant, sleep_until};
 
 use super::{
-    Accounts, AttemptName, Dispute, GatewayAnswer, LookUp, PaymentCall, PaymentGateway,
-    PaymentMetrics, ProviderPayment, ProviderState, RefundFailure, call_key, payment_key,
-    step_name,
+    Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer, PaymentCall,
+    PaymentGateway, PaymentMetrics, ProviderPayment, ProviderState, RefundFailure, call_key,
+    payment_key, step_name,
 };
 use crate::office;
 use crate::refund_failure::PAYMENT_BOUNCED;
@@ -35,7 +35,7 @@ const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
 const WARN_AFTER_TRIES: u32 = 16;
 
 /// Settings of the provider calls.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct PaymentTerms {
     /// Id of the origin cluster, from which the idempotency keys are derived.
     pub cluster: String,
@@ -45,6 +45,7 @@ pub struct PaymentTerms {
     /// The state comes from a backup. The old cluster may have gone on after the backup was taken, so every payment
     /// is looked up before a call: a stored answer says what a key once did, not what became of the payment.
     pub restored: bool,
+    pub find_payer: Arc<FindPayer>,
 }
 
 /// Runs until it is dropped.
@@ -73,6 +74,7 @@ async fn serve(
         shard,
         cluster: &terms.cluster,
         restored: terms.restored,
+        find_payer: &*terms.find_payer,
         metrics: &metrics,
     };
     let mut schedule = Schedule::new(terms.calls_max);
@@ -112,6 +114,7 @@ pub(crate) struct Worker<'a> {
     pub(crate) shard: ShardId,
     pub(crate) cluster: &'a str,
     pub(crate) restored: bool,
+    pub(crate) find_payer: &'a FindPayer,
     pub(crate) metrics: &'a PaymentMetrics,
 }
 
@@ -349,7 +352,20 @@ impl Worker<'_> {
                 PaymentStep::Authorize => read(self.backend, self.shard, |it, _| it.now())?,
                 _ => self.backend.now(),
             },
+            payer: self.payer(due)?,
         })
+    }
+
+    /// The buyer, if the call opens a page of the provider.
+    fn payer(self, due: &PaymentDue) -> Result<Option<Payer>, NoReplica> {
+        let begins = due.step == PaymentStep::Authorize && !due.resumes;
+        if !begins || self.gateway.checkout() != Checkout::Redirect {
+            return Ok(None);
+        }
+        let buyer = read(self.backend, self.shard, |ledger, _| {
+            ledger.order(due.order).map(|it| it.buyer)
+        })?;
+        Ok(buyer.map(|buyer| (self.find_payer)(buyer, due.order)))
     }
 
     async fn ask_provider(

@@ -35,6 +35,7 @@ impl Entry {
             refunded: payment.refunded_amount,
             disputed,
             disputes: Vec::from_iter(dispute),
+            settlement: None,
             fee: None,
             created_at: Timestamp(0),
         }

@@ -197,8 +197,12 @@ impl PaymentGateway for Named {
         .boxed()
     }
 
-    fn check<'a>(&'a self, currencies: &'a [String]) -> BoxFuture<'a, Vec<Finding>> {
-        self.inner.check(currencies)
+    fn check<'a>(
+        &'a self,
+        currencies: &'a [String],
+        now: Timestamp,
+    ) -> BoxFuture<'a, Vec<Finding>> {
+        self.inner.check(currencies, now)
     }
 
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {

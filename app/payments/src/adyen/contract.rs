@@ -11,7 +11,7 @@ use ledger::payments::PaymentStep;
 use serde_json::{Value, json};
 use test_adyen::HMAC_KEY;
 
-use super::standin::{CLUSTER, Exchange, StandIn, call, now, read, settings};
+use super::standin::{CLUSTER, Exchange, NOW, StandIn, call, now, read, settings};
 use crate::GatewayAnswer;
 use crate::typescript::{COMPILER, compile, run};
 
@@ -127,7 +127,7 @@ fn adyens_client_accepts_the_requests_answers_webhooks_and_signatures() {
     for proof in [&*paid.result, "forged"] {
         now(gateway.read_proof(&reference, proof));
     }
-    now(gateway.check(&["EUR".to_owned()]));
+    now(gateway.check(&["EUR".to_owned()], NOW));
 
     let (mut program, mut used) = (PRELUDE.to_owned(), BTreeSet::new());
     for exchange in adyen.exchanges.lock().expect("no panic").iter() {

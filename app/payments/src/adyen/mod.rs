@@ -10,6 +10,7 @@
 //! Only a stand-in has been used so far, not Adyen's test or live service.
 
 mod amounts;
+mod check;
 #[cfg(not(madsim))]
 mod client;
 #[cfg(all(test, not(madsim)))]
@@ -42,7 +43,7 @@ use crate::refund_failure::REFUND_REJECTED;
 use crate::{
     Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError,
     NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentPage, ProviderSettings, Purchase,
-    SettingError, Verdict,
+    SettingError,
 };
 
 const NAME: &str = "adyen";
@@ -213,65 +214,6 @@ impl Adyen {
             None => GatewayAnswer::Unknown,
         }
     }
-
-    async fn check_account(&self, currencies: &[String]) -> Vec<Finding> {
-        let mut findings = Vec::new();
-        let any = currencies.is_empty().then_some(None);
-        for currency in currencies.iter().map(Some).chain(any) {
-            findings.push(self.check_methods(currency.map(String::as_str)).await);
-        }
-        findings.push(match self.report(self.first_report).await {
-            Ok(Some(_)) => Finding::new(Verdict::Works, "reports", "settlement reports can be read"),
-            Ok(None) => {
-                let text = format!(
-                    "settlement report {} does not exist. Subscribe to it as CSV, and see payments.first_report",
-                    self.first_report
-                );
-                Finding::new(Verdict::Warning, "reports", text)
-            }
-            Err(why) => Finding::new(Verdict::Warning, "reports", why),
-        });
-        if self.methods.contains(&"paypal") {
-            let text = "PayPal pays out by itself, so the reconciliation may not see its payments";
-            findings.push(Finding::new(Verdict::Warning, "reports", text));
-        }
-        let text = "no payment succeeds without it: send a test from the Customer Area";
-        findings.push(Finding::new(Verdict::NotChecked, "webhook", text));
-        findings
-    }
-
-    async fn check_methods(&self, currency: Option<&str>) -> Finding {
-        let mut body = json!({
-            "merchantAccount": self.merchant_account, "allowedPaymentMethods": self.methods,
-        });
-        if let Some(amount) = currency.and_then(|it| amounts::write(10_000, it)) {
-            body["amount"] = amount;
-        }
-        let answer = self.call("/paymentMethods", "", Some(body)).await;
-        let Some((200, answer)) = answer else {
-            let why = answer.map_or("no answer".to_owned(), |(status, body)| {
-                format!("status {status}, {}", body["message"])
-            });
-            let text = format!("{why}. See payments.url, secret_key_file and merchant_account");
-            return Finding::new(Verdict::Stops, "account", text);
-        };
-        let listed = answer["paymentMethods"].as_array().into_iter().flatten();
-        let listed: Vec<&str> = listed.filter_map(|it| it["type"].as_str()).collect();
-        let missing = self.methods.iter().filter(|it| !listed.contains(it));
-        let missing: Vec<&str> = missing.copied().collect();
-        let (verdict, text) = match missing.len() {
-            0 => (Verdict::Works, listed.join(", ")),
-            count => (
-                match count == self.methods.len() {
-                    true => Verdict::Stops,
-                    false => Verdict::Warning,
-                },
-                format!("the merchant account lacks {}", missing.join(", ")),
-            ),
-        };
-        let currency = currency.unwrap_or("any currency");
-        Finding::new(verdict, "methods", format!("{currency}: {text}"))
-    }
 }
 
 impl PaymentGateway for Adyen {
@@ -342,8 +284,12 @@ impl PaymentGateway for Adyen {
         self.read_reports(since).boxed()
     }
 
-    fn check<'a>(&'a self, currencies: &'a [String]) -> BoxFuture<'a, Vec<Finding>> {
-        self.check_account(currencies).boxed()
+    fn check<'a>(
+        &'a self,
+        currencies: &'a [String],
+        now: Timestamp,
+    ) -> BoxFuture<'a, Vec<Finding>> {
+        self.check_account(currencies, now).boxed()
     }
 
     fn probe(&self) -> BoxFuture<'_, Result<(), String>> {

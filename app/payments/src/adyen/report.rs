@@ -153,6 +153,7 @@ impl Sums {
             refunded,
             disputed,
             disputes: self.disputes,
+            settlement: None,
             fee: u64::try_from(self.fee).ok().map(|amount| Fee {
                 amount,
                 currency: self.fee_currency,

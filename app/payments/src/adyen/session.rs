@@ -4,16 +4,38 @@ use catalogue::text;
 use ledger::Timestamp;
 use ledger::limits::BUYER_ACTION_TIMEOUT_MS;
 use ledger::payments::{ActionUrl, PROVISIONAL, has_payment_id};
-use serde_json::json;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
 use super::merchant_reference::MerchantReference;
 use super::{Adyen, amounts, is_plain, refusal};
-use crate::{GatewayAnswer, PaymentCall};
+use crate::{GatewayAnswer, Payer, PaymentCall};
 
 /// Time after a session's expiry for the webhook of a payment in its last seconds, and for clocks that differ.
 const GRACE_MS: u64 = 60_000;
 /// What [`Adyen::read_session_result`] returns for a buyer who has paid.
 const COMPLETED: &str = "completed";
+/// The languages of Adyen's page. The first entry of a language is its default.
+const LOCALES: &str = "ar bg-BG ca-ES cs-CZ da-DK de-DE el-GR en-US es-ES et-EE fi-FI fr-FR hr-HR hu-HU is-IS it-IT ja-JP ko-KR \
+    lt-LT lv-LV nl-NL no-NO pl-PL pt-PT pt-BR ro-RO ru-RU sk-SK sl-SI sv-SE zh-CN zh-TW";
+
+/// Adyen's locale for a BCP 47 tag; `None` if its page lacks the language.
+fn locale_of(tag: &str) -> Option<&'static str> {
+    let tag = match tag {
+        "nb" | "nn" => "no",
+        "zh-Hant" => "zh-TW",
+        other => other,
+    };
+    let is_related = |it: &&str| it.split('-').next() == tag.split('-').next();
+    let exact = LOCALES.split(' ').find(|it| *it == tag);
+    exact.or_else(|| LOCALES.split(' ').find(is_related))
+}
+
+/// A refusal can quote the buyer's email address, and its reason goes into the ledger and the log.
+fn without_addresses(reason: &str) -> String {
+    let words: Vec<&str> = reason.split(' ').filter(|it| !it.contains('@')).collect();
+    words.join(" ")
+}
 
 /// The session's id and the time from which no payment is expected, of a reference `~ID.SECONDS`. A session whose creation was not
 /// recorded has no reference, and cannot be paid: no buyer has its address.
@@ -54,6 +76,47 @@ pub(super) fn cancel(call: &PaymentCall) -> GatewayAnswer {
 }
 
 impl Adyen {
+    /// The request for the page of an order, with the fields that Adyen's guide to Hosted Checkout requires, as far as they are known.
+    pub(super) fn session_request(
+        &self,
+        reference: &str,
+        amount: &Value,
+        order: &str,
+        payer: Option<&Payer>,
+        now: Timestamp,
+    ) -> Value {
+        let expiry_s = now.plus_ms(BUYER_ACTION_TIMEOUT_MS - GRACE_MS).0 / 1_000;
+        let mut body = json!({
+            "merchantAccount": self.merchant_account, "reference": reference, "amount": amount,
+            "mode": "hosted", "allowedPaymentMethods": self.methods,
+            "expiresAt": text::time(Timestamp(expiry_s * 1_000)).replace(".000Z", "Z"),
+            "returnUrl": format!("{}/o/{order}?back=1", self.shop_url),
+            "additionalData": {"manualCapture": "true"},
+        });
+        let shopper = payer.map(|it| self.shopper_reference(it));
+        for (field, value) in [
+            ("themeId", self.theme_id.as_deref()),
+            ("countryCode", self.country.as_deref()),
+            ("shopperReference", shopper.as_deref()),
+            ("shopperEmail", payer.and_then(|it| it.email.as_deref())),
+            (
+                "shopperLocale",
+                payer.and_then(|it| locale_of(it.language?)),
+            ),
+        ] {
+            if let Some(value) = value {
+                body[field] = json!(value);
+            }
+        }
+        body
+    }
+
+    /// A pseudonym that is the same for all payments of a buyer at this merchant account, and is used nowhere else.
+    fn shopper_reference(&self, payer: &Payer) -> String {
+        let name = format!("{} {} {}", self.cluster, self.merchant_account, payer.id.0);
+        text::hex(&Sha256::digest(name)[..16])
+    }
+
     pub(super) async fn open_session(&self, call: &PaymentCall) -> GatewayAnswer {
         // The payment was authorized, and its cancellation has failed.
         if has_payment_id(&call.reference) {
@@ -64,23 +127,13 @@ impl Adyen {
         let Some((reference, amount)) = MerchantReference::of(call).zip(amount) else {
             return refused("not_payable");
         };
-        let expiry_s = call.now.plus_ms(BUYER_ACTION_TIMEOUT_MS - GRACE_MS).0 / 1_000;
-        let mut body = json!({
-            "merchantAccount": self.merchant_account, "reference": reference, "amount": amount,
-            "mode": "hosted", "allowedPaymentMethods": self.methods,
-            "expiresAt": text::time(Timestamp(expiry_s * 1_000)).replace(".000Z", "Z"),
-            "returnUrl": format!("{}/o/{}?back=1", self.shop_url, call.order),
-            "additionalData": {"manualCapture": "true"},
-        });
-        for (field, value) in [("themeId", &self.theme_id), ("countryCode", &self.country)] {
-            if let Some(value) = value {
-                body[field] = json!(value);
-            }
-        }
+        let payer = call.payer.as_ref();
+        let body = self.session_request(&reference, &amount, &call.order, payer, call.now);
         let Some((status, answer)) = self.call("/sessions", &call.key, Some(body)).await else {
             return GatewayAnswer::Unknown;
         };
         if let Some(reason) = refusal(status, &answer) {
+            let reason = without_addresses(&reason);
             tracing::error!(order = call.order, reason, "adyen refuses a session");
             return refused(&reason);
         }

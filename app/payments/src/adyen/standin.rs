@@ -58,6 +58,11 @@ pub(super) fn call(order: u128, step: PaymentStep, reference: &str) -> PaymentCa
         currency: "EUR".to_owned(),
         reference: reference.to_owned(),
         now: NOW,
+        payer: Some(crate::Payer {
+            id: ledger::BuyerId(order),
+            email: Some("ann@example.org".to_owned()),
+            language: Some("de"),
+        }),
         ..PaymentCall::default()
     }
 }

@@ -218,7 +218,7 @@ fn wrong_settings_are_named_at_the_start_or_by_the_check() {
     assert_eq!(refused, fields.map(Some));
 
     let worst = |change| {
-        let findings = now(changed(change).expect("a gateway").check(&[]));
+        let findings = now(changed(change).expect("a gateway").check(&[], NOW));
         let worst = findings.into_iter().rev().max_by_key(|it| it.verdict);
         worst.map(|it| (it.verdict, it.subject))
     };

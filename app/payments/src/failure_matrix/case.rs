@@ -162,6 +162,11 @@ impl Case {
             shard: SHARD,
             cluster: CLUSTER,
             restored: self.is_restored,
+            find_payer: &|id, _| crate::Payer {
+                id,
+                email: Some("ann@example.org".to_owned()),
+                language: Some("en"),
+            },
             metrics: &metrics,
         };
         let due = self.read(|ledger| ledger.payments_due(8));

@@ -39,6 +39,11 @@ fn call(order: u128, step: PaymentStep, reference: &str, amount: u64) -> Payment
         reference: reference.to_owned(),
         is_old: false,
         now: NOW,
+        payer: Some(crate::Payer {
+            id: ledger::BuyerId(order),
+            email: Some("ann@example.org".to_owned()),
+            language: Some("de"),
+        }),
     }
 }
 

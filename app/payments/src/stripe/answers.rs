@@ -78,6 +78,7 @@ pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
             let reference = intent["id"].as_str().unwrap_or_default();
             crate::Dispute::bounce(reference, &reason_of(&intent["last_payment_error"]))
         })),
+        settlement: None,
         fee: read_fee(&charge["balance_transaction"]),
         created_at: Timestamp(intent["created"].as_u64()?.saturating_mul(1_000)),
     })

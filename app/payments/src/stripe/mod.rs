@@ -420,7 +420,7 @@ impl PaymentGateway for Stripe {
         .boxed()
     }
 
-    fn check<'a>(&'a self, currencies: &'a [String]) -> BoxFuture<'a, Vec<Finding>> {
+    fn check<'a>(&'a self, currencies: &'a [String], _: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
         self.check_account(currencies).boxed()
     }
 

@@ -52,7 +52,9 @@ fn check(account: Account, settings: &ProviderSettings, currencies: &[&str]) -> 
     let gateway = crate::stripe::connect(settings, Box::new(stripe.clone()));
     let gateway = gateway.unwrap_or_else(|error| panic!("{error}"));
     let currencies: Vec<String> = currencies.iter().map(|&it| it.to_owned()).collect();
-    let findings = gateway.check(&currencies).now_or_never();
+    let findings = gateway
+        .check(&currencies, ledger::Timestamp(0))
+        .now_or_never();
     assert_eq!(
         contents(&stripe.account()),
         before,

@@ -160,7 +160,7 @@ pub(crate) fn talk() -> Talk {
         .map(|intent| intent.id.clone());
     let _ = now(gateway.list(Timestamp(1), last.as_deref()));
     stripe.account().domains.push("shop.example".to_owned());
-    now(gateway.check(&["EUR".to_owned()]));
+    now(gateway.check(&["EUR".to_owned()], ledger::Timestamp(0)));
 
     let mut account = stripe.account();
     account.settle_refunds();

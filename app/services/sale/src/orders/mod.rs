@@ -11,6 +11,7 @@ pub mod find;
 pub mod held_tickets;
 pub mod origin;
 pub mod own_sale;
+pub mod payer;
 pub(crate) mod payment_account;
 pub mod recipient;
 pub mod refund_notice;

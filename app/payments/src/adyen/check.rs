@@ -1,0 +1,154 @@
+//! The check of an account before a sale. It opens a hosted page that no buyer gets, and that expires without a payment.
+
+use ledger::{BuyerId, Timestamp};
+use serde_json::{Value, json};
+
+use super::{Adyen, amounts};
+use crate::{Finding, Payer, Verdict};
+
+/// Minor units. Every currency can express this amount.
+const AMOUNT: u64 = 10_000;
+/// The currency of the page if the caller names none.
+const CURRENCY: &str = "EUR";
+/// The merchant reference of the page. It names no order.
+const REFERENCE: &str = "usher-payments-check";
+
+/// The reason for an answer that is not the expected one.
+fn describe(answer: Option<(u16, Value)>) -> String {
+    answer.map_or("no answer".to_owned(), |(status, body)| {
+        format!("status {status}, {}", body["message"])
+    })
+}
+
+impl Adyen {
+    pub(super) async fn check_account(
+        &self,
+        currencies: &[String],
+        now: Timestamp,
+    ) -> Vec<Finding> {
+        let mut findings = Vec::new();
+        let any = currencies.is_empty().then_some(None);
+        for currency in currencies.iter().map(|it| Some(it.as_str())).chain(any) {
+            match self.check_methods(currency).await {
+                Ok(methods) => {
+                    findings.push(methods);
+                    findings.push(self.check_page(currency.unwrap_or(CURRENCY), now).await);
+                }
+                Err(why) => {
+                    let text =
+                        format!("{why}. See payments.url, secret_key_file and merchant_account");
+                    findings.push(Finding::new(Verdict::Stops, "account", text));
+                }
+            }
+        }
+        for (setting, value) in [("country", &self.country), ("theme_id", &self.theme_id)] {
+            if value.is_none() {
+                let text = format!("Adyen's guide to Hosted Checkout requires payments.{setting}");
+                findings.push(Finding::new(Verdict::Warning, "page", text));
+            }
+        }
+        findings.push(self.check_reports().await);
+        if self.methods.contains(&"paypal") {
+            let text = "PayPal pays out by itself, so the reconciliation may not see its payments";
+            findings.push(Finding::new(Verdict::Warning, "reports", text));
+        }
+        let text = "no payment succeeds without it: send a test from the Customer Area";
+        findings.push(Finding::new(Verdict::NotChecked, "webhook", text));
+        findings
+    }
+
+    async fn check_reports(&self) -> Finding {
+        match self.report(self.first_report).await {
+            Ok(Some(_)) => {
+                Finding::new(Verdict::Works, "reports", "settlement reports can be read")
+            }
+            Ok(None) => {
+                let text = format!(
+                    "settlement report {} does not exist. Subscribe to it as CSV, and see payments.first_report",
+                    self.first_report
+                );
+                Finding::new(Verdict::Warning, "reports", text)
+            }
+            Err(why) => Finding::new(Verdict::Warning, "reports", why),
+        }
+    }
+
+    /// Sends the request of a sale, with an invented buyer.
+    async fn check_page(&self, currency: &str, now: Timestamp) -> Finding {
+        let payer = Payer {
+            id: BuyerId(0),
+            email: Some("check@example.com".to_owned()),
+            language: Some("en"),
+        };
+        let amount = amounts::write(AMOUNT, currency).unwrap_or_default();
+        let body = self.session_request(REFERENCE, &amount, "check", Some(&payer), now);
+        match self.call("/sessions", "", Some(body)).await {
+            Some((201, answer)) if answer["url"].is_string() => {
+                let text = format!("{currency}: a hosted page can be opened");
+                Finding::new(Verdict::Works, "page", text)
+            }
+            answer => {
+                let text = format!(
+                    "{currency}: Adyen opens no hosted page ({}). See payments.theme_id, payments.country and public_url",
+                    describe(answer)
+                );
+                Finding::new(Verdict::Stops, "page", text)
+            }
+        }
+    }
+
+    /// # Errors
+    /// Why Adyen does not list its methods.
+    async fn check_methods(&self, currency: Option<&str>) -> Result<Finding, String> {
+        let offered = self.offered(currency, self.country.as_deref()).await?;
+        let missing = self.methods.iter().filter(|it| !offered.contains(it));
+        let missing: Vec<&str> = missing.copied().collect();
+        let name = currency.unwrap_or("any currency");
+        if missing.is_empty() {
+            let text = format!("{name}: {}", offered.join(", "));
+            return Ok(Finding::new(Verdict::Works, "methods", text));
+        }
+        let anywhere = self.offered(currency, None).await?;
+        let (hidden, lacking): (Vec<&str>, Vec<&str>) =
+            missing.iter().partition(|it| anywhere.contains(it));
+        let mut causes = Vec::new();
+        if !lacking.is_empty() {
+            causes.push(format!("the merchant account lacks {}", lacking.join(", ")));
+        }
+        if !hidden.is_empty() {
+            let hidden = hidden.join(", ");
+            causes.push(format!("payments.country hides {hidden} from all buyers"));
+        }
+        let verdict = match offered.is_empty() {
+            true => Verdict::Stops,
+            false => Verdict::Warning,
+        };
+        let text = format!("{name}: {}", causes.join("; "));
+        Ok(Finding::new(verdict, "methods", text))
+    }
+
+    /// The methods of the settings that Adyen offers to buyers in a country, or in any.
+    async fn offered(
+        &self,
+        currency: Option<&str>,
+        country: Option<&str>,
+    ) -> Result<Vec<&'static str>, String> {
+        let mut body = json!({
+            "merchantAccount": self.merchant_account, "allowedPaymentMethods": self.methods,
+        });
+        if let Some(amount) = currency.and_then(|it| amounts::write(AMOUNT, it)) {
+            body["amount"] = amount;
+        }
+        if let Some(country) = country {
+            body["countryCode"] = json!(country);
+        }
+        let answer = self.call("/paymentMethods", "", Some(body)).await;
+        let Some((200, answer)) = answer else {
+            return Err(describe(answer));
+        };
+        let listed = answer["paymentMethods"].as_array().into_iter().flatten();
+        let listed: Vec<&str> = listed.filter_map(|it| it["type"].as_str()).collect();
+        let offered = self.methods.iter().copied();
+        Ok(offered.filter(|it| listed.contains(it)).collect())
+    }
+}

@@ -1,0 +1,29 @@
+//! The part of a listed payment that only settlement reports state.
+
+use std::collections::BTreeMap;
+
+use ledger::Timestamp;
+use ledger::payments::SuspensionCause;
+
+/// The lines of one payment in the settlement reports. Amounts are in minor units.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Settlement {
+    /// Gross credits less gross debits of all lines, whatever their type, by currency (ISO 4217).
+    pub balances: BTreeMap<String, i64>,
+    /// The part of the balance that the provider has booked provisionally, because its acquirer has not cleared a payment (negative)
+    /// or a refund (positive) yet.
+    pub uncleared: i64,
+    /// The failures that the provider has not made up for. The payment's other sums count them as final.
+    pub failures: Vec<ListedFailure>,
+}
+
+/// A capture or a refund that has failed after it was booked. The provider may still repeat a recent one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedFailure {
+    /// The provider's id of the capture or the refund; empty if the report lacks it.
+    pub id: String,
+    pub cause: SuspensionCause,
+    /// Minor units.
+    pub amount: u64,
+    pub at: Timestamp,
+}
