@@ -229,7 +229,7 @@ impl Adyen {
             };
             let dispute = match (payment.state, payment.charged_back()) {
                 (State::CaptureFailed, _) => Some((DisputeStatus::Bounced, amount)),
-                (_, 0) => payment.chargeback.as_ref().map(|_| (DisputeStatus::Won, 0)),
+                (_, 0) => payment.chargebacks.first().map(|_| (DisputeStatus::Won, 0)),
                 (_, taken) => Some((DisputeStatus::ChargedBack, taken)),
             };
             let by_people = books.returned_by_people.get(&payment.reference);

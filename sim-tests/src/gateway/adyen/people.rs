@@ -141,7 +141,7 @@ impl Adyen {
     fn untouched_balance(books: &Books, id: &str) -> Option<u64> {
         let payment = books.account.payment(id)?;
         let is_untouched = payment.state == State::Captured
-            && payment.chargeback.is_none()
+            && payment.chargebacks.is_empty()
             && !books.returned_by_people.contains_key(id);
         Some(payment.balance()).filter(|balance| is_untouched && *balance > 0)
     }
@@ -166,7 +166,7 @@ impl Adyen {
 
     fn charge_back(&self, books: &mut Books, id: &str) -> Option<&'static str> {
         let payment = books.account.payment(id)?;
-        let amount = match (&payment.chargeback, payment.balance()) {
+        let amount = match (payment.chargebacks.first(), payment.balance()) {
             // The bank takes only money that the payment still has.
             (Some(first), balance) => Some(first.value).filter(|it| *it <= balance)?,
             (None, balance @ 2..) if self.random.percent(30) => self.random.between(1, balance - 1),

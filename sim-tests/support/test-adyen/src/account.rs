@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use sha2::{Digest, Sha256};
 
 use crate::reports::Movement;
-use crate::{Event, Session};
+use crate::{Chargeback, Event, ModificationReference, Session};
 
 pub const API_KEY: &str = "AQEyTestKey";
 /// Hexadecimal, as the Customer Area shows it.
@@ -28,10 +28,20 @@ pub struct Account {
     pub capture_refusal: Option<String>,
     /// The webhook's setting "Include the originalReference for CHARGEBACK_REVERSED events". It is off in a new account.
     pub names_reversed_disputes: bool,
+    /// The merchant reference in the webhooks of captures, refunds and reversals.
+    pub modification_reference: ModificationReference,
+    /// Webhooks have no empty `reason`, and only an authorisation has a `paymentMethod`.
+    pub omits_optional_fields: bool,
+    /// The `reason` of a capture or refund that Adyen has repeated. The guide also names "Transaction Auto-recaptured".
+    pub repetition_reason: &'static str,
+    /// The account's money was paid out, so that every refund is refused with [`crate::NO_FUNDS`].
+    pub lacks_funds: bool,
+    /// A session without one of these fields is refused. The guide requires [`crate::HOSTED_FIELDS`], and the OpenAPI file does not.
+    pub required_session_fields: &'static [&'static str],
     pub(crate) sessions: Vec<Session>,
     pub(crate) payments: Vec<Payment>,
     pub(crate) events: Vec<Event>,
-    /// Positions of sessions and payments by id. A refund has that of its payment.
+    /// Positions of sessions and payments by id. A refund or dispute has that of its payment.
     pub(crate) positions: BTreeMap<String, usize>,
     /// By idempotency key: the time of the first call, and its answer.
     pub(crate) answers: BTreeMap<String, (u64, String)>,
@@ -62,9 +72,14 @@ pub struct Payment {
     pub created_ms: u64,
     pub state: State,
     pub refunds: Vec<Refund>,
-    pub chargeback: Option<Chargeback>,
+    /// The amounts of calls for refunds that Adyen has refused.
+    pub refused_refunds: Vec<u64>,
+    /// One for each dispute, oldest first.
+    pub chargebacks: Vec<Chargeback>,
     /// PSP reference and merchant reference of the capture.
     pub(crate) capture: (String, String),
+    /// The `eventDate` of its latest event.
+    pub(crate) last_event_ms: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -74,16 +89,8 @@ pub struct Refund {
     pub value: u64,
     /// The money has come back.
     pub has_failed: bool,
-}
-
-#[derive(Clone, Debug)]
-pub struct Chargeback {
-    /// The same in all stages of the dispute.
-    pub reference: String,
-    pub value: u64,
+    /// The buyer's bank has sent it back. Adyen never repeats such a refund.
     pub is_reversed: bool,
-    /// It cannot be reversed.
-    pub is_second: bool,
 }
 
 impl Payment {
@@ -93,17 +100,22 @@ impl Payment {
     }
 
     pub fn charged_back(&self) -> u64 {
-        let lost = self.chargeback.as_ref().filter(|it| !it.is_reversed);
-        lost.map_or(0, |it| it.value)
+        let lost = self.chargebacks.iter().filter(|it| !it.is_reversed);
+        lost.map(|it| it.value).sum()
     }
 
-    /// What was captured, less refunds and chargebacks.
-    pub fn balance(&self) -> u64 {
-        let gone = self.refunded() + self.charged_back();
-        match self.state {
-            State::Captured => self.value.saturating_sub(gone),
+    /// What was captured, less refunds and chargebacks. It is negative if the buyer has got more than was captured.
+    pub fn net(&self) -> i64 {
+        let captured = match self.state {
+            State::Captured => self.value,
             State::Authorised | State::Cancelled | State::CaptureFailed => 0,
-        }
+        };
+        captured.cast_signed() - (self.refunded() + self.charged_back()).cast_signed()
+    }
+
+    /// What can still be refunded.
+    pub fn balance(&self) -> u64 {
+        self.net().max(0).cast_unsigned()
     }
 
     /// Whether the buyer's money is reserved.
@@ -119,6 +131,7 @@ impl Account {
             api_key: API_KEY.to_owned(),
             hmac_key: HMAC_KEY.to_owned(),
             page_url: "https://checkout.adyen.example".to_owned(),
+            repetition_reason: "Transaction Recaptured",
             ..Self::default()
         }
     }
@@ -136,6 +149,13 @@ impl Account {
         let is_it = |it: &Payment| it.reference == payment;
         let at = at.filter(|at| self.payments.get(*at).is_some_and(is_it));
         at.ok_or_else(|| format!("no payment {payment}"))
+    }
+
+    /// The position of the payment to which a refund or dispute belongs.
+    pub(crate) fn position_of_part(&self, reference: &str) -> Result<usize, String> {
+        let at = self.positions.get(reference).copied();
+        let at = at.filter(|at| *at < self.payments.len());
+        at.ok_or_else(|| format!("no refund or dispute {reference}"))
     }
 
     /// A PSP reference: 16 characters, unique among all accounts.

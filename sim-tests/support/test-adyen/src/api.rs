@@ -3,8 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::Account;
-use crate::sessions::METHODS;
+use crate::sessions::{METHODS, Method};
 
+const VERSIONS: [&str; 2] = ["/v71/", "/v72/"];
 const KEY_LIFETIME_MS: u64 = 7 * 86_400_000;
 const KEY_BYTES_MAX: usize = 64;
 const REFERENCE_BYTES_MAX: usize = 80;
@@ -71,7 +72,7 @@ impl Account {
     }
 
     fn get(&self, path: &str) -> Result<String, Refusal> {
-        if let Some(rest) = path.strip_prefix("/v71/sessions/") {
+        if let Some(rest) = without_version(path).strip_prefix("sessions/") {
             let (id, query) = rest.split_once('?').unwrap_or((rest, ""));
             return Ok(self.session_result(id, query)?.to_string());
         }
@@ -93,12 +94,10 @@ impl Account {
         {
             return Ok((201, answer.clone()));
         }
-        let answer = match path.split('/').collect::<Vec<_>>()[..] {
-            ["", "v71", "paymentMethods"] => return Ok((200, payment_methods(&body).to_string())),
-            ["", "v71", "sessions"] => self.open_session(&body)?,
+        let answer = match without_version(path).split('/').collect::<Vec<_>>()[..] {
+            ["paymentMethods"] => return Ok((200, payment_methods(&body).to_string())),
+            ["sessions"] => self.open_session(&body)?,
             [
-                "",
-                "v71",
                 "payments",
                 payment,
                 kind @ ("captures" | "refunds" | "reversals"),
@@ -114,11 +113,24 @@ impl Account {
     }
 }
 
-/// The account's methods that a request allows.
+/// A path of the Checkout API after its version; empty for other paths.
+fn without_version(path: &str) -> &str {
+    let rest = VERSIONS.iter().find_map(|it| path.strip_prefix(it));
+    rest.unwrap_or_default()
+}
+
+/// The account's methods that a request allows. `countryCode` leaves out the local methods of other countries.
 pub(crate) fn allowed_methods(body: &Value) -> Vec<&'static str> {
     let allowed = body["allowedPaymentMethods"].as_array();
     let is_allowed = |name: &&str| allowed.is_none_or(|all| all.iter().any(|it| it == name));
-    METHODS.iter().map(|it| it.0).filter(is_allowed).collect()
+    let country = body["countryCode"].as_str();
+    let is_offered = |it: &&Method| {
+        it.country
+            .zip(country)
+            .is_none_or(|(own, asked)| own == asked)
+    };
+    let offered = METHODS.iter().filter(is_offered);
+    offered.map(|it| it.kind).filter(is_allowed).collect()
 }
 
 fn payment_methods(body: &Value) -> Value {

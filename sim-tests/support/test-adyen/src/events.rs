@@ -7,7 +7,17 @@ use serde_json::{Value, json};
 use sha2::Sha256;
 
 use crate::account::iso_time;
-use crate::{Account, Payment};
+use crate::{Account, Failure, Payment};
+
+/// The merchant reference in a modification's webhook. Adyen's documents show each of these.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ModificationReference {
+    /// That of the call, or of the payment if the call had none.
+    #[default]
+    Call,
+    Payment,
+    Omitted,
+}
 
 /// One item of a webhook.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +28,7 @@ pub struct Event {
     pub reference: String,
     /// That of the payment, if `reference` is another.
     pub original: String,
-    /// A modification has its own.
+    /// For a modification, [`Account::modification_reference`] decides.
     pub merchant_reference: String,
     pub value: u64,
     pub currency: String,
@@ -26,10 +36,21 @@ pub struct Event {
     pub reason: String,
     /// What a reversal has done: `cancel` or `refund`.
     pub action: &'static str,
+    /// The card scheme's refusal, for `additionalData`.
+    pub failure: Option<Failure>,
+    /// The `eventDate`.
     pub at_ms: u64,
 }
 
 impl Event {
+    /// The PSP reference of the payment.
+    pub fn payment(&self) -> &str {
+        match &*self.original {
+            "" => &self.reference,
+            original => original,
+        }
+    }
+
     pub(crate) fn of(payment: &Payment, code: &'static str, at_ms: u64) -> Self {
         Self {
             code,
@@ -42,6 +63,7 @@ impl Event {
             method: payment.method.clone(),
             reason: String::new(),
             action: "",
+            failure: None,
             at_ms,
         }
     }
@@ -65,6 +87,34 @@ impl Event {
 }
 
 impl Account {
+    /// Adds an event of the payment at `at`. Its date is not before that of the payment's previous event.
+    pub(crate) fn emit(&mut self, at: usize, mut event: Event) {
+        let payment = &mut self.payments[at];
+        event.at_ms = event.at_ms.max(payment.last_event_ms);
+        payment.last_event_ms = event.at_ms;
+        self.events.push(event);
+    }
+
+    /// Adds the event of a capture, refund or reversal, which has the merchant reference of its call so far.
+    pub(crate) fn emit_modification(&mut self, at: usize, mut event: Event) {
+        match self.modification_reference {
+            ModificationReference::Call if !event.merchant_reference.is_empty() => {}
+            ModificationReference::Call | ModificationReference::Payment => {
+                let of_payment = &self.payments[at].merchant_reference;
+                event.merchant_reference.clone_from(of_payment);
+            }
+            ModificationReference::Omitted => event.merchant_reference.clear(),
+        }
+        self.emit(at, event);
+    }
+
+    /// An event that a bank causes. Banks take days and tests do not, so its date is at least a second after the previous one.
+    pub(crate) fn bank_event(&self, at: usize, code: &'static str) -> Event {
+        let payment = &self.payments[at];
+        let at_ms = self.now_ms.max(payment.last_event_ms + 1_000);
+        Event::of(payment, code, at_ms)
+    }
+
     /// Oldest first. Adyen sends them in any order, and some more than once.
     pub fn events(&self) -> &[Event] {
         &self.events
@@ -83,7 +133,7 @@ impl Account {
         body.to_string().into_bytes()
     }
 
-    fn item(&self, event: &Event) -> Value {
+    pub(crate) fn item(&self, event: &Event) -> Value {
         let mut item = json!({
             "additionalData": {"hmacSignature": self.signature(event)},
             "amount": {"currency": event.currency, "value": event.value},
@@ -98,6 +148,20 @@ impl Account {
         if !event.action.is_empty() {
             item["additionalData"]["modification.action"] = json!(event.action);
         }
+        if let Some(Failure { code, name, raw }) = event.failure {
+            let data = &mut item["additionalData"];
+            (data["refusalReasonCode"], data["refusalReason"]) = (json!(code), json!(name));
+            data["refusalReasonRaw"] = json!(raw);
+        }
+        let omits_reference = self.modification_reference == ModificationReference::Omitted;
+        let omits = self.omits_optional_fields;
+        let fields = item.as_object_mut().expect("it is built as an object");
+        fields.retain(|name, value| match name.as_str() {
+            "merchantReference" => !(omits_reference && *value == ""),
+            "reason" => !(omits && *value == ""),
+            "paymentMethod" => !omits || event.code == "AUTHORISATION",
+            _ => true,
+        });
         item
     }
 

@@ -6,6 +6,8 @@ use crate::api::{Refusal, amount_of, reference_of};
 use crate::{Account, Event, Payment, Refund, State};
 
 const NO_BALANCE: &str = "Insufficient balance on payment";
+/// The reason of a refund that has to be sent again after a top-up.
+pub const NO_FUNDS: &str = "Insufficient in-process funds on account for refunding this payment";
 
 /// Why this amount cannot be refunded.
 fn refund_refusal(payment: &Payment, value: u64) -> Option<&'static str> {
@@ -65,13 +67,16 @@ impl Account {
             }
             _ => {
                 event.action = if code == "REFUND" { "" } else { "refund" };
-                self.refund(at, &event)
+                let refusal = self.refund(at, &event);
+                let refused = refusal.as_ref().map(|_| event.value);
+                self.payments[at].refused_refunds.extend(refused);
+                refusal
             }
         };
-        self.events.push(match refusal {
-            Some(reason) => event.refused(&reason),
-            None => event,
-        });
+        if let Some(reason) = refusal {
+            event = event.refused(&reason);
+        }
+        self.emit_modification(at, event);
         let mut answer = body.clone();
         answer["paymentPspReference"] = json!(payment);
         (answer["pspReference"], answer["status"]) = (json!(reference), json!("received"));
@@ -105,6 +110,7 @@ impl Account {
     /// Returns the reason of a refusal.
     fn refund(&mut self, at: usize, event: &Event) -> Option<String> {
         let refusal = refund_refusal(&self.payments[at], event.value).map(str::to_owned);
+        let refusal = refusal.or_else(|| self.lacks_funds.then(|| NO_FUNDS.to_owned()));
         let refusal = refusal.or_else(|| self.refund_refusal.take());
         if refusal.is_none() {
             self.positions.insert(event.reference.clone(), at);
@@ -113,6 +119,7 @@ impl Account {
                 merchant_reference: event.merchant_reference.clone(),
                 value: event.value,
                 has_failed: false,
+                is_reversed: false,
             });
             let references = (&*event.reference, &*event.merchant_reference);
             self.book(at, "Refunded", references, event.value);
@@ -136,7 +143,7 @@ impl Account {
         if let Some(reason) = self.refund(at, &event) {
             return Err(reason);
         }
-        self.events.push(event);
+        self.emit_modification(at, event);
         Ok(reference)
     }
 }

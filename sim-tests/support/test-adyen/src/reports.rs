@@ -7,10 +7,11 @@ const HEADER: &str = "Company Account,Merchant Account,Psp Reference,Merchant Re
     Modification Reference,Gross Currency,Gross Debit (GC),Gross Credit (GC),Exchange Rate,Net Currency,Net Debit (NC),\
     Net Credit (NC),Commission (NC),Markup (NC),Scheme Fees (NC),Interchange (NC),Payment Method Variant,\
     Modification Merchant Reference,Batch Number";
-const CREDITS: [&str; 4] = [
+const CREDITS: [&str; 5] = [
     "Settled",
     "RefundFailed",
     "RefundedReversed",
+    "RefundNotCleared",
     "ChargebackReversed",
 ];
 
@@ -62,6 +63,40 @@ impl Account {
         );
         let at_ms = self.now_ms;
         self.movements.push(Movement { at_ms, line });
+    }
+
+    /// Adyen credits a refund that the acquirer has not cleared for 30 days, and sends no webhook. The refund remains in force.
+    pub fn leave_refund_uncleared(&mut self, refund: &str) -> Result<(), String> {
+        self.book_refund(refund, "RefundNotCleared")
+    }
+
+    /// Adyen debits a refund again after [`Self::leave_refund_uncleared`].
+    pub fn clear_refund(&mut self, refund: &str) -> Result<(), String> {
+        self.book_refund(refund, "Refunded")
+    }
+
+    fn book_refund(&mut self, refund: &str, kind: &str) -> Result<(), String> {
+        let (at, known) = self.refund_mut(refund)?;
+        let (merchant_reference, value) = (known.merchant_reference.clone(), known.value);
+        self.book(at, kind, (refund, &merchant_reference), value);
+        Ok(())
+    }
+
+    /// Adyen debits a capture whose money has not arrived for 30 days, and sends no webhook. The capture remains in force.
+    pub fn reverse_settlement(&mut self, payment: &str) -> Result<(), String> {
+        self.book_capture(payment, "SettledReversed")
+    }
+
+    /// The money arrives after [`Self::reverse_settlement`].
+    pub fn settle_again(&mut self, payment: &str) -> Result<(), String> {
+        self.book_capture(payment, "Settled")
+    }
+
+    fn book_capture(&mut self, payment: &str, kind: &str) -> Result<(), String> {
+        let at = self.position(payment)?;
+        let (capture, value) = (self.payments[at].capture.clone(), self.payments[at].value);
+        self.book(at, kind, (&capture.0, &capture.1), value);
+        Ok(())
     }
 
     /// Closes the next report with the movements that are old enough. Returns its number; the first one is 1.

@@ -137,6 +137,13 @@ async fn answer(
     if path.starts_with("/hosted/") {
         return Ok(hosted_page(&mut account, &path, &body));
     }
+    if let Some(action) = path.strip_prefix("/control/") {
+        let (status, answer) = match account.control(action, &body) {
+            Ok(answer) => (200, answer),
+            Err(why) => (409, serde_json::json!({ "error": why })),
+        };
+        return Ok(respond(status, JSON, answer.to_string().into_bytes()));
+    }
     let (status, body) = match body.is_empty() || headers.contains(&JSON) {
         true => account.answer(head.method.as_str(), &path, &headers, &body),
         false => (415, Vec::new()),

@@ -6,14 +6,25 @@ use crate::account::iso_time;
 use crate::api::{Refusal, allowed_methods, amount_of, reference_of};
 use crate::{Account, Event, Payment, State};
 
-/// The account's types of payment methods, and whether they support separate captures.
-pub(crate) const METHODS: [(&str, bool); 6] = [
-    ("scheme", true),
-    ("paypal", true),
-    ("twint", true),
-    ("ideal", false),
-    ("bcmc", false),
-    ("blik", false),
+/// The fields of a session that the guide to Hosted Checkout requires beyond those of the OpenAPI file.
+pub const HOSTED_FIELDS: &[&str] = &["themeId", "countryCode", "shopperEmail", "shopperReference"];
+
+/// A payment method of the account.
+pub(crate) struct Method {
+    pub(crate) kind: &'static str,
+    /// The only country in which it is offered.
+    pub(crate) country: Option<&'static str>,
+    has_separate_capture: bool,
+}
+
+#[rustfmt::skip] // it is a table
+pub(crate) const METHODS: [Method; 6] = [
+    Method { kind: "scheme", country: None, has_separate_capture: true },
+    Method { kind: "paypal", country: None, has_separate_capture: true },
+    Method { kind: "twint", country: Some("CH"), has_separate_capture: true },
+    Method { kind: "ideal", country: Some("NL"), has_separate_capture: false },
+    Method { kind: "bcmc", country: Some("BE"), has_separate_capture: false },
+    Method { kind: "blik", country: Some("PL"), has_separate_capture: false },
 ];
 /// Webhooks name a card's brand instead of the type `scheme`.
 const BRANDS: [&str; 3] = ["visa", "mc", "amex"];
@@ -32,6 +43,8 @@ pub struct Session {
     pub methods: Vec<String>,
     pub return_url: String,
     pub is_paid: bool,
+    /// The body of the request that has opened it.
+    pub request: Value,
     is_captured_manually: bool,
 }
 
@@ -67,6 +80,10 @@ impl Account {
         if reference.is_empty() {
             return Err(Refusal(422, "130", "Reference Missing"));
         }
+        let is_missing = |field: &&str| body[*field].as_str().is_none_or(str::is_empty);
+        if self.required_session_fields.iter().any(is_missing) {
+            return Err(Refusal(422, "702", "A required field is not provided."));
+        }
         let return_url = body["returnUrl"].as_str();
         let return_url = return_url.filter(|it| it.contains("://"));
         let return_url = return_url.ok_or(Refusal(422, "14_030", "Return URL is missing."))?;
@@ -99,6 +116,7 @@ impl Account {
             methods: methods.map(str::to_owned).collect(),
             return_url: return_url.to_owned(),
             is_paid: false,
+            request: body.clone(),
             is_captured_manually: body["additionalData"]["manualCapture"] == "true",
         });
         Ok(answer)
@@ -152,7 +170,8 @@ impl Account {
             result,
             return_url: format!("{}{separator}{query}", session.return_url),
         };
-        let is_reserved = session.is_captured_manually && !METHODS.contains(&(method, false));
+        let is_at_once = |it: &Method| it.kind == method && !it.has_separate_capture;
+        let is_reserved = session.is_captured_manually && !METHODS.iter().any(is_at_once);
         let at = self.payments.len();
         let event = Event::of(&payment, "AUTHORISATION", self.now_ms);
         self.events.push(event);
@@ -193,8 +212,10 @@ impl Account {
             created_ms: self.now_ms,
             state: State::Authorised,
             refunds: Vec::new(),
-            chargeback: None,
+            refused_refunds: Vec::new(),
+            chargebacks: Vec::new(),
             capture: Default::default(),
+            last_event_ms: self.now_ms,
         })
     }
 }
