@@ -342,3 +342,55 @@ impl RawEntry {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The counts begin one byte below the limit, because reading so much text takes an unoptimized build half a minute.
+    #[test]
+    fn the_texts_of_all_entries_and_those_of_a_batch_are_limited() {
+        let statement = |details: &str| {
+            let xml = format!(
+                r#"<Document><BkToCstmrStmt><Stmt><Acct><Id><IBAN>1</IBAN></Id></Acct><Ntry><Amt Ccy="EUR">2</Amt><Sts>BOOK</Sts>
+                <CdtDbtInd>CRDT</CdtDbtInd><BookgDt><Dt>2027-03-12</Dt></BookgDt>{details}</Ntry></Stmt></BkToCstmrStmt></Document>"#
+            );
+            let (mut budget, text) = (Budget::default(), "a".repeat(TEXT_BYTES_MAX - 1));
+            budget.keep(Entry {
+                text,
+                ..Entry::default()
+            })?;
+            read(&xml, &mut budget, &mut Vec::new())
+        };
+        let batch = |amounts: &[u8]| {
+            let part = |amount| {
+                format!(
+                    r#"<TxDtls><Amt Ccy="EUR">{amount}</Amt><RmtInf><Ustrd>ab</Ustrd></RmtInf></TxDtls>"#
+                )
+            };
+            format!(
+                "<NtryDtls>{}</NtryDtls>",
+                String::from_iter(amounts.iter().map(part))
+            )
+        };
+        let too_large = Err(StatementError::TooLarge {
+            what: "bytes of text".to_owned(),
+            max: TEXT_BYTES_MAX,
+        });
+        assert_eq!(statement("<AddtlNtryInf>a</AddtlNtryInf>"), Ok(()));
+        for amounts in [&[2][..], &[1, 1], &[1, 2]] {
+            assert_eq!(statement(&batch(amounts)), too_large, "{amounts:?}");
+        }
+
+        let mut reader = Reader::default();
+        reader.entry.text_bytes = TEXT_BYTES_MAX - 1;
+        reader.transaction.creditor.0 = "ab".to_owned();
+        let ended = reader.end(
+            "/Ntry/NtryDtls/TxDtls",
+            String::new(),
+            "",
+            &mut Budget::default(),
+        );
+        assert_eq!(ended, too_large);
+    }
+}

@@ -53,17 +53,6 @@ fn long_texts_are_refused_within_their_memory() {
     let pieces = piece.repeat(4_000);
     refused(zipped(b"", &[pieces.as_bytes()]), "one element", 8);
 
-    // Texts that are short enough, in many entries and in one batch.
-    let text = "🎭".repeat(1_000);
-    let note = entry(format!("<AddtlNtryInf>{text}</AddtlNtryInf>").as_bytes());
-    refused(zipped(b"", &[&note.repeat(8_400)]), "bytes of text", 80);
-    let transaction = format!("<TxDtls><AddtlTxInf>{text}</AddtlTxInf></TxDtls>");
-    let batch = format!(
-        "<Ntry><NtryDtls>{}</NtryDtls></Ntry>",
-        transaction.repeat(8_400)
-    );
-    refused(zipped(b"", &[batch.as_bytes()]), "bytes of text", 80);
-
     let note = [
         &b"<AddtlNtryInf>"[..],
         &[EURO, 0xfc],
