@@ -1,4 +1,5 @@
 //! A server of the stand-in for scripts that are run by hand. It prints its address, and runs until it is ended.
+#![expect(clippy::print_stdout, reason = "a command-line tool")]
 
 use std::sync::Arc;
 
