@@ -87,7 +87,7 @@ fn has_debit(books: &Books, transfer: &Record<Transfer>) -> Result<bool, Problem
         return Ok(false);
     };
     let is_in_ledger = books.context.read(order.home(), |ledger, _| {
-        ledger.is_suspended(order) || transfer.content.is_debt && ledger.is_disputed(order)
+        ledger.is_suspended(order) || ledger.is_disputed(order)
     })?;
     Ok(is_in_ledger || books.claim(order)?.content.has_debit)
 }
