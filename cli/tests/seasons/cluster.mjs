@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { attempt, poll } from "./http.mjs";
 
-const SHARDS = 3;
+export const SHARDS = 3;
 const SECRET = "whsec_seasons";
 /** Below the ports of outgoing connections, which could otherwise take that of a stopped node. */
 const PORTS = { first: 10_000, count: 10_000 };
@@ -74,6 +74,24 @@ export class Cluster {
       const second = `name = "second", ${settings.second}, webhook_secret_file = "${file}", houses = ${JSON.stringify(houses)}, fallback = "default"`;
       this.#payments += `, fallback = "second", accounts = [{ ${second} }]`;
     }
+    await this.#found(size, addresses);
+  }
+
+  /** Starts one node whose only account is at a stand-in of Adyen. `keys` are those of the merchant account. */
+  async startWithAdyen(address, merchantAccount, keys) {
+    const file = (name) => {
+      writeFileSync(join(this.dir, name), keys[name], { mode: 0o600 });
+      return join(this.dir, name);
+    };
+    const url = `http://${address}`;
+    const settings = { gateway: "adyen", url, report_url: url, merchant_account: merchantAccount, methods: ["scheme", "ideal"], report_delay_hours: 0 };
+    Object.assign(settings, { secret_key_file: file("api_key"), webhook_secret_file: file("hmac_key") });
+    this.#payments = Object.entries(settings).map(([name, value]) => `${name} = ${JSON.stringify(value)}`).join(", ");
+    await this.#found(1, await freeAddresses(3));
+  }
+
+  /** Starts and initializes the nodes. Each takes three of `addresses`. */
+  async #found(size, addresses) {
     for (let id = 1; id <= size; id += 1) {
       const [http, admin, peer] = addresses.splice(0, 3);
       this.nodes.push({ id, http, admin, peer, config: join(this.dir, `node-${id}.toml`) });

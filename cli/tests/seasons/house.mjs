@@ -10,7 +10,7 @@ export const TYPES = ["Adults", "Children"];
 export const METHODS = ["cash", "card", "transfer"];
 export const VOUCHER = "FRIENDS";
 
-const BANK_ACCOUNT = { holder: "Old Theatre", iban: "DE89370400440532013000" };
+export const BANK_ACCOUNT = { holder: "Old Theatre", iban: "DE89370400440532013000" };
 
 export const TAX = {
   seller: { name: "Old Theatre", address: "Harbour Street 4", postcode: "12345", town: "Lindhaven", country: "DE", vat_id: "DE123456789" },

@@ -11,9 +11,10 @@ import { Postgres } from "../postgres/postgres.mjs";
 import { Outage, firstAccountOf, houseOf } from "./accounts.mjs";
 import { changeRate, exceedDay } from "./areas.mjs";
 import { importStatement, orderByTransfer, payOutByFile } from "./bank.mjs";
+import { forAll, printFailures, printResult, times, weighted } from "./base.mjs";
 import { Cluster } from "./cluster.mjs";
 import { checkCommands } from "./commands.mjs";
-import { agree, totals } from "./differences.mjs";
+import { agree } from "./differences.mjs";
 import { cancelEvent, changeTerms, postpone } from "./events.mjs";
 import { bookGroup } from "./groups.mjs";
 import { addressInvoice, listForResale, returnTicket, transfer } from "./holders.mjs";
@@ -27,8 +28,9 @@ import { exchangeChangesNoBalance, pathsCostTheSame, typeChangeBuysNoListing } f
 import { buyOnline, buyResold, sellAtCounter, splitReservation } from "./sales.mjs";
 import { Season } from "./season.mjs";
 
-const COUNT = Number(process.env.SEASONS ?? 3);
-const FIRST_SEED = Number(process.env.SEASONS_SEED ?? 1);
+/** By default, one season has killed nodes and one has a restore. */
+const COUNT = Number(process.env.SEASONS ?? 2);
+const FIRST_SEED = Number(process.env.SEASONS_SEED ?? 2);
 const SEASONS_PER_CLUSTER = 15;
 /** By seed, so the first three seasons have one of each. */
 const FAULTS = ["none", "kills", "restore", "none", "none", "none"];
@@ -43,12 +45,9 @@ const WEIGHTS = [
   [exchange, 8], [postpone, 1], [changeTerms, 1], [changeRate, 2], [exceedDay, 2],
   [orderByTransfer, 5], [importStatement, 7], [payOutByFile, 4],
 ];
-const ANY = WEIGHTS.flatMap(([step, weight]) => Array(weight).fill(step));
-const times = (count, steps) => Array(count).fill(steps);
+const ANY = weighted(WEIGHTS);
 /** The choices for each step: before, during and after the outage of a provider, and after the time of a restore. */
 const PARTS = [times(8, ANY), times(15, ANY), times(19, ANY), [...times(20, ANY), [cancelEvent], ...times(14, ANY)]];
-
-const forAll = (seasons, work) => Promise.all(seasons.map((season) => season.guard(() => work(season))));
 
 /** Kills and starts the nodes in turn until `work` ends. */
 async function withKills(cluster, seasons, work) {
@@ -116,10 +115,7 @@ async function runCluster(seeds, fault) {
     await Promise.all([cluster.stop({ keepsFiles: hasFailed }), postgres?.remove()]);
     console.log(`seeds ${seeds.join(" ")}, faults: ${fault}: ${hasFailed ? `FAILED, logs and data are in ${cluster.dir}` : "ok"}`);
   }
-  for (const { seed, log, failure } of seasons.filter((season) => season.failure)) {
-    console.log(`\nSeason ${seed}:\n${log.map((line, index) => `  ${index + 1}. ${line}`).join("\n")}\n${failure.stack}`);
-    console.log(`Repeat it with: cargo xtask seasons 1 --seed ${seed}\n`);
-  }
+  printFailures(seasons, "cargo xtask seasons 1");
   return seasons;
 }
 
@@ -129,8 +125,4 @@ for (const fault of new Set(FAULTS)) {
   const own = seeds.filter((seed) => FAULTS.at((seed - 1) % FAULTS.length) === fault);
   while (own.length > 0) seasons.push(...(await runCluster(own.splice(0, SEASONS_PER_CLUSTER), fault)));
 }
-const counts = Object.entries(totals(seasons.flatMap((season) => [...season.counts]))).sort();
-console.log(counts.map(([kind, count]) => `${kind}: ${count}`).join(", "));
-const failed = seasons.filter((season) => season.failure).map((season) => season.seed);
-console.log(`${seasons.length - failed.length} of ${seasons.length} seasons agree with the model. Failed seeds: ${failed.join(" ") || "none"}`);
-process.exitCode = failed.length > 0 ? 1 : 0;
+printResult(seasons, "agree with the model");

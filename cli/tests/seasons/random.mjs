@@ -28,5 +28,6 @@ export function randomOf(seed) {
   };
   /** An amount from 1 to `max`, and often `max` itself. */
   const upTo = (max) => (chance(0.3) ? max : 1 + below(max));
-  return { below, chance, pick, some, upTo };
+  const shuffled = (items) => (items.length > 0 ? some(items, items.length) : []);
+  return { below, chance, pick, shuffled, some, upTo };
 }

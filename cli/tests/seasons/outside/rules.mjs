@@ -1,0 +1,88 @@
+// The two rules. Both are checked for each purchase, which is stricter than for each buyer: a buyer's other orders cover nothing.
+
+import assert from "node:assert/strict";
+import { SHARDS } from "../cluster.mjs";
+import { agree, totals } from "../differences.mjs";
+import { Client } from "../http.mjs";
+
+const sum = (items, amountOf = (item) => item) => items.reduce((total, item) => total + amountOf(item), 0);
+const creditOf = ({ orders }, name) => sum(orders, ({ view }) => view.credit?.[name].amount ?? 0);
+const atBank = ({ lines }) => sum(lines, (line) => line.amount);
+
+/** Whether money has left without Usher's doing, and has not come back. */
+function hasLoss({ payment, lines }) {
+  if (!payment) return lines.some((line) => line.isReversal);
+  return !payment.books.is_captured || payment.byPeople.size > 0 || payment.books.disputes.some((dispute) => !dispute.is_reversed);
+}
+
+/** The sums of the refunds that Usher has started so far, whatever has become of them. */
+function refundsOf(purchase) {
+  const { payment, lines, cash } = purchase;
+  const calls = payment?.books.refunds.filter(({ reference }) => !payment.byPeople.has(reference)) ?? [];
+  return {
+    sent: sum(calls, (call) => call.value) - sum(lines.filter((line) => line.isRefund), (line) => line.amount),
+    refused: sum(payment?.books.refused_refunds ?? []),
+    cash: -sum(cash.filter((amount) => amount < 0)),
+    credit: creditOf(purchase, "granted"),
+  };
+}
+
+/**
+ * Rule 2: Usher never starts a refund beyond what it still has of that buyer.
+ *
+ * A refund is a call to Adyen, also a refused one, a transfer in a payout file, a payout that Usher lets a clerk make, or new credit.
+ * Credit counts as money that the buyer has, and so does a failed refund that Adyen will repeat.
+ *
+ * There is one exception. Usher sets a loss only against the payment that it concerns. After a loss, it can therefore return what the buyer
+ * has added to that payment in cash or credit, but only once.
+ */
+export function checkRefunds(season, purchase) {
+  const { payment, cash, checked } = purchase;
+  const [before, now] = [checked.refunds, refundsOf(purchase)];
+  checked.refunds = now;
+  checked.creditSpent = Math.max(checked.creditSpent, creditOf(purchase, "spent"));
+  const added = Object.fromEntries(Object.entries(now).map(([name, amount]) => [name, Math.max(amount - (before[name] ?? 0), 0)]));
+  const started = sum(Object.values(added));
+  if (started === 0) return;
+  season.count("checked refund");
+  const repeated = payment?.books.refunds.filter(({ reference }) => payment.repeating.has(reference)) ?? [];
+  const money = (payment?.books.net ?? 0) - sum(repeated, (refund) => refund.value) + atBank(purchase) + sum(cash);
+  const had = money + creditOf(purchase, "spent") - now.credit + started - added.refused;
+  if (started <= had) return;
+  season.count("return of cash or credit after a loss");
+  checked.beyond += started - Math.max(had, 0);
+  const allowed = hasLoss(purchase) ? sum(cash.filter((amount) => amount > 0)) + checked.creditSpent : 0;
+  assert.ok(checked.beyond <= allowed, `rule 2: Usher had ${had}, and has started refunds of ${JSON.stringify(totals(Object.entries(added)))} for ${purchase}`);
+}
+
+/** The postings of all orders of a cluster, by order. */
+async function readJournal(cluster) {
+  const [client, journal] = [new Client([cluster.nodes[0].admin]), new Map()];
+  for (let shard = 1; shard <= SHARDS; shard += 1) {
+    for (let page; page?.more ?? true; ) {
+      page = await client.send(null, "GET", `/admin/postings?group=${shard}${page ? `&after=${page.orders.at(-1).order}` : ""}`);
+      for (const { order, postings } of page.orders) journal.set(order, postings);
+    }
+  }
+  return journal;
+}
+
+/** Accounts that must be empty in the end, and those of real money. */
+const ACCOUNTS = ["pending_refunds", "owed", "exchanges", "paid_otherwise", "provider", "transfer", "cash"];
+
+/** Rule 1: once everything has settled, the money that Adyen, the bank and the clerks have really moved equals the journal. */
+export function checkJournal(season, cluster) {
+  season.log.push("checkJournal");
+  return agree(async (found) => {
+    await season.check(season.purchases);
+    const journal = await readJournal(cluster);
+    for (const purchase of season.purchases) {
+      const { id, orders, payment, cash } = purchase;
+      const postings = orders.flatMap((order) => journal.get(order.id) ?? []);
+      const movements = postings.flatMap(({ debit, credit, amount }) => [[debit, amount], [credit, -amount]]);
+      const real = { provider: payment?.books.net ?? 0, transfer: atBank(purchase), cash: sum(cash) };
+      found.same(`rule 1: the journal of ${purchase}`, totals(movements.filter(([account]) => ACCOUNTS.includes(account))), totals(Object.entries(real)));
+      found.same(`suspensions of ${id}`, orders.flatMap(({ view }) => view.suspensions ?? []), []);
+    }
+  });
+}
