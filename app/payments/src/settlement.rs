@@ -13,11 +13,15 @@ pub struct Settlement {
     /// The part of the balance that the provider has booked provisionally, because its acquirer has not cleared a payment (negative)
     /// or a refund (positive) yet.
     pub uncleared: i64,
-    /// The failures that the provider has not made up for. The payment's other sums count them as final.
+    /// Whether the payment is settled in installments, of which later reports can have more.
+    pub has_installments: bool,
+    /// The payment's other sums count those that were not repeated as final.
     pub failures: Vec<ListedFailure>,
 }
 
 /// A capture or a refund that has failed after it was booked. The provider may still repeat a recent one.
+///
+/// Times are those of the account's time zone, read as UTC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedFailure {
     /// The provider's id of the capture or the refund; empty if the report lacks it.
@@ -26,4 +30,6 @@ pub struct ListedFailure {
     /// Minor units.
     pub amount: u64,
     pub at: Timestamp,
+    /// When the provider has repeated it with success.
+    pub repeated_at: Option<Timestamp>,
 }

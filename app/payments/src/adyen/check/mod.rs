@@ -1,5 +1,8 @@
 //! The check of an account before a sale. It opens a hosted page that no buyer gets, and that expires without a payment.
 
+#[cfg(all(test, not(madsim)))]
+mod tests;
+
 use ledger::{BuyerId, Timestamp};
 use serde_json::{Value, json};
 

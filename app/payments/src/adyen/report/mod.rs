@@ -1,18 +1,23 @@
 //! Adyen's settlement details reports, which take the place of a list of payments. Each payout has one, numbered without gaps. The
 //! lines of a payment can be in several of them, so all are read for every list.
 
+mod balances;
+mod chargebacks;
+mod sums;
+#[cfg(all(test, not(madsim)))]
+mod tests;
+
 use std::collections::BTreeMap;
 
 use catalogue::text;
 use ledger::Timestamp;
-use ledger::payments::{DisputeStatus, PaymentStep};
+use ledger::payments::PaymentStep;
 use serde::Deserialize;
 
-use super::amounts::read_decimal;
+use self::sums::Sums;
 use super::merchant_reference::MerchantReference;
-use super::webhook::chargeback_id;
 use super::{Adyen, AdyenRequest};
-use crate::{Dispute, Fee, ListedPayment, PaymentPage, ProviderState};
+use crate::PaymentPage;
 
 /// Ten years of daily payouts.
 const REPORTS_MAX: u32 = 4_000;
@@ -32,6 +37,8 @@ struct Line<'a> {
     date: &'a str,
     #[serde(rename = "Type")]
     kind: &'a str,
+    #[serde(rename = "Modification Reference", default)]
+    modification: &'a str,
     #[serde(rename = "Gross Currency")]
     currency: &'a str,
     #[serde(rename = "Gross Debit (GC)")]
@@ -50,116 +57,13 @@ struct Line<'a> {
     interchange: &'a str,
 }
 
-/// The sums of a payment's lines, in minor units.
-#[derive(Default)]
-struct Sums {
-    /// `None` for payments of others.
-    call: Option<MerchantReference>,
-    currency: String,
-    /// `None` if the payment was settled before the first report.
-    settled_at: Option<Timestamp>,
-    settled: u64,
-    /// What a failed capture has taken back.
-    failed: u64,
-    refunded: i64,
-    disputes: Vec<Dispute>,
-    fee: i64,
-    fee_currency: String,
-}
-
-impl Sums {
-    /// `None` if an amount is not a number.
-    fn add(&mut self, line: &Line<'_>, at: Timestamp) -> Option<()> {
-        let gross = |text| read_decimal(text, line.currency);
-        let credit = gross(line.credit)?.checked_sub(gross(line.debit)?)?;
-        let amount = credit.unsigned_abs();
-        let mut dispute = |status, is_second| {
-            let id = chargeback_id(line.payment, amount, is_second);
-            match self.disputes.iter_mut().find(|it| it.id == id) {
-                Some(known) if status == DisputeStatus::Won => known.status = status,
-                Some(_) => {}
-                None => self.disputes.push(Dispute {
-                    id,
-                    status,
-                    amount,
-                    reason: String::new(),
-                }),
-            }
-        };
-        match line.kind {
-            "Chargeback" | "ChargebackExternally" | "ChargebackExternallyWithInfo" => {
-                dispute(DisputeStatus::ChargedBack, false)
-            }
-            "ChargebackReversed" | "ChargebackReversedExternallyWithInfo" => {
-                dispute(DisputeStatus::Won, false)
-            }
-            "SecondChargeback" => dispute(DisputeStatus::ChargedBack, true),
-            "Settled" | "SettledExternally" | "SettledExternallyWithInfo" => {
-                // Adyen repeats some captures that have failed.
-                let repeated = amount.min(self.failed);
-                self.failed -= repeated;
-                self.settled = self.settled.checked_add(amount - repeated)?;
-                self.settled_at.get_or_insert(at);
-                line.currency.clone_into(&mut self.currency);
-            }
-            "SettledReversed" | "CaptureFailed" => self.failed = self.failed.checked_add(amount)?,
-            "Refunded"
-            | "RefundedExternally"
-            | "RefundedExternallyWithInfo"
-            | "RefundedReversed"
-            | "RefundFailed" => {
-                self.refunded = self.refunded.checked_sub(credit)?;
-            }
-            _ => {}
+impl<'a> Line<'a> {
+    /// The id of the capture, the refund or the dispute; empty if the report lacks it.
+    fn own_id(&self) -> &'a str {
+        match self.modification == self.payment {
+            true => "",
+            false => self.modification,
         }
-        for fee in [
-            line.commission,
-            line.markup,
-            line.scheme_fees,
-            line.interchange,
-        ] {
-            self.fee = self
-                .fee
-                .checked_add(read_decimal(fee, line.net_currency)?)?;
-        }
-        line.net_currency.clone_into(&mut self.fee_currency);
-        Some(())
-    }
-
-    fn listed(mut self, reference: String) -> Option<ListedPayment> {
-        let refunded = u64::try_from(self.refunded).unwrap_or_default();
-        let captured = self
-            .settled
-            .saturating_sub(refunded.saturating_add(self.failed));
-        let lost = self.disputes.iter();
-        let lost = lost.filter(|it| it.status == DisputeStatus::ChargedBack);
-        let disputed = lost.fold(0, |sum: u64, it| sum.saturating_add(it.amount));
-        if self.failed > 0 {
-            self.disputes.push(Dispute::bounce(&reference, ""));
-        }
-        let origin = self.call.map(|it| (it.origin.key, it.origin.order));
-        let (key, order) = origin.unwrap_or_default();
-        Some(ListedPayment {
-            key,
-            order,
-            reference,
-            state: match captured {
-                0 => ProviderState::Refunded,
-                _ => ProviderState::Captured,
-            },
-            amount: self.settled,
-            currency: self.currency,
-            captured,
-            refunded,
-            disputed,
-            disputes: self.disputes,
-            settlement: None,
-            fee: u64::try_from(self.fee).ok().map(|amount| Fee {
-                amount,
-                currency: self.fee_currency,
-            }),
-            created_at: self.settled_at?,
-        })
     }
 }
 
@@ -232,7 +136,10 @@ impl Adyen {
                     let call = MerchantReference::read(&self.cluster, line.merchant_reference);
                     sums.call = call.filter(|it| it.step == PaymentStep::Authorize);
                 }
-                sums.add(&line, at).ok_or_else(|| wrong("an amount"))?;
+                let added = balances::add(&mut sums.settlement.balances, &line);
+                added
+                    .and(sums.add(&line, at))
+                    .ok_or_else(|| wrong("an amount"))?;
             }
             if index % LINES_PER_TURN == LINES_PER_TURN - 1 {
                 tokio::task::yield_now().await;

@@ -1,0 +1,145 @@
+//! Goal: after a restore, settlement reports add each lost chargeback once, and failures that Adyen may repeat only suspend their orders.
+//!
+//! Method: webhooks that the test does not send stand for those that the lost entries have acknowledged.
+
+use catalogue::text;
+use test_adyen::Failure;
+
+use super::{Order, Sale, until};
+
+async fn restore(sale: &Sale) {
+    sale.account().pay_out();
+    let reconciled = ::after_sale::restore::reconcile(&sale.server.context, &mut None).await;
+    reconciled.expect("the reports can be read");
+}
+
+fn is_suspended(order: &Order<'_>) -> bool {
+    let id = text::parse_order(&order.id).expect("an id");
+    order
+        .server
+        .backend
+        .read_ledger(id.home(), |it| it.is_suspended(id))
+}
+
+#[tokio::test]
+async fn a_duplicate_chargeback_is_posted_once_for_each_dispute() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    sale.account().open_dispute(&payment, 4_000).unwrap();
+    sale.send_all().await;
+    let duplicate = sale.account().open_dispute(&payment, 4_000).unwrap();
+    for _ in 0..2 {
+        restore(&sale).await;
+        assert_eq!(ann.money("charged_back").await, 8_000);
+    }
+    sale.send_all().await;
+    assert_eq!(ann.money("charged_back").await, 8_000);
+    sale.account().reverse_dispute(&duplicate).unwrap();
+    restore(&sale).await;
+    assert_eq!(ann.money("charged_back").await, 4_000);
+}
+
+#[tokio::test]
+async fn a_failed_capture_voids_tickets_only_when_adyen_no_longer_repeats_it() {
+    let sale = Sale::start().await;
+    let (ann, old) = sale.buy(1, "visa").await;
+    let (ben, recent) = sale.buy(2, "visa").await;
+    let (cem, uncleared) = sale.buy(3, "visa").await;
+    let fail = |payment: &str| {
+        sale.account()
+            .fail_capture_with(payment, Failure::ACQUIRER_ERROR)
+    };
+    fail(&old).unwrap();
+    sale.account().reverse_settlement(&uncleared).unwrap();
+    sale.server.backend.advance(11 * 86_400_000);
+    fail(&recent).unwrap();
+    restore(&sale).await;
+    assert_eq!(ann.money("failed").await, 10_000);
+    assert_eq!(
+        [ben.money("failed").await, cem.money("failed").await],
+        [0, 0]
+    );
+    assert_eq!([&ann, &ben, &cem].map(is_suspended), [false, true, false]);
+
+    sale.account().recapture(&recent).unwrap();
+    restore(&sale).await;
+    assert!(!is_suspended(&ben));
+    assert_eq!(ben.money("failed").await, 0);
+}
+
+#[tokio::test]
+async fn a_failed_refund_that_adyen_may_repeat_is_no_debt() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let ticket = ann.show().await["ticket_ids"][0].clone();
+    ann.refund(serde_json::json!({"ticket_ids": [ticket]}))
+        .await;
+    let refund = sale.await_event("REFUND", &payment).await.reference;
+    sale.send_all().await;
+    until("the refund", async || ann.money("returned").await == 5_000).await;
+    sale.account()
+        .fail_refund_with(&refund, Failure::ACQUIRER_ERROR)
+        .unwrap();
+    restore(&sale).await;
+    assert!(is_suspended(&ann));
+    assert_eq!(ann.money("owed").await, 0);
+
+    sale.account().repeat_refund(&refund).unwrap();
+    restore(&sale).await;
+    assert!(!is_suspended(&ann));
+    assert_eq!(
+        [ann.money("returned").await, ann.money("owed").await],
+        [5_000, 0]
+    );
+}
+
+#[tokio::test]
+async fn of_two_equal_lost_refunds_only_the_failed_one_becomes_a_debt() {
+    let sale = Sale::start().await;
+    let (ann, payment) = sale.buy(1, "visa").await;
+    let refund = || sale.account().refund_in_customer_area(&payment, 2_000);
+    let [_, failed] = [refund().unwrap(), refund().unwrap()];
+    sale.account().fail_refund(&failed).unwrap();
+    for _ in 0..2 {
+        restore(&sale).await;
+        assert!(is_suspended(&ann));
+        assert_eq!(
+            [ann.money("returned").await, ann.money("owed").await],
+            [4_000, 0]
+        );
+    }
+    sale.server.backend.advance(11 * 86_400_000);
+    ::sale::payment_notices::end_expired_suspensions(&sale.server.context).await;
+    assert!(!is_suspended(&ann));
+    assert_eq!(
+        [ann.money("returned").await, ann.money("owed").await],
+        [2_000, 2_000]
+    );
+}
+
+#[tokio::test]
+async fn the_page_gets_the_buyers_address_and_the_ledger_does_not() {
+    let sale = Sale::start().await;
+    let buyer = sale.server.sign_in("ann@example.org").await;
+    let want = serde_json::json!({"event_id": sale.event, "seat_ids": ["B-left-1-1"]});
+    let order = sale
+        .server
+        .post("/api/v1/seats/reserve", &buyer, want)
+        .await;
+    let path = format!(
+        "/api/v1/orders/{}/pay",
+        order.expect(201)["order_id"].as_str().unwrap()
+    );
+    let paying = sale
+        .server
+        .post(&path, &buyer, serde_json::json!({"account": "eu"}));
+    paying.await.expect(202);
+    until("a page", async || !sale.account().sessions().is_empty()).await;
+    let request = sale.account().sessions()[0].request.clone();
+    assert_eq!(
+        [&request["shopperEmail"], &request["shopperLocale"]],
+        ["ann@example.org", "en-US"]
+    );
+    assert_eq!(request["shopperReference"].as_str().map(str::len), Some(32));
+    assert!(!format!("{:?}", sale.server.backend.copy().0).contains("example.org"));
+}

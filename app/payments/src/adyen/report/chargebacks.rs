@@ -1,0 +1,72 @@
+//! The chargebacks of a payment, each with the id under which webhooks record it.
+//!
+//! That id is the dispute's PSP reference, with `.2` for its second chargeback. A line without it gets a substitute,
+//! `PAYMENT.AMOUNT.N`, as all disputes did in release 0.5.0. [`match_disputes`](crate::match_disputes) pairs those with the ledger's.
+
+use ledger::payments::DisputeStatus::{ChargedBack, Won};
+
+use super::Line;
+use crate::Dispute;
+
+#[derive(Default)]
+pub(super) struct Chargebacks(pub(super) Vec<Dispute>);
+
+impl Chargebacks {
+    pub(super) fn take(&mut self, line: &Line<'_>, amount: u64, is_second: bool) {
+        let id = match (line.own_id(), is_second) {
+            ("", _) => self.substitute_id(line, amount, is_second),
+            (id, false) => id.to_owned(),
+            (id, true) => format!("{id}.2"),
+        };
+        // A dispute can be booked in several parts, such as installments.
+        match self.0.iter_mut().find(|it| it.id == id) {
+            Some(known) if known.status == Won => {
+                (known.status, known.amount) = (ChargedBack, amount)
+            }
+            Some(known) => known.amount = known.amount.saturating_add(amount),
+            None => self.0.push(Dispute {
+                id,
+                status: ChargedBack,
+                amount,
+                reason: String::new(),
+            }),
+        }
+    }
+
+    /// A reversal that names no known dispute ends one with its amount, or else lowers a larger one. Which of several equal ones it
+    /// ends makes no difference to the money.
+    pub(super) fn give_back(&mut self, line: &Line<'_>, amount: u64) {
+        let is_named = |it: &Dispute| it.id.strip_suffix(".2").unwrap_or(&it.id) == line.own_id();
+        let open = self.0.iter_mut().filter(|it| it.status == ChargedBack);
+        let meant = open.filter(|it| is_named(it) || it.amount >= amount);
+        match meant.min_by_key(|it| (!is_named(it), it.amount)) {
+            Some(known) if known.amount > amount => known.amount -= amount,
+            Some(known) => known.status = Won,
+            // Its chargeback is in no report that was read. The ledger may still have it.
+            None => {
+                let id = match line.own_id() {
+                    "" => self.substitute_id(line, amount, false),
+                    id => id.to_owned(),
+                };
+                if self.0.iter().all(|it| it.id != id) {
+                    self.0.push(Dispute {
+                        id,
+                        status: Won,
+                        amount,
+                        reason: String::new(),
+                    });
+                }
+            }
+        }
+    }
+
+    /// `N` is 1 for a chargeback, 2 for a second chargeback, and from 3 on for further ones with the same amount.
+    fn substitute_id(&self, line: &Line<'_>, amount: u64, is_second: bool) -> String {
+        let with = |number: usize| format!("{}.{amount}.{number}", line.payment);
+        let usual = with(1 + usize::from(is_second));
+        match self.0.iter().any(|it| it.id == usual) {
+            true => with(self.0.len() + 2),
+            false => usual,
+        }
+    }
+}

@@ -1,0 +1,212 @@
+//! The meaning of a payment's lines, by their types. The reconciliation after a restore posts from it what the ledger lacks.
+
+use ledger::Timestamp;
+use ledger::payments::{DisputeStatus, SuspensionCause};
+
+use super::Line;
+use super::chargebacks::Chargebacks;
+use crate::adyen::amounts::read_decimal;
+use crate::adyen::merchant_reference::MerchantReference;
+use crate::{Dispute, Fee, ListedFailure, ListedPayment, ProviderState, Settlement};
+
+/// The sums of a payment's lines, in minor units.
+#[derive(Default)]
+pub(super) struct Sums {
+    /// `None` for payments of others.
+    pub(super) call: Option<MerchantReference>,
+    pub(super) settlement: Settlement,
+    currency: String,
+    /// `None` if the payment was settled before the first report.
+    settled_at: Option<Timestamp>,
+    settled: u64,
+    /// What a failed capture has taken back.
+    failed: u64,
+    /// What Adyen has taken back until the acquirer pays it.
+    uncleared_capture: u64,
+    refunded: i64,
+    /// Ids and amounts of the refunds that Adyen has credited until the acquirer clears them.
+    uncleared_refunds: Vec<(String, i64)>,
+    chargebacks: Chargebacks,
+    fee: i64,
+    fee_currency: String,
+}
+
+/// Lowers `sum` by up to `amount`, and returns the rest of `amount`.
+fn deduct(sum: &mut u64, amount: u64) -> u64 {
+    let part = amount.min(*sum);
+    *sum -= part;
+    amount - part
+}
+
+impl Sums {
+    /// `None` if an amount is not a number.
+    pub(super) fn add(&mut self, line: &Line<'_>, at: Timestamp) -> Option<()> {
+        let gross = |text| read_decimal(text, line.currency);
+        let credit = gross(line.credit)?.checked_sub(gross(line.debit)?)?;
+        // An amount in another currency cannot be posted. The balances have it.
+        if credit != 0 && (self.settled_at.is_none() || self.currency == line.currency) {
+            self.add_movement(line, credit, at)?;
+        }
+        for fee in [
+            line.commission,
+            line.markup,
+            line.scheme_fees,
+            line.interchange,
+        ] {
+            self.fee = self
+                .fee
+                .checked_add(read_decimal(fee, line.net_currency)?)?;
+        }
+        line.net_currency.clone_into(&mut self.fee_currency);
+        Some(())
+    }
+
+    fn add_movement(&mut self, line: &Line<'_>, credit: i64, at: Timestamp) -> Option<()> {
+        let amount = credit.unsigned_abs();
+        match line.kind {
+            "Chargeback" | "ChargebackExternally" | "ChargebackExternallyWithInfo" => {
+                self.chargebacks.take(line, amount, false);
+            }
+            "SecondChargeback" => self.chargebacks.take(line, amount, true),
+            "ChargebackReversed" | "ChargebackReversedExternallyWithInfo" => {
+                self.chargebacks.give_back(line, amount);
+            }
+            "Settled" | "SettledExternally" | "SettledExternallyWithInfo" => {
+                self.settle(line, amount, at)?;
+            }
+            "SettledInstallment" => {
+                self.settlement.has_installments = true;
+                self.settle(line, amount, at)?;
+            }
+            "SettledReversed" => {
+                self.uncleared_capture = self.uncleared_capture.checked_add(amount)?
+            }
+            "CaptureFailed" => {
+                deduct(&mut self.uncleared_capture, amount);
+                self.failed = self.failed.checked_add(amount)?;
+                self.fail(SuspensionCause::CaptureFailed, line, amount, at);
+            }
+            "Refunded"
+            | "RefundedExternally"
+            | "RefundedExternallyWithInfo"
+            | "RefundedInstallment" => self.refund(line, credit.checked_neg()?, at)?,
+            "RefundNotCleared" => self
+                .uncleared_refunds
+                .push((line.own_id().to_owned(), credit)),
+            "RefundFailed" | "RefundedReversed" => {
+                self.clear_refund(line, credit);
+                self.refunded = self.refunded.checked_sub(credit)?;
+                // Adyen does not repeat a refund that the buyer's bank has sent back.
+                if line.kind == "RefundFailed" {
+                    self.fail(SuspensionCause::RefundFailed, line, amount, at);
+                }
+            }
+            // A payment that an unknown type has brought in is listed, so that its balance is compared.
+            _ if credit > 0 => self.begin(line, at),
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn begin(&mut self, line: &Line<'_>, at: Timestamp) {
+        self.settled_at.get_or_insert(at);
+        line.currency.clone_into(&mut self.currency);
+    }
+
+    /// Money that was taken back before is no further settlement.
+    fn settle(&mut self, line: &Line<'_>, amount: u64, at: Timestamp) -> Option<()> {
+        let rest = deduct(&mut self.uncleared_capture, amount);
+        let new = deduct(&mut self.failed, rest);
+        self.settled = self.settled.checked_add(new)?;
+        if self.failed == 0 {
+            let failures = self.settlement.failures.iter_mut();
+            for failure in failures.filter(|it| it.cause == SuspensionCause::CaptureFailed) {
+                failure.repeated_at.get_or_insert(at);
+            }
+        }
+        self.begin(line, at);
+        Some(())
+    }
+
+    /// Returns whether the line is about an uncleared refund, which has been counted already.
+    fn clear_refund(&mut self, line: &Line<'_>, amount: i64) -> bool {
+        let mut uncleared = self.uncleared_refunds.iter();
+        let found = uncleared.position(|(id, credited)| id == line.own_id() && *credited == amount);
+        found.map(|at| self.uncleared_refunds.remove(at)).is_some()
+    }
+
+    fn refund(&mut self, line: &Line<'_>, debit: i64, at: Timestamp) -> Option<()> {
+        if self.clear_refund(line, debit) {
+            return Some(());
+        }
+        self.refunded = self.refunded.checked_add(debit)?;
+        let amount = debit.unsigned_abs();
+        let is_meant = |it: &&mut ListedFailure| {
+            it.cause == SuspensionCause::RefundFailed
+                && it.repeated_at.is_none()
+                && (&*it.id, it.amount) == (line.own_id(), amount)
+        };
+        if let Some(failure) = self.settlement.failures.iter_mut().find(is_meant) {
+            failure.repeated_at = Some(at);
+        }
+        Some(())
+    }
+
+    /// Only the latest failure of a capture or a refund is kept.
+    fn fail(&mut self, cause: SuspensionCause, line: &Line<'_>, amount: u64, at: Timestamp) {
+        let id = line.own_id().to_owned();
+        let is_earlier = |it: &ListedFailure| {
+            let is_same =
+                cause == SuspensionCause::CaptureFailed || (&it.id, it.amount) == (&id, amount);
+            it.cause == cause && it.repeated_at.is_some() && is_same
+        };
+        self.settlement.failures.retain(|it| !is_earlier(it));
+        self.settlement.failures.push(ListedFailure {
+            id,
+            cause,
+            amount,
+            at,
+            repeated_at: None,
+        });
+    }
+
+    pub(super) fn listed(mut self, reference: String) -> Option<ListedPayment> {
+        let refunded = u64::try_from(self.refunded).unwrap_or_default();
+        let captured = self
+            .settled
+            .saturating_sub(refunded.saturating_add(self.failed));
+        let mut disputes = self.chargebacks.0;
+        let lost = disputes.iter();
+        let lost = lost.filter(|it| it.status == DisputeStatus::ChargedBack);
+        let disputed = lost.fold(0, |sum: u64, it| sum.saturating_add(it.amount));
+        if self.failed > 0 {
+            disputes.push(Dispute::bounce(&reference, ""));
+        }
+        let credited = self.uncleared_refunds.iter().map(|(_, amount)| *amount);
+        let credited = credited.fold(0, i64::saturating_add);
+        self.settlement.uncleared = credited.saturating_sub_unsigned(self.uncleared_capture);
+        let origin = self.call.map(|it| (it.origin.key, it.origin.order));
+        let (key, order) = origin.unwrap_or_default();
+        Some(ListedPayment {
+            key,
+            order,
+            reference,
+            state: match captured {
+                0 => ProviderState::Refunded,
+                _ => ProviderState::Captured,
+            },
+            amount: self.settled,
+            currency: self.currency,
+            captured,
+            refunded,
+            disputed,
+            disputes,
+            settlement: Some(self.settlement),
+            fee: u64::try_from(self.fee).ok().map(|amount| Fee {
+                amount,
+                currency: self.fee_currency,
+            }),
+            created_at: self.settled_at?,
+        })
+    }
+}
